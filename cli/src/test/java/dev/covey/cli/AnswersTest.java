@@ -80,7 +80,7 @@ final class AnswersTest {
     }
 
     @Test
-    void aWriteWithoutAnAnswerMayHaveBeenDone() {
+    void aWriteWithoutAResponseIsReportedAsPossiblyApplied() {
         master.answer(_ -> Answer.NONE);
         for (List<String> write : WRITES) {
             int before = master.asked().size();
@@ -96,7 +96,7 @@ final class AnswersTest {
     }
 
     @Test
-    void aWriteThatWasNeverSentWasNotDone() {
+    void aWriteThatWasNeverSentIsNotReportedAsPossiblyApplied() {
         master.close();
         for (List<String> write : WRITES) {
             CliRunner.Ended ended = CliRunner.run(directory, write);
@@ -114,7 +114,7 @@ final class AnswersTest {
                 "admin create maria#{'password':'secret'}#secret",
                 "admin reset maria#{'password':'secret'}#secret",
             })
-    void theValueThatAScriptWantsIsAloneOnStandardOutput(String row) {
+    void aValueForScriptsIsTheOnlyStandardOutput(String row) {
         String[] parts = row.split("#");
         master.answer(_ -> Answer.json(parts[1].replace('\'', '"')));
         CliRunner.Ended ended = CliRunner.run(directory, parts[0].split(" "));
@@ -140,7 +140,7 @@ final class AnswersTest {
                 "master remove n --yes",
                 "inbound delete i --yes",
             })
-    void aProgramReadsOneDocumentOnStandardOutput(String command) {
+    void jsonOutputIsOneDocumentOnStandardOutput(String command) {
         master.answer(_ -> Answer.json("{\"id\":\"x\",\"items\":[],\"links\":[]}"));
         CliRunner.Ended ended = CliRunner.run(directory, (command + " -o json").split(" "));
         assertThat(ended.exit()).as(ended.err()).isZero();
@@ -156,7 +156,7 @@ final class AnswersTest {
                 "a#2#true#0##yes (2 of 3 votes#no further loss of a vote",
                 "#3#false#1##NO (this master knows no leader; 3 have votes#writes are blocked",
             })
-    void theQuorumIsToldInWords(String row) {
+    void quorumShowSummarizesTheQuorum(String row) {
         String[] parts = row.split("#");
         String quorum = "{'leader':'%s','items':[],'quorum':{'voters':3,'needed':2,'reached':%s,'ok':%s,"
                         .formatted(parts[0], parts[1], parts[2])
@@ -186,7 +186,7 @@ final class AnswersTest {
     }
 
     @Test
-    void aLinkIsShownAsThoseDoWhoWatchIt() {
+    void linksAreShownWithTheMeasurementsOfOtherNodes() {
         master.answer(asked -> Answer.json((asked.target().contains("metrics")
                         ? "{'items':[{'node':'b','links':[{'master':'a',"
                                 + "'address':'10.0.0.1','answers':true,"
@@ -202,7 +202,7 @@ final class AnswersTest {
     }
 
     @Test
-    void anUnknownHostKeyIsShownAndEndsWithFour() throws Exception {
+    void anUnknownHostKeyIsShownAndExitsWithCode4() throws Exception {
         String key = "SHA256:" + "A".repeat(43);
         String problem = "{'code':'host_key_unconfirmed','detail':'no','hostKey':'%s'}".formatted(key);
         master.answer(_ -> new Answer(409, problem.replace('\'', '"')));
@@ -245,7 +245,7 @@ final class AnswersTest {
     }
 
     @Test
-    void anOperationThatIsTriedAgainTellsWhatIsNewAndItsReasonLast() {
+    void aRetriedOperationPrintsOnlyNewLinesAndEndsWithItsError() {
         String before = operation(1, "Failed", List.of("Debian 11", "Expected more."));
         answerRetry(
                 before,
@@ -262,7 +262,7 @@ final class AnswersTest {
     }
 
     @Test
-    void anOperationTellsEachLineOnceHoweverManyThereAre() {
+    void aLongOperationLogPrintsEachLineOnce() {
         List<String> log = IntStream.range(0, 450).mapToObj(i -> "line " + i).toList();
         answerRetry(
                 operation(2, "Running", List.of()),
@@ -278,7 +278,7 @@ final class AnswersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "null", "[]", "7", "{", "{\"items\":7}", "<html>", "\u0000"})
-    void anAnswerThatIsNoneIsRefusedInOneLine(String body) {
+    void aMalformedResponseCausesNoInternalError(String body) {
         master.answer(_ -> Answer.json(body));
         for (String command : List.of("user list", "user show x", "status", "masters", "quorum show", "nodes")) {
             CliRunner.Ended ended = CliRunner.run(directory, command.split(" "));

@@ -51,7 +51,7 @@ final class BadInputTest {
     }
 
     @Test
-    void rubbishInAnyPlaceEndsWithOneClearLineAtMost() throws IOException {
+    void garbageInAnyArgumentGivesAtMostOneErrorLine() throws IOException {
         try (FakeMaster master = new FakeMaster(directory)) {
             master.answer(asked -> asked.target().length() > 8000
                     ? Answer.problem(400, "malformed_request")
@@ -146,7 +146,7 @@ final class BadInputTest {
     }
 
     @Test
-    void aKeyFileMayBeAnythingButAKey() throws IOException {
+    void anInvalidKeyFileIsAUsageErrorThatNamesTheFile() throws IOException {
         Path binary = Files.write(directory.resolve("binary"), new byte[] {0, (byte) 0xff, 7});
         List<String> files = List.of("/dev/null", binary.toString(), "/nowhere", directory.toString());
         try (FakeMaster master = new FakeMaster(directory)) {

@@ -32,7 +32,7 @@ final class CliFactoryTest {
     }
 
     @Test
-    void everyCommandSaysWhatItDoesAndHasHelp() {
+    void everyCommandHasADescriptionAndHelp() {
         List<String> without = new ArrayList<>();
         collect("covey", line(), without);
         assertThat(without).isEmpty();
@@ -67,7 +67,7 @@ final class CliFactoryTest {
     }
 
     @Test
-    void onlyTheCommandThatIsWantedIsMade() {
+    void onlyTheInvokedCommandIsInstantiated() {
         assertThat(line("user", "list").getSubcommands()).containsOnlyKeys("help", "user");
         assertThat(line("status").getSubcommands()).containsOnlyKeys("help", "status");
         assertThat(line("completion").getSubcommands()).containsKeys("user", "status", "events");
@@ -80,14 +80,14 @@ final class CliFactoryTest {
     }
 
     @Test
-    void aMistypedCommandIsRefusedWithWhatIsNear() {
+    void aMistypedCommandIsRefusedWithASuggestion() {
         assertThat(run("user", "lst")).isEqualTo(2);
         assertThat(err.toString()).contains("list").contains("covey user --help");
         assertThat(err.toString().lines()).hasSize(1);
     }
 
     @Test
-    void whatIsMissingOrUnknownIsUsage() {
+    void missingOrUnknownArgumentsAreUsageErrors() {
         assertThat(run("user", "create")).isEqualTo(2);
         assertThat(run("nonsense")).isEqualTo(2);
         assertThat(run("user", "list", "--nonsense")).isEqualTo(2);
@@ -95,7 +95,7 @@ final class CliFactoryTest {
     }
 
     @Test
-    void withoutAMasterItSaysHowToStartOneAndEndsUnavailable() {
+    void withoutAMasterACommandSuggestsCoveyUpAndExitsAsUnavailable() {
         assertThat(run("status", "--data-dir", empty.toString()))
                 .as(() -> err.toString())
                 .isEqualTo(6);
@@ -103,7 +103,7 @@ final class CliFactoryTest {
     }
 
     @Test
-    void aServerThatIsNotThereIsUnavailable() {
+    void anUnreachableServerExitsAsUnavailable() {
         assertThat(run("status", "--server", "https://127.0.0.1:1", "--token", "t"))
                 .isEqualTo(6);
         assertThat(err.toString()).contains("127.0.0.1:1").doesNotContain("Exception");
@@ -123,18 +123,18 @@ final class CliFactoryTest {
     }
 
     @Test
-    void aPortOutOfRangeIsUsage() {
+    void aPortOutOfRangeIsAUsageError() {
         assertThat(run("status", "--server", "127.0.0.1:99999")).isEqualTo(2);
     }
 
     @Test
-    void anAddressThatIsNotHttpsIsRefusedBeforeATokenLeaves() {
+    void aNonHttpsServerIsRefusedBeforeTheTokenIsSent() {
         assertThat(run("status", "--server", "http://127.0.0.1:1", "--token", "t"))
                 .isEqualTo(2);
     }
 
     @Test
-    void destructionWithoutATerminalNeedsYes() {
+    void aDestructiveCommandWithoutATerminalRequiresYes() {
         assertThat(run("user", "delete", "anna", "--server", "https://127.0.0.1:1", "--token", "t"))
                 .as(() -> err.toString())
                 .isEqualTo(2);
@@ -142,7 +142,7 @@ final class CliFactoryTest {
     }
 
     @Test
-    void completionKnowsCommandsOptionsAndWords() {
+    void completionOffersCommandsOptionsAndValues() {
         assertThat(next("us")).containsExactly("user");
         assertThat(next("user", "l")).containsExactly("link", "list");
         assertThat(next("user", "create", "--li")).containsExactly("--limit");
@@ -161,7 +161,7 @@ final class CliFactoryTest {
     }
 
     @Test
-    void completionKnowsNamesOfThisCluster() {
+    void completionOffersResourceNames() {
         try (FakeMaster master = new FakeMaster(empty)) {
             master.answer(_ -> FakeMaster.Answer.json("{\"items\":[{\"name\":\"frankfurt 1\"}]}"));
             String directory = empty.toString();
@@ -173,7 +173,7 @@ final class CliFactoryTest {
     }
 
     @Test
-    void eachShellHasItsScript() {
+    void eachShellHasACompletionScript() {
         for (String shell : List.of("bash", "zsh", "fish")) {
             assertThat(run("completion", shell)).isZero();
             assertThat(out.toString()).contains("completion next -- ");

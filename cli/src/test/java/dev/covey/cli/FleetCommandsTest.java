@@ -36,7 +36,7 @@ final class FleetCommandsTest {
     }
 
     @Test
-    void anotherClusterIsAskedWithEveryCommandAboutIt() {
+    void theClusterOptionSendsRequestsToTheLinkedCluster() {
         for (String name : new String[] {"b", "b c"}) {
             CliRunner.Ended ended = CliRunner.run(directory, "user", "show", "ann", "--cluster", name);
             assertThat(ended.exit()).as(ended.err()).isZero();
@@ -51,14 +51,14 @@ final class FleetCommandsTest {
     }
 
     @Test
-    void whatEachClusterKeepsItselfIsNotAskedThroughAnother() {
+    void tokensOfALinkedClusterCannotBeListedWithTheClusterOption() {
         CliRunner.Ended ended = CliRunner.run(directory, "token", "list", "--cluster", "b");
         assertThat(ended.exit()).isEqualTo(2);
         assertThat(ended.err()).contains("Use --server");
     }
 
     @Test
-    void theClusterMayStandBeforeTheCommand() {
+    void theClusterOptionMayPrecedeTheCommand() {
         assertThat(CliFactory.ordered("--cluster", "b", "user", "show", "ann"))
                 .containsExactly("user", "show", "ann", "--cluster", "b");
         assertThat(CliFactory.ordered("user", "list")).containsExactly("user", "list");
@@ -66,7 +66,7 @@ final class FleetCommandsTest {
     }
 
     @Test
-    void theTokenComesFromAFileAndIsNoArgument() throws IOException {
+    void theLinkTokenIsReadFromAFile() throws IOException {
         Path file = Files.writeString(directory.resolve("token"), "covey_x\n");
         String digest = "sha256:" + "ab".repeat(32);
         String[] command = {"cluster", "link", "https://h:8443", "https://i", "--ca-digest", digest, "--no-wait"};

@@ -27,7 +27,7 @@ class KeySpaceTest {
             .apply(List.of(new KvTransaction.Write(Bytes.of("b"), null)));
 
     @Test
-    void theHashDependsOnTheContentAndNotOnHowItCameAbout() {
+    void theHashDependsOnContentAndNotOnHistory() {
         KeySpace loaded = KeySpace.of(keys.revision(), keys.list(KeyRange.all()));
         assertThat(loaded.hash()).isEqualTo(keys.hash());
         assertThat(loaded.heapBytes()).isEqualTo(keys.heapBytes());
@@ -47,7 +47,7 @@ class KeySpaceTest {
     }
 
     @Test
-    void aSnapshotComesBackWholeOrIsRefused() throws IOException {
+    void aSnapshotRoundTripsAndIsRefusedIfItsLengthIsWrong() throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         SnapshotCodec.write(keys, new DataOutputStream(out));
         byte[] whole = out.toByteArray();

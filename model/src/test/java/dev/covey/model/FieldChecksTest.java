@@ -11,13 +11,13 @@ final class FieldChecksTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", " a", "a ", "a\nb", "\u0000", "..", "a\u202eb", "a\ud83c"})
-    void aNameThatWouldConfuseIsRefused(String name) {
+    void anAmbiguousNameIsRefused(String name) {
         assertThatThrownBy(() -> FieldChecks.name("name", name)).isInstanceOf(ProblemException.class);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"a", "Anna", "vpn-1", "Köln 🇩🇪", "🇩🇪 Köln", "日本", "a.b@c_d", "a/b", "<b>", "-a"})
-    void aNameThatPeopleUseIsTaken(String name) {
+    void anOrdinaryNameIsAccepted(String name) {
         FieldChecks.name("name", name);
     }
 

@@ -27,7 +27,7 @@ final class HostLiteralsTest {
     }
 
     @Test
-    void privateAddressesAreKnown() {
+    void privateAddressesAreRecognized() {
         assertThat(List.of("10.1.1.1", "192.168.0.1", "100.64.0.1", "fd00::1")).allMatch(HostLiterals::isPrivate);
         assertThat(List.of("203.0.113.1", "2001:db8::1", "vpn.example.org", "127.0.0.1", "10"))
                 .noneMatch(HostLiterals::isPrivate);

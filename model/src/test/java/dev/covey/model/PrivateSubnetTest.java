@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 final class PrivateSubnetTest {
 
     @Test
-    void itsAddressesAreThoseBetweenTheGatewayAndTheLast() {
+    void usableAddressesLieBetweenTheGatewayAndTheBroadcastAddress() {
         PrivateSubnet small = PrivateSubnet.parse("10.200.3.16/28");
         assertThat(small.gateway()).isEqualTo("10.200.3.17");
         assertThat(small.capacity()).isEqualTo(13);
@@ -28,7 +28,7 @@ final class PrivateSubnetTest {
     }
 
     @Test
-    void onlyPrivateRangesOfBearableSizeAreTaken() {
+    void onlyPrivateRangesOfASupportedSizeAreAccepted() {
         for (String bad : List.of(
                 "8.8.0.0/16", "10.0.0.0/8", "10.0.0.0/30", "10.0.0.1/24", "10.0.300.0/24", "10.0.0.0", "::1/24")) {
             assertThatThrownBy(() -> PrivateSubnet.parse(bad)).as(bad).isInstanceOf(ProblemException.class);

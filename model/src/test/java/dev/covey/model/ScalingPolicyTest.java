@@ -18,7 +18,7 @@ final class ScalingPolicyTest {
     }
 
     @Test
-    void thereAreMoreAtSomeTimesOfTheWeek() {
+    void schedulesRaiseTheMinimumAtTheirTimes() {
         ScalingPolicy office = with("mon-fri 08:00-18:00 6 Europe/Berlin", "sat 22:00-02:00 4");
         assertThat(least(office, "2026-12-21T06:59:59Z"))
                 .as("monday, before eight")
@@ -33,7 +33,7 @@ final class ScalingPolicyTest {
     }
 
     @Test
-    void aFixedNumberCountsWhateverElseIsSaid() {
+    void aFixedSizeOverridesBoundsAndSchedules() {
         ScalingPolicy fixed = ScalingPolicy.of(2, 10, 0.7, 0.2, "requests:50", 7, List.of("mon-sun 00:00-00:00 9"));
         ScalingPolicy now = fixed.at(Instant.EPOCH);
         assertThat(now.least()).isEqualTo(7);
@@ -42,7 +42,7 @@ final class ScalingPolicyTest {
     }
 
     @Test
-    void whatMakesNoSenseIsRefusedWithAnExample() {
+    void invalidSchedulesAndMetricsAreRefused() {
         for (String bad : List.of(
                 "mon",
                 "xxx 08:00-18:00 6",

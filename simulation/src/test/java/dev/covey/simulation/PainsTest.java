@@ -20,7 +20,7 @@ final class PainsTest {
             Pattern.compile("(?m)^\\| (\\d+) \\| [^|]+ \\| \\[[^]]+]\\((\\S+)/README\\) \\|$");
 
     @Test
-    void eachPainHasAStoryThatNamesIt() throws IOException {
+    void everyDocumentedProxmoxProblemHasAStory() throws IOException {
         List<MatchResult> rows = ROW.matcher(Files.readString(DOCS.resolve("coming-from-proxmox.md")))
                 .results()
                 .toList();

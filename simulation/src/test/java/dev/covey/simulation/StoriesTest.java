@@ -33,7 +33,7 @@ final class StoriesTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> stories() throws IOException {
+    Stream<DynamicTest> everyStoryProducesItsExpectedLog() throws IOException {
         try (Stream<Path> all = Files.list(STORIES)) {
             return all.filter(story -> !story.equals(LONGEST)).sorted().toList().stream()
                     .map(story -> DynamicTest.dynamicTest(name(story), () -> tell(story)));

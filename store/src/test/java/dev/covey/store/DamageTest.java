@@ -130,7 +130,7 @@ class DamageTest {
     }
 
     @Test
-    void everyKindOfSurvivorCanBeReadWithAllThatItAcknowledged() {
+    void everyKindOfMemberCanBeReadOfflineWithAllWritesItAcknowledged() {
         try (TestCluster cluster = new TestCluster(root, Duration.ofSeconds(5)).withMasters("b", "removed")) {
             cluster.add("learner", StoreConfig.Mode.MASTER).start();
             cluster.write("k", "1");

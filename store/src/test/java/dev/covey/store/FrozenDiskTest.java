@@ -39,7 +39,7 @@ class FrozenDiskTest {
     /** Every fifth freeze outlasts the limits for an etcd that hangs or hears nothing from Covey. */
     @Test
     @Tag("long")
-    void twentyTimes() {
+    void theClusterRecoversFromTwentyDiskFreezes() {
         run(20, round -> Duration.ofSeconds(round % 5 == 0 ? 60 : 3));
     }
 

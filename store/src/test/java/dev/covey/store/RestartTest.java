@@ -33,7 +33,7 @@ class RestartTest {
     Path root;
 
     @Test
-    void etcdSurvivesJavaAndJavaSurvivesEtcd() {
+    void etcdAndJavaSurviveEachOthersRestart() {
         try (TestCluster cluster = new TestCluster(root, TIMEOUT)) {
             TestMember a = cluster.member("a");
             cluster.write("k", "1");
@@ -86,7 +86,7 @@ class RestartTest {
     }
 
     @Test
-    void aWitnessPassesOnWhatOnlyItHasAndNeverBecomesActive() {
+    void aWitnessReplicatesWritesThatOnlyItHasAndNeverBecomesActive() {
         try (TestCluster cluster = new TestCluster(root, TIMEOUT)) {
             TestMember b = cluster.add("b", StoreConfig.Mode.MASTER).start();
             cluster.add("w", StoreConfig.Mode.WITNESS).start();
@@ -157,7 +157,7 @@ class RestartTest {
     }
 
     @Test
-    void aLeaderWithAFullDiskMakesWayAndReturnsByItself() throws IOException {
+    void aLeaderWithAFullDiskStepsDownAndRecoversByItself() throws IOException {
         try (TestCluster cluster = new TestCluster(root, TIMEOUT)) {
             TestMember b = cluster.add("b", StoreConfig.Mode.MASTER);
             Path disk = Files.createDirectories(b.directory.root());

@@ -16,7 +16,7 @@ class SetHashTest {
     }
 
     @Test
-    void the_order_of_items_does_not_matter() {
+    void theOrderOfItemsDoesNotMatter() {
         SetHash one = SetHash.of(user(1));
         SetHash two = SetHash.of(user(2));
 
@@ -26,14 +26,14 @@ class SetHashTest {
     }
 
     @Test
-    void taking_an_item_away_gives_the_hash_from_before() {
+    void removingAnItemRestoresThePreviousHash() {
         SetHash before = SetHash.of(user(1));
 
         assertThat(before.xor(SetHash.of(user(2))).xor(SetHash.of(user(2)))).isEqualTo(before);
     }
 
     @Test
-    void it_survives_the_wire_and_garbage_is_nothing() {
+    void aHashSurvivesARoundTripAndMalformedBytesReadAsEmpty() {
         SetHash hash = SetHash.of(user(7));
 
         assertThat(hash.bytes().size()).isEqualTo(32);

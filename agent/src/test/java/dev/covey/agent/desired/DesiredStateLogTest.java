@@ -28,7 +28,7 @@ final class DesiredStateLogTest {
     Path directory;
 
     @Test
-    void whatWasSavedIsThereAfterARestart() throws IOException {
+    void savedStateSurvivesARestart() throws IOException {
         DesiredState before = new DesiredState();
         try (DesiredStateLog log = open(before)) {
             before.acceptEpoch(new Epoch(3, 4));
@@ -48,7 +48,7 @@ final class DesiredStateLogTest {
     }
 
     @Test
-    void cutAtAnyByteTheStateIsOneThatWasSavedAndSavingGoesOn() throws IOException {
+    void aLogTruncatedAtAnyByteLoadsASavedStateAndStaysWritable() throws IOException {
         Set<SetHash> saved = new HashSet<>(Set.of(SetHash.EMPTY));
         DesiredState before = new DesiredState();
         try (DesiredStateLog log = open(before)) {
@@ -97,7 +97,7 @@ final class DesiredStateLogTest {
     }
 
     @Test
-    void manyChangesDoNotMakeTheFileGrowForEver() throws IOException {
+    void theFileStaysBoundedAfterManyChanges() throws IOException {
         DesiredState desired = new DesiredState();
         try (DesiredStateLog log = open(desired)) {
             for (int round = 0; round < 30; round++) {

@@ -27,21 +27,21 @@ final class RecordLogTest {
     }
 
     @Test
-    void whatWasAppendedIsReplayedInOrder() throws IOException {
+    void recordsAreReplayedInOrder() throws IOException {
         write("a", "", "c".repeat(200_000));
         assertThat(replay()).containsExactly("a", "", "c".repeat(200_000));
         assertThat(damaged()).isFalse();
     }
 
     @Test
-    void onlyTheOwnerMayReadIt() throws IOException {
+    void onlyTheOwnerCanReadTheFile() throws IOException {
         write("a");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");
     }
 
     @Test
-    void aLogCutAtAnyByteGivesAPrefixAndIsNotCalledDamaged() throws IOException {
+    void aLogTruncatedAtAnyByteYieldsAPrefixAndIsNotReportedDamaged() throws IOException {
         write("first", "second", "third");
         byte[] whole = Files.readAllBytes(file);
         for (int length = 0; length < whole.length; length++) {
@@ -54,7 +54,7 @@ final class RecordLogTest {
     }
 
     @Test
-    void anyFlippedBitGivesAPrefixAndIsCalledDamageUnlessItMayBeATornEnd() throws IOException {
+    void aFlippedBitYieldsAPrefixAndIsReportedAsDamageExceptInTheLastRecord() throws IOException {
         write("first", "second", "third");
         byte[] whole = Files.readAllBytes(file);
         int lastBody = whole.length - "third".length() - 1 - Integer.BYTES;
@@ -68,7 +68,7 @@ final class RecordLogTest {
     }
 
     @Test
-    void aDamagedLogIsKeptBesideTheGoodPartOfIt() throws IOException {
+    void aCopyOfADamagedLogIsKept() throws IOException {
         write("first", "second");
         byte[] bad = Files.readAllBytes(file);
         bad[RecordLog.HEAD + 8] ^= 1;
@@ -78,7 +78,7 @@ final class RecordLogTest {
     }
 
     @Test
-    void anEndOfZerosIsTrimmedSilently() throws IOException {
+    void trailingZerosAreTrimmedSilently() throws IOException {
         write("first");
         byte[] whole = Files.readAllBytes(file);
         Files.write(file, Arrays.copyOf(whole, whole.length + 4096));

@@ -27,7 +27,7 @@ final class PauseDetectorTest {
         "cpu  90 0 8 2 0 0 0 0 0 0, 0, processor load 98 %",
         "cpu  0 0 0 0, 0, 'the process was stopped, throttled or suspended'"
     })
-    void aPauseIsNamedWithItsCause(String stat, long gcMillis, String cause) {
+    void aPauseIsReportedWithItsCause(String stat, long gcMillis, String cause) {
         stepLate(0);
         counters = CpuTimes.parse(stat, gcMillis);
         assertThat(stepLate(2300)).isEqualTo("This machine paused for 2.3 s (" + cause + ").");

@@ -39,14 +39,14 @@ final class StarvationDetectorTest {
         "250, 0, 0, 95, 40, The machine waits for memory 40 % of the time.",
         "0, 10, 5, 95, 0, ''"
     })
-    void starvationIsNamedWithItsCauseAndMereLoadIsNot(
+    void starvationIsReportedWithItsCauseButHighLoadIsNot(
             int late, int throttled, int steal, int cpu, int memory, String text) {
         assertThat(run(Duration.ofSeconds(11), late, throttled, steal, cpu, memory))
                 .isEqualTo(text);
     }
 
     @Test
-    void onePauseIsNoStarvationAndAnAlertOutlastsIdleMoments() {
+    void onePauseIsNotStarvationAndAnAlertOutlastsShortIdlePeriods() {
         run(Duration.ofSeconds(1), 60_000, 0, 0, 0, 0);
         assertThat(run(Duration.ofSeconds(11), 0, 0, 0, 0, 0)).isEmpty();
 

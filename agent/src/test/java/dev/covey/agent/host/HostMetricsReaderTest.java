@@ -43,7 +43,7 @@ final class HostMetricsReaderTest {
     }
 
     @Test
-    void thisMachineCanBeRead() throws IOException {
+    void metricsAreReadFromTheRealProcFileSystem() throws IOException {
         HostMetrics metrics = new HostMetricsReader(Path.of("/proc"), proc).read(SECOND);
         assertThat(metrics.memoryTotalBytes()).isGreaterThan(metrics.memoryUsedBytes());
         assertThat(metrics.diskTotalBytes()).isPositive();

@@ -18,7 +18,7 @@ final class SocketDiagTest {
 
     @ParameterizedTest
     @CsvSource({"0.0.0.0,127.0.0.1", "::,127.0.0.1", "::,::1", "127.0.0.1,127.0.0.1"})
-    void exactlyTheNamedConnectionEnds(String listen, String dial) throws IOException {
+    void onlyTheGivenConnectionIsDestroyed(String listen, String dial) throws IOException {
         try (ServerSocket server = new ServerSocket(0, 8, InetAddress.getByName(listen));
                 Socket one = new Socket(dial, server.getLocalPort());
                 Socket oneHere = server.accept();

@@ -83,7 +83,7 @@ final class InstanceLoadSamplerTest {
 
     @ParameterizedTest
     @CsvSource({"R, 1", "S, 0.09"})
-    void withoutPressurePerGroupThatOfTheMachineCountsWhileThreadsAreRunnable(String state, double demand)
+    void withoutCgroupPressureHostPressureCountsWhileThreadsAreRunnable(String state, double demand)
             throws IOException {
         groupOfVersionOne(7);
         write("7/task/7/stat", "7 (odd) R name) " + state + " 1");
@@ -97,7 +97,7 @@ final class InstanceLoadSamplerTest {
     }
 
     @Test
-    void onlyAStandingQueueOfARealSocketIsReported() throws IOException {
+    void onlyAPersistentAcceptQueueIsReported() throws IOException {
         groupOfVersionOne(ProcessHandle.current().pid());
         try (ServerSocket server = new ServerSocket(0, 9, InetAddress.getLoopbackAddress());
                 Socket _ = new Socket(server.getInetAddress(), server.getLocalPort())) {

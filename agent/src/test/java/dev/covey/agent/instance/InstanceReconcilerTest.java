@@ -215,7 +215,7 @@ final class InstanceReconcilerTest {
     }
 
     @Test
-    void oneIsMadeWhenItsImageIsThereAndFollowsWhatIsWanted() {
+    void anInstanceIsCreatedOnceItsImageArrivesAndFollowsTheDesiredState() {
         want(item(true));
         assertThat(step()).isEqualTo("preparing");
         engine.delivered = true;
@@ -229,7 +229,7 @@ final class InstanceReconcilerTest {
     }
 
     @Test
-    void whatIsToBeStartedAnewIsStoppedFirst() throws InstanceException {
+    void aRestartStopsTheInstanceFirstAndIsRefusedForAStoppedOne() throws InstanceException {
         engine.delivered = true;
         want(item(true));
         step();
@@ -244,7 +244,7 @@ final class InstanceReconcilerTest {
     }
 
     @Test
-    void whoWritesTooMuchIsStoppedForAWhile() {
+    void anInstanceOverItsDiskQuotaIsStoppedTemporarily() {
         engine.delivered = true;
         Item item = item(true);
         want(item.toBuilder()
@@ -263,7 +263,7 @@ final class InstanceReconcilerTest {
     }
 
     @Test
-    void whatEndsIsStartedAgainEverMoreSlowly() {
+    void aCrashingInstanceIsRestartedWithBackoff() {
         engine.delivered = true;
         want(item(true));
         step();
@@ -280,7 +280,7 @@ final class InstanceReconcilerTest {
     }
 
     @Test
-    void aDiskIsDeletedOnlyIfTheMastersHaveLongNotNamedIt() {
+    void anUnassignedInstanceIsDeletedOnlyAfterAGracePeriodWhileConnected() {
         engine.delivered = true;
         want(item(true));
         step();
@@ -307,7 +307,7 @@ final class InstanceReconcilerTest {
     }
 
     @Test
-    void whatARestoredClusterHasForgottenIsLeftAndTold() {
+    void anInstanceUnknownToARestoredClusterIsKeptWithAWarning() {
         engine.delivered = true;
         want(item(true));
         step();
@@ -329,7 +329,7 @@ final class InstanceReconcilerTest {
     }
 
     @Test
-    void whatMastersCannotTellIsLeftAsItIs() {
+    void anAssignmentWithAnErrorLeavesTheInstanceRunning() {
         engine.delivered = true;
         want(item(true));
         step();
@@ -367,7 +367,7 @@ final class InstanceReconcilerTest {
     }
 
     @Test
-    void aSourceThatHasHandedOverStartsNothingUntilItHearsOfTheAbort() throws InstanceException {
+    void aSourceThatHasHandedOverStartsNothingUntilTheMigrationIsAborted() throws InstanceException {
         engine.delivered = true;
         engine.containers.put("a", new InstanceEngine.Container("c", false, 0));
         marks.set(migrating(2, MigrationItem.Phase.COPYING).getInstance(), InstanceMarks.Mark.SENT);
@@ -473,7 +473,7 @@ final class InstanceReconcilerTest {
     }
 
     @Test
-    void anEngineThatFailsIsSaidOfEachInstance() {
+    void anEngineFailureIsReportedOnTheInstance() {
         want(item(true));
         engine.trouble = "Podman is ill.";
         assertThat(step()).isEqualTo("failed");
@@ -497,7 +497,7 @@ final class InstanceReconcilerTest {
     }
 
     @Test
-    void withoutALeashNoSingletonRuns() {
+    void noSingletonRunsWithoutAWatchdog() {
         engine.delivered = true;
         want(singleton());
         step();

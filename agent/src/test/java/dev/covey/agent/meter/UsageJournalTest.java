@@ -24,7 +24,7 @@ final class UsageJournalTest {
     Path directory;
 
     @Test
-    void onlyWhatCountersGrewByIsCounted() throws IOException {
+    void onlyCounterIncreasesAreCounted() throws IOException {
         try (UsageJournal journal = open()) {
             journal.count(reading("a", 1, 10, 100));
             journal.seal();
@@ -38,7 +38,7 @@ final class UsageJournalTest {
     }
 
     @Test
-    void batchesSurviveARestartUnchangedAndCountingGoesOnWithALivingCore() throws IOException {
+    void batchesSurviveARestartAndCountingContinuesOnTheSameCore() throws IOException {
         try (UsageJournal journal = open()) {
             journal.count(reading("a", 1, 10, 100));
             journal.seal();
@@ -95,7 +95,7 @@ final class UsageJournalTest {
     }
 
     @Test
-    void withoutMastersBytesAreAddedUpInsteadOfPilingUpBatches() throws IOException {
+    void withoutMastersUsageAccumulatesInABoundedNumberOfBatches() throws IOException {
         try (UsageJournal journal = open()) {
             Map<Long, Bytes> counters = new HashMap<>();
             for (int second = 1; second <= 200; second++) {
@@ -133,7 +133,7 @@ final class UsageJournalTest {
     }
 
     @Test
-    void aJournalThatWasLostAsAWholeGoesOnBehindWhatMastersKnow() throws IOException {
+    void aLostJournalResumesAfterTheLastCommittedBatch() throws IOException {
         try (UsageJournal journal = open()) {
             journal.committed(mark("a", 9));
             journal.count(reading("a", 1, 500, 0));
@@ -144,7 +144,7 @@ final class UsageJournalTest {
     }
 
     @Test
-    void cutAtAnyByteNothingIsCountedTwiceAndNothingThatWasCountedIsLost() throws IOException {
+    void truncationAtAnyByteNeitherDuplicatesNorLosesUsage() throws IOException {
         try (UsageJournal journal = open()) {
             journal.count(reading("a", 1, 10, 0));
             journal.seal();

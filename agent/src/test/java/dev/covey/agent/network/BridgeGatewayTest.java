@@ -35,7 +35,7 @@ final class BridgeGatewayTest {
     }
 
     @Test
-    void keepsItsHardwareAddressWhateverIsPluggedIn() throws Exception {
+    void theBridgeKeepsItsMacAddressWhenAPortIsAdded() throws Exception {
         assertThat(new BridgeGateway(InetAddress.getByName(ADDRESS), PROGRAMS).pinMacAddress())
                 .isTrue();
 
@@ -45,7 +45,7 @@ final class BridgeGatewayTest {
     }
 
     @Test
-    void hasNothingToKeepOnAnotherMachine() throws Exception {
+    void pinningSucceedsIfTheGatewayIsNotOnThisMachine() throws Exception {
         assertThat(new BridgeGateway(InetAddress.getByName("192.0.2.1"), PROGRAMS).pinMacAddress())
                 .isTrue();
     }

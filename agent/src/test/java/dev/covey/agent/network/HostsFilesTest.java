@@ -34,7 +34,7 @@ final class HostsFilesTest {
     }
 
     @Test
-    void whoComesLaterIsInTheFileThatContainersHave() throws Exception {
+    void theHostsFileIsUpdatedInPlace() throws Exception {
         settle("db");
         Path file = files.file(BRIDGE);
         assertThat(file).content().contains("127.0.0.1 localhost").endsWith("10.200.0.0 db\n");
@@ -49,12 +49,12 @@ final class HostsFilesTest {
     }
 
     @Test
-    void programsThatAreNotRootCanReadIt() throws Exception {
+    void theHostsFileIsWorldReadable() throws Exception {
         assertThat(Files.getPosixFilePermissions(files.file(BRIDGE))).contains(PosixFilePermission.OTHERS_READ);
     }
 
     @Test
-    void itGoesWithTheNetwork() throws Exception {
+    void theHostsFileIsDeletedWithItsNetwork() throws Exception {
         Path file = files.file(BRIDGE);
         files.forget(BRIDGE);
         settle("db");

@@ -31,7 +31,7 @@ final class NetworkReconcilerTest {
     }
 
     @Test
-    void withoutTunnelsInstancesOfOneWorkerStillKnowEachOther(@TempDir Path directory) throws Exception {
+    void withoutTunnelsInstancesOnOneWorkerStillResolveEachOther(@TempDir Path directory) throws Exception {
         DesiredState desired = new DesiredState();
         assertThat(desired.acceptEpoch(new Epoch(1, 1))).isTrue();
         SegmentItem.Builder segment = SegmentItem.newBuilder()

@@ -63,7 +63,7 @@ final class MasterConnectorTest {
     }
 
     @Test
-    void registersWithTheActiveMasterAndTakesUpAFullSetInChunks() {
+    void theAgentRegistersWithTheActiveMasterAndAppliesAChunkedFullSet() {
         masters.script("m1", welcoming(1, 1));
         pass(Duration.ofMillis(10));
         FakeMasters.Caller m1 = masters.caller("m1");
@@ -81,7 +81,7 @@ final class MasterConnectorTest {
     }
 
     @Test
-    void aDeltaThatDoesNotFitIsAnsweredByOneRequestForTheFullSet() {
+    void deltasWithAWrongBaseCauseOneRequestForTheFullSet() {
         masters.script("m1", welcoming(1, 1));
         pass(Duration.ofMillis(10));
         FakeMasters.Caller m1 = masters.caller("m1");
@@ -99,7 +99,7 @@ final class MasterConnectorTest {
     }
 
     @Test
-    void aDeltaWhoseResultIsNotWhatItSaysChangesNothing() {
+    void aDeltaWithAWrongResultHashChangesNothing() {
         masters.script("m1", welcoming(1, 1));
         pass(Duration.ofMillis(10));
         FakeMasters.Caller m1 = masters.caller("m1");
@@ -110,7 +110,7 @@ final class MasterConnectorTest {
     }
 
     @Test
-    void aBlackHoleIsNoticedAndAnotherMasterAsked() {
+    void anUnresponsiveMasterIsSkippedForTheNextOne() {
         masters.script("m2", welcoming(1, 2));
         pass(Duration.ofSeconds(3));
         assertThat(masters.dialled).containsExactly("m1", "m2");
@@ -118,7 +118,7 @@ final class MasterConnectorTest {
     }
 
     @Test
-    void aMasterThatFallsSilentIsLeftWithinThreeSecondsAndAskedLast() {
+    void aMasterThatStopsRespondingIsLeftWithinThreeSecondsAndTriedLast() {
         masters.script("m1", welcoming(1, 1));
         masters.script("m2", welcoming(1, 2));
         pass(Duration.ofSeconds(20));
@@ -149,7 +149,7 @@ final class MasterConnectorTest {
     }
 
     @Test
-    void aStandbySaysWhoIsActiveAndThatOneIsDialledAtOnce() {
+    void aStandbyRedirectsTheAgentToTheActiveMasterAtOnce() {
         masters.script("m1", FakeMasters.standby(() -> FakeMasters.list(2, "m9", "m1")));
         masters.script("m9", welcoming(1, 3));
         pass(Duration.ofMillis(10));
@@ -159,7 +159,7 @@ final class MasterConnectorTest {
     }
 
     @Test
-    void aNewerListThatNamesTheSameSendsNobodyRoundInCircles() {
+    void newerListsWithTheSameActiveMasterCauseNoRedirectLoop() {
         AtomicLong revision = new AtomicLong(1);
         masters.hangUp("m1");
         for (String master : List.of("m2", "m3")) {
@@ -184,7 +184,7 @@ final class MasterConnectorTest {
     }
 
     @Test
-    void aRemovedNodeStopsForEverAndForgetsWhatItServed() {
+    void aRemovedNodeStopsPermanentlyAndClearsItsAssignments() {
         assertThat(desired.change(List.of(user(1)), List.of(), SetHash.EMPTY, hash(user(1))))
                 .isTrue();
         masters.script(
@@ -201,7 +201,7 @@ final class MasterConnectorTest {
     }
 
     @Test
-    void whenNobodyAnswersRoundsBecomeRare() {
+    void reconnectsBackOffWhileNoMasterResponds() {
         masters.hangUp("m1", "m2", "m3");
         pass(Duration.ofSeconds(10));
         int early = masters.dialled.size();
@@ -214,7 +214,7 @@ final class MasterConnectorTest {
     }
 
     @Test
-    void aReportIsRepeatedUntilItIsSeenAndAgainInANewSession() {
+    void aReportIsResentUntilAcknowledgedAndAgainInANewSession() {
         masters.script("m1", welcoming(1, 1));
         report.warnings("test", List.of("something"));
         pass(Duration.ofMillis(10));
@@ -386,7 +386,7 @@ final class MasterConnectorTest {
     }
 
     @Test
-    void anAgentThatWasPausedDoesNotBlameItsMaster() {
+    void anAgentThatWasPausedKeepsItsSession() {
         masters.script("m1", welcoming(1, 1));
         pass(Duration.ofSeconds(3));
 

@@ -85,7 +85,7 @@ final class RoleAssignmentListenerTest {
     }
 
     @Test
-    void whoIsToBeAMasterAsksForTheKeysOfOneUntilItHasThem() {
+    void aFutureMasterRequestsTheMasterKeysUntilItHasThem() {
         masters.script("m1", RoleAssignmentListenerTest::welcome);
         MasterConnector connector = session();
         pass(connector, Duration.ofSeconds(1));
@@ -108,7 +108,7 @@ final class RoleAssignmentListenerTest {
     }
 
     @Test
-    void whatDoesNotStandOnWhatIsBelievedIsRenewedAtOnceAndShown() {
+    void aKeyReplacementRenewsTheCertificateAtOnceAndIsReported() {
         masters.script("m1", RoleAssignmentListenerTest::welcome);
         MasterConnector connector = session();
         pass(connector, Duration.ofSeconds(1));
@@ -128,14 +128,14 @@ final class RoleAssignmentListenerTest {
     }
 
     @Test
-    void anOfficeBeforeTheWelcomeEndsTheSession() {
+    void aRoleAssignmentBeforeTheWelcomeIsNotApplied() {
         masters.script("m1", (caller, _) -> caller.say(toBeAMaster()));
         pass(session(), Duration.ofSeconds(1));
         assertThat(offices).isEmpty();
     }
 
     @Test
-    void aRefusedCopyKeepsTheReasonAndStaysAway() {
+    void aNodeRefusedAsADuplicateKeepsTheReasonAndDoesNotReconnect() {
         Refused.Builder refused =
                 Refused.newBuilder().setCode(RefusalCodes.DUPLICATE_NODE).setMessage("A copy.");
         masters.script("m1", (caller, _) -> caller.say(FromMaster.newBuilder().setRefused(refused)));

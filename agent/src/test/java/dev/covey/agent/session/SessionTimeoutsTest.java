@@ -10,7 +10,7 @@ final class SessionTimeoutsTest {
     private final SessionTimeouts timeouts = new SessionTimeouts(() -> starved);
 
     @Test
-    void onlyAMasterThatMissedItsWelcomeGetsLonger() {
+    void theWelcomeTimeoutGrowsOnlyForTheMasterThatMissedIt() {
         timeouts.missedWelcome("m1");
         assertThat(timeouts.welcome("m1", 0)).hasSeconds(5);
         assertThat(timeouts.welcome("m2", 0)).hasMillis(2_500);

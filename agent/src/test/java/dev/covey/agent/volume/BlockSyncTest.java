@@ -125,7 +125,7 @@ final class BlockSyncTest {
     }
 
     @Test
-    void aBlockThatIsStoredWronglyFailsTheChecksum() throws IOException {
+    void aCorruptedBlockFailsTheChecksum() throws IOException {
         Path source = disk("source", 3);
         try (FileChannel base = FileChannel.open(disk("target"))) {
             Receiver faulty = channel ->

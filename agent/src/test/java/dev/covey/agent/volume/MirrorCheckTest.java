@@ -75,7 +75,7 @@ final class MirrorCheckTest {
     }
 
     @Test
-    void writesThatArriveLateAreNoDifference() throws IOException {
+    void lateWritesDoNotCountAsAMismatch() throws IOException {
         for (long offset = 0; offset < SIZE; offset += DiskFiles.BLOCK_BYTES) {
             write(disk, offset, "new");
         }

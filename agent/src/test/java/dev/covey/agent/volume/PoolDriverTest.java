@@ -31,7 +31,7 @@ final class PoolDriverTest {
     }
 
     @Test
-    void everyDriverOfTheMastersHasABackend() {
+    void everyPoolDriverHasABackend() {
         for (PoolSpec.Driver driver : PoolSpec.Driver.values()) {
             assertThat(open(EnumNames.of(driver), "a/b")).isNotNull();
         }

@@ -24,17 +24,17 @@ final class StorageGuestTest {
     }
 
     @Test
-    void lvmThin() throws IOException {
+    void lvmThinPassesTheConformanceSuite() throws IOException {
         passes(LvmThinConformance.class);
     }
 
     @Test
-    void zfs() throws IOException {
+    void zfsPassesTheConformanceSuite() throws IOException {
         passes(ZfsConformance.class);
     }
 
     @Test
-    void nfs() throws IOException {
+    void nfsPassesTheConformanceSuite() throws IOException {
         passes(NfsConformance.class);
     }
 

@@ -146,7 +146,7 @@ abstract class VolumeBackendConformance {
     }
 
     @Test
-    void aNewDiskHasItsSizeAndNothingOfADeletedOne() throws IOException {
+    void aNewDiskHasTheRequestedSizeAndNoDataOfADeletedOne() throws IOException {
         VolumeBackend backend = backend();
         backend.create(copy, SIZE, disk -> write(disk, "secret".repeat(100_000)));
         backend.delete(copy);
@@ -170,7 +170,7 @@ abstract class VolumeBackendConformance {
     }
 
     @Test
-    void whatACrashLeftIsReplacedOrDeleted() throws IOException {
+    void aPartialDiskLeftByACrashIsReplacedOrDeleted() throws IOException {
         VolumeBackend.Content crashing = disk -> {
             write(disk, "half of it");
             throw new IllegalStateException("crash");
@@ -296,7 +296,7 @@ abstract class VolumeBackendConformance {
     }
 
     @Test
-    void thePoolGetsFullerWithItsData() throws IOException {
+    void poolUsageGrowsWithWrittenData() throws IOException {
         int before = backend().usedPercent();
 
         backend()

@@ -38,13 +38,13 @@ final class FreezeGuardTest {
     }
 
     @Test
-    void theAgentThawsByItself() throws IOException {
+    void closingTheGuardLeavesThawingToTheAgent() throws IOException {
         start("true").close();
         assertThat(frozen).exists();
     }
 
     @Test
-    void silenceEndsTheFreezeAndFailsTheSnapshot() throws IOException {
+    void aMissingAgentHeartbeatEndsTheFreezeAndFailsTheSnapshot() throws IOException {
         FreezeGuard guard = start("true");
         assertThat(frozen).exists();
         tasks.close();

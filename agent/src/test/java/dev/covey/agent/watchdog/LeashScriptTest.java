@@ -99,7 +99,7 @@ final class LeashScriptTest {
     }
 
     @Test
-    void whatIsNotFedIsAskedToEndAndThenKilled() throws IOException {
+    void aContainerWithAnExpiredLeaseIsTerminatedAndThenKilled() throws IOException {
         Process polite = contained("libpod-" + ONE + ".scope", "sleep", "600");
         Process conmon = contained("libpod-conmon-" + ONE + ".scope", "sleep", "600");
         Process stubborn =
@@ -119,7 +119,7 @@ final class LeashScriptTest {
     }
 
     @Test
-    void whatStartsTooLateIsKilledAsWell() throws IOException {
+    void aContainerThatStartsAfterItsLeaseExpiredIsKilled() throws IOException {
         now("200.00");
         replace("leash/feed", "1\n" + line(ONE));
         leash();
@@ -127,7 +127,7 @@ final class LeashScriptTest {
     }
 
     @Test
-    void whoEndsTheLeashEndsWhatItHolds() throws IOException {
+    void terminatingTheWatchdogStopsItsContainers() throws IOException {
         Process held = contained("libpod-" + ONE + ".scope", "sleep", "600");
         replace("leash/feed", "1\n" + line(ONE));
         leash().destroy();
@@ -135,7 +135,7 @@ final class LeashScriptTest {
     }
 
     @Test
-    void itGoesWhenThereIsNothingToHold() throws IOException {
+    void theWatchdogExitsWhenNothingIsLeftToWatch() throws IOException {
         replace("leash/feed", "1\n" + line(ONE));
         Process leash = leash();
         Files.delete(root.resolve("leash/feed"));
@@ -144,7 +144,7 @@ final class LeashScriptTest {
     }
 
     @Test
-    void itGoesWithItsNodeAndEndsWhatThatLeft() throws IOException {
+    void removingTheNodeStopsTheWatchdogAndItsContainers() throws IOException {
         Process held = contained("libpod-" + ONE + ".scope", "sleep", "600");
         replace("leash/feed", "1\n" + line(ONE));
         Process leash = leash();

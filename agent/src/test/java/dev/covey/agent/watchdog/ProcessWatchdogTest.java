@@ -40,7 +40,7 @@ final class ProcessWatchdogTest {
     }
 
     @Test
-    void itRunsWhileItHoldsSomethingAndOutlivesTheAgent() throws IOException {
+    void theWatchdogRunsWhileItWatchesAContainerAndOutlivesTheAgent() throws IOException {
         ProcessWatchdog leash = leash(ProcessWatchdog.DETACHED);
         assertThat(process()).isEmpty();
         leash.watch("a", CONTAINER);
@@ -59,7 +59,7 @@ final class ProcessWatchdogTest {
     }
 
     @Test
-    void oneThatDiedIsStartedAgainWithinASecondOrTwo() throws IOException {
+    void aKilledWatchdogIsRestarted() throws IOException {
         ProcessWatchdog leash = leash(ProcessWatchdog.DETACHED);
         leash.watch("a", CONTAINER);
         assertThat(process().orElseThrow().destroyForcibly()).isTrue();
@@ -73,7 +73,7 @@ final class ProcessWatchdogTest {
     }
 
     @Test
-    void withoutItsProcessNothingIsHeld() throws IOException {
+    void watchingFailsIfTheWatchdogDoesNotRun() throws IOException {
         assertThatThrownBy(() -> leash(List.of("true")).watch("a", CONTAINER))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("is not running");

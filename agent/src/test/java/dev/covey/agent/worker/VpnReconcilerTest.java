@@ -40,7 +40,7 @@ final class VpnReconcilerTest {
     }
 
     @Test
-    void usersComeInWhereTheirRoutesLead() {
+    void usersAreAdmittedOnlyToTheInboundsOfTheirRoutes() {
         want(inbound("a", 443, "r1"), inbound("b", 444, "r2"), inbound("c", 445, ""));
         want(user(1), user(2, "r1"), user(3, "r2", "r9"));
         step();
@@ -67,7 +67,7 @@ final class VpnReconcilerTest {
     }
 
     @Test
-    void oneChangedUserIsOneCallAndNobodyElseIsTouched() {
+    void changingOneUserMakesOneDriverCallAndTouchesNoOtherUser() {
         want(inbound("a", 443, "r1"), user(1), user(2, "r1"));
         step();
         vpn.takeCalls();
@@ -85,7 +85,7 @@ final class VpnReconcilerTest {
     }
 
     @Test
-    void aNewCredentialCutsTheOldOneBeforeItComesIn() {
+    void anOldCredentialIsRemovedBeforeTheNewOneIsAdded() {
         want(inbound("a", 443, ""), user(1));
         step();
         vpn.takeCalls();
@@ -96,7 +96,7 @@ final class VpnReconcilerTest {
     }
 
     @Test
-    void whoLosesAccessWithAReplacementOfTheInboundIsCutFirst() {
+    void usersWhoLoseAccessAreRemovedBeforeTheInboundIsReplaced() {
         want(inbound("a", 443, "r1"), user(1, "r1"), user(2, "r2"));
         step();
         vpn.takeCalls();
@@ -106,7 +106,7 @@ final class VpnReconcilerTest {
     }
 
     @Test
-    void expiryIsKeptByClusterTimeWithoutMasters() {
+    void expiryIsEnforcedByClusterTimeWithoutMasters() {
         want(inbound("a", 443, ""), expiring(1, DAWN + 60_000), expiring(2, DAWN - 1), user(3));
         Duration sleep = step();
         assertThat(vpn.of("a")).containsOnlyKeys(1L, 3L);
@@ -125,7 +125,7 @@ final class VpnReconcilerTest {
     }
 
     @Test
-    void whoWasTakenForExpiredByAWrongEstimateComesBackWhenAMasterCorrectsIt() {
+    void aUserExpiredByAWrongTimeEstimateReturnsAfterSynchronization() {
         want(inbound("a", 443, ""), expiring(1, DAWN + 60_000));
         clock.advance(Duration.ofMinutes(2));
         step();
@@ -149,7 +149,7 @@ final class VpnReconcilerTest {
     }
 
     @Test
-    void aNewCoreGetsEverythingAgain() {
+    void aRestartedCoreGetsAllInboundsAndUsersAgain() {
         want(inbound("a", 443, ""), user(1), user(2));
         step();
         vpn.takeCalls();
@@ -159,7 +159,7 @@ final class VpnReconcilerTest {
     }
 
     @Test
-    void aCoreThatServesAlreadyIsOnlyGivenTheDifference() {
+    void aRunningCoreGetsOnlyTheDifference() {
         want(inbound("a", 443, ""), user(1), user(2));
         step();
         vpn.of("a").remove(2L);
@@ -183,7 +183,7 @@ final class VpnReconcilerTest {
     }
 
     @Test
-    void withoutACoreEveryInboundSaysWhy() {
+    void withoutACoreEveryInboundFailsWithTheReason() {
         want(inbound("a", 443, ""), user(1));
         vpn.miss("There is no core. Install one.");
         assertThat(step()).isLessThan(Duration.ofSeconds(1));
@@ -192,7 +192,7 @@ final class VpnReconcilerTest {
     }
 
     @Test
-    void whatTheCoreCannotHonourNeverReachesIt() {
+    void anInvalidInboundFailsWithoutReachingTheCore() {
         want(
                 Item.newBuilder(inbound("a", 443, ""))
                         .setInbound(inboundItem("a", 443, "").setProtocol("carrierPigeon"))
@@ -209,7 +209,7 @@ final class VpnReconcilerTest {
     }
 
     @Test
-    void aFailureIsTriedAgainEverMoreSlowlyAndDoesNotHoldUpOthers() {
+    void aFailedInboundIsRetriedWithBackoffAndBlocksNoOther() {
         vpn.takenPorts.add(443);
         want(inbound("a", 443, ""), inbound("b", 444, ""), user(1));
         step();
@@ -239,7 +239,7 @@ final class VpnReconcilerTest {
     }
 
     @Test
-    void aDiskThatFailsIsToldAndDoesNotStopTheWork() {
+    void aDiskFailureRaisesAWarningAndUsersAreStillServed() {
         store.failing = true;
         want(inbound("a", 443, ""), user(1));
         step();

@@ -32,7 +32,7 @@ final class ExitCodeTest {
 
     @ParameterizedTest
     @MethodSource("problems")
-    void eachProblemEndsTheProgramWithItsNumber(Problem problem, int exit) {
+    void eachProblemMapsToItsExitCode(Problem problem, int exit) {
         assertThat(ExitCode.of(problem).number()).isEqualTo(exit);
     }
 }

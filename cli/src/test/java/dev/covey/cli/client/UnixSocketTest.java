@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class UnixSocketTest {
 
     @Test
-    void aFrozenServerBlocksNeitherReadsNorWritesForEver(@TempDir Path directory) throws IOException {
+    void readsAndWritesTimeOutOnAFrozenServer(@TempDir Path directory) throws IOException {
         Path path = directory.resolve("api.sock");
         try (ServerSocketChannel _ =
                         ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(UnixDomainSocketAddress.of(path));

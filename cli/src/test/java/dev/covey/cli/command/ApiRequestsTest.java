@@ -15,7 +15,7 @@ final class ApiRequestsTest {
     private static final InstantSource AT = InstantSource.fixed(Instant.parse("2030-01-01T00:00:00Z"));
 
     @Test
-    void sizesAndTimesReadAsPeopleWriteThem() {
+    void humanReadableSizesAndTimesAreParsed() {
         assertThat(ApiRequests.size("10GB")).isEqualTo(10_000_000_000L);
         assertThat(ApiRequests.size("1.5t")).isEqualTo(1_500_000_000_000L);
         assertThat(ApiRequests.size("10G")).isEqualTo(ApiRequests.size("10 GB"));
@@ -28,7 +28,7 @@ final class ApiRequestsTest {
     }
 
     @Test
-    void whatCannotBeReadIsRefused() {
+    void malformedSizesAndTimesAreRefused() {
         for (String bad : List.of("", "-1", "1X", "10 potatoes", "5iB", "1e9", "99999999999999999999G")) {
             assertThatThrownBy(() -> ApiRequests.size(bad)).isInstanceOf(RuntimeException.class);
             assertThatThrownBy(() -> ApiRequests.parseDuration(bad)).isInstanceOf(CliException.class);
@@ -37,7 +37,7 @@ final class ApiRequestsTest {
     }
 
     @Test
-    void aNameCannotLeaveItsPlaceInThePath() {
+    void aNameIsEscapedInThePath() {
         assertThat(ApiRequests.of("users", "../admins?x")).endsWith("/users/..%2Fadmins%3Fx");
     }
 }

@@ -27,7 +27,7 @@ final class TextTableTest {
     }
 
     @Test
-    void columnsLineUpInEveryScript() {
+    void columnsLineUpWithWideAndCombiningCharacters() {
         var items = Stream.of("🇩🇪", "👩\u200d👩\u200d👧", "東", "e\u0301x", "a\u200cb")
                 .map(name -> (JsonNode) Json.object().put("name", name))
                 .toList();
@@ -37,7 +37,7 @@ final class TextTableTest {
     }
 
     @Test
-    void yamlQuotesWhatItMust() {
+    void yamlQuotesStringsWhereNeeded() {
         var tree = Json.readTree(Json.utf8("{\"a\":{\"b\":[1,{\"c\":\"x: y\"}],\"d\":[]}}"));
         assertThat(String.join("\n", YamlWriter.lines(tree))).isEqualTo("""
                         a:

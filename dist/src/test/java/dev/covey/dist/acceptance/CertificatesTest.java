@@ -28,7 +28,7 @@ final class CertificatesTest {
     private static final String DATA = "/var/lib/covey";
 
     @Test
-    void allIsReplacedWhileEverythingGoesOn() {
+    void certificatesAreRotatedWithoutAnOutage() {
         SharedCluster.borrow(cluster -> new Told(cluster).tell());
     }
 

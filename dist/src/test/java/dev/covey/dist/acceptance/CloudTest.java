@@ -29,7 +29,7 @@ import tools.jackson.databind.JsonNode;
 final class CloudTest {
 
     @Test
-    void aClusterLivesInACloudAndLeavesNothingBehind(@TempDir Path folder) {
+    void anElasticClusterRunsInACloudAndLeavesNothingBehind(@TempDir Path folder) {
         assumeThat(System.getenv("OS_AUTH_URL")).as("a cloud's variables").isNotNull();
         try (LocalTestNode covey = new LocalTestNode(folder)) {
             covey.start("create lab --no-worker");
@@ -61,7 +61,7 @@ final class CloudTest {
     }
 
     @Test
-    void workersOfAVpnAreServersThatJoinByThemselves(@TempDir Path master, @TempDir Path worker) {
+    void cloudServersOfAVpnJoinAsWorkersAutomatically(@TempDir Path master, @TempDir Path worker) {
         assumeThat(System.getenv("OS_AUTH_URL")).as("a cloud's variables").isNotNull();
         try (LocalTestNode covey = new LocalTestNode(master);
                 LocalTestNode server = new LocalTestNode(worker)) {
@@ -85,7 +85,7 @@ final class CloudTest {
     }
 
     @Test
-    void deletingTheWholeClusterDeletesItsServers(@TempDir Path folder, @TempDir Path backups) throws IOException {
+    void deletingTheClusterDeletesItsCloudServers(@TempDir Path folder, @TempDir Path backups) throws IOException {
         assumeThat(System.getenv("OS_AUTH_URL")).as("a cloud's variables").isNotNull();
         Path passphrase = Files.writeString(backups.resolve("passphrase"), "an iron, often");
         try (LocalTestNode covey = new LocalTestNode(folder)) {

@@ -26,7 +26,7 @@ final class ConsoleInBrowserTest {
     private static final String ROOT_PASSWORD = "of-the-second-host";
 
     @Test
-    void aClusterIsRunInARealBrowser() {
+    void theConsoleManagesAClusterInARealBrowser() {
         BrowserStory story = new BrowserStory("console.spec.ts");
         TestMachines.play(machines -> assertThat(story.run(machines, cluster(machines)))
                 .as("exit code of Playwright")

@@ -20,7 +20,7 @@ final class DeposedMasterTest {
     private static final String ROUTES = "https://127.0.0.1:8443/v1/clusters/self/routes";
 
     @Test
-    void aMasterThatWasFrozenWritesNothingAndStandsBy() {
+    void aDeposedMasterWritesNothingAndBecomesAStandby() {
         SharedCluster.borrow(DeposedMasterTest::tell);
     }
 

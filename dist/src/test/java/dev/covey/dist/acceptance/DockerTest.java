@@ -16,7 +16,7 @@ final class DockerTest {
     private static final Duration SHORT = Duration.ofSeconds(20);
 
     @Test
-    void dockerRunsInstancesAsWell() {
+    void instancesRunOnDocker() {
         String engine = TestMachines.program("dockerd", "COVEY_DOCKERD");
         TestMachines.play(machines -> tell(machines, machines.host("one", 1), engine));
     }

@@ -35,7 +35,7 @@ final class DocumentedCommandsTest {
     private static final String END = "exit=";
 
     @Test
-    void everyBlockOfEveryDocumentSaysWhatItIs() throws IOException {
+    void everyCodeBlockDeclaresItsLanguage() throws IOException {
         for (Path document : documents()) {
             for (FencedCodeBlock fence : FencedCodeBlock.of(document)) {
                 assertThat(fence.language())

@@ -22,7 +22,7 @@ final class ElasticTest {
     private static final Duration SHORT = Duration.ofSeconds(20);
 
     @Test
-    void notOneRequestFailsWhateverBecomesOfItsInstances() {
+    void noRequestFailsWhileInstancesChangeOrFail() {
         TestMachines.needPodman();
         TestMachines.play(machines -> {
             new Story(machines).tell();

@@ -15,7 +15,7 @@ final class ElasticVpnTest {
     private static final String SITE = "10.77.0.20:443";
 
     @Test
-    void itsWorkersComeAndGoWhileUsersAreServed() {
+    void workersAreAddedAndRemovedWhileUsersAreServed() {
         TestMachines.needPodman();
         String app = TestMachines.program("sing-box", "COVEY_SING_BOX");
         TestMachines.play(machines -> new Town(machines).tell(app));

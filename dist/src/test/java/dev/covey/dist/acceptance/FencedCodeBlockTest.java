@@ -37,13 +37,13 @@ final class FencedCodeBlockTest {
     }
 
     @Test
-    void aMarkThatNobodyKnowsIsAnError() throws IOException {
+    void anUnknownMarkIsAnError() throws IOException {
         Path file = Files.writeString(directory.resolve("d.md"), "```sh skip\nx\n```\n");
         assertThatThrownBy(() -> FencedCodeBlock.of(file)).hasMessageContaining("skip");
     }
 
     @Test
-    void aShapeFitsOtherNumbersAndGaps() {
+    void anOutputPatternMatchesOtherNumbersAndEllipses() {
         assertThat(FencedCodeBlock.shape("State  Active 3")
                         .matcher("State     Active 17")
                         .find())

@@ -19,7 +19,7 @@ final class FleetOnHostsTest {
     private static final Duration SOON = Duration.ofMinutes(1);
 
     @Test
-    void aConsoleShowsALinkedAndABornClusterAndBothLiveWithoutIt() {
+    void aConsoleShowsALinkedAndAProvisionedClusterAndBothRunWithoutIt() {
         try (NamespaceLab lab = NamespaceLab.open()) {
             Story story = new Story(new TestMachines(lab));
             try {
@@ -31,7 +31,7 @@ final class FleetOnHostsTest {
     }
 
     @Test
-    void aLinkFindsAMasterAndACaThatCameWhileTheConsoleWasDown() {
+    void aLinkFindsAMasterAndACaAddedWhileTheConsoleWasDown() {
         TestMachines.play(machines -> new Story(machines).changeMastersBehindTheConsolesBack());
     }
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 final class FrozenDiskOnHostsTest {
 
     @Test
-    void theClusterCarriesOnAndNamesTheDisk() {
+    void theClusterKeepsWorkingAndReportsTheFrozenDisk() {
         TestMachines.play(machines -> {
             LabHost one = start(machines, "one", 1, "create lab");
             String master = "join " + machines.value(one, "join-info --role master");

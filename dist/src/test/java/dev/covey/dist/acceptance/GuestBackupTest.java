@@ -12,7 +12,7 @@ final class GuestBackupTest {
     static final String BOX_CONTENT = "cat /own /data/note; echo $WORD";
 
     @Test
-    void guestsThatWereDeletedByMistakeAreBackWithTheSameContent() {
+    void deletedGuestsAreRestoredWithTheSameContent() {
         TestMachines.play(machines -> {
             GuestLab lab = GuestLab.underSystemd(machines);
             createGuests(lab, "");

@@ -21,7 +21,7 @@ final class GuestFailoverTest {
                     + " /proc/uptime; sleep 0.1; done'";
 
     @Test
-    void itServesFromItsReplicaAndKeepsWhatTheLostWorkerHad() {
+    void aGuestFailsOverToItsReplicaAndTheLostWorkersDataIsKept() {
         TestMachines.play(machines -> {
             GuestLab lab = new GuestLab(machines, true);
             LabHost one = lab.workers("one").getFirst();

@@ -15,7 +15,7 @@ final class GuestOperationsTest {
     private static final String CHECKSUM = "busybox md5sum /data/big /big";
 
     @Test
-    void operationsSurviveTheirMaster() {
+    void operationsSurviveAChangeOfTheActiveMaster() {
         TestMachines.play(machines -> {
             GuestLab lab = new GuestLab(machines, false);
             List<LabHost> workers = lab.workers("one", "two");

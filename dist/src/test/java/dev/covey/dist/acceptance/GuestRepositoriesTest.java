@@ -15,7 +15,7 @@ final class GuestRepositoriesTest {
     private static final String PASS = " --passphrase-file /root/pass";
 
     @Test
-    void repositoriesOnAnotherNodeAndInABucketAreScheduledVerifiedAndOpenedAnew() {
+    void repositoriesOnAnotherNodeAndInABucketAreScheduledVerifiedAndReopened() {
         TestMachines.play(machines -> {
             GuestLab lab = new GuestLab(machines, true);
             LabHost other = lab.workers("other").getFirst();

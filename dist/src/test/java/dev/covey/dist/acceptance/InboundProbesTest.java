@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 final class InboundProbesTest {
 
     @Test
-    void whatCannotBeReachedIsNotOfferedUntilItIsBack() {
+    void anUnreachableInboundIsNotOfferedUntilItRecovers() {
         TestMachines.play(InboundProbesTest::run);
     }
 

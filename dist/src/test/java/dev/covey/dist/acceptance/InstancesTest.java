@@ -30,7 +30,7 @@ final class InstancesTest {
                     + " /proc/sys/kernel/random/uuid >/www/since; exec httpd -f -p 80 -h /www'";
 
     @Test
-    void guestsRunWhereThereIsRoomAndStayThere() {
+    void guestsArePlacedOnWorkersWithCapacityAndStayThere() {
         TestMachines.needPodman();
         TestMachines.play(machines -> {
             new Town(machines).tell();

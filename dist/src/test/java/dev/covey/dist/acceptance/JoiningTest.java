@@ -33,7 +33,7 @@ final class JoiningTest {
     private LabHost two;
 
     @Test
-    void aMachineJoinsOrSaysWhyNotAndLeavesNothing() {
+    void aJoinSucceedsOrFailsWithAReasonAndLeavesNothingBehind() {
         try (NamespaceLab lab = NamespaceLab.open()) {
             machines = new TestMachines(lab);
             one = machines.host("one", 1);

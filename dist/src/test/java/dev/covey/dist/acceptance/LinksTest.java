@@ -19,7 +19,7 @@ final class LinksTest {
     private static final int TRIES = 5;
 
     @Test
-    void aLinkThatDiesCostsNeitherAnElectionNorASession() {
+    void aLinkFailureCausesNoElectionAndDropsNoSession() {
         TestMachines.play(machines -> {
             Tale tale = new Tale(machines);
             tale.allLinksAnswer();

@@ -48,7 +48,7 @@ final class MasterChurnTest {
 
     @RepeatedTest(17)
     @Tag("long")
-    void hundredsOfSteps() {
+    void hundredsOfStepsEndWithALeaderAndLoseNothing() {
         churn();
     }
 

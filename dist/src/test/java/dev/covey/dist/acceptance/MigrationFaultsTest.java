@@ -49,7 +49,7 @@ final class MigrationFaultsTest {
     }
 
     @Test
-    void theGuestGoesOnAndNothingStaysLocked() {
+    void theGuestSurvivesMigrationFaultsAndNothingStaysLocked() {
         TestMachines.play(machines -> {
             GuestLab lab = new GuestLab(machines, false);
             Story story = new Story(lab, lab.workers("one", "two"));

@@ -39,7 +39,7 @@ final class OneMachineTest {
     }
 
     @Test
-    void whatStandsInTheWayIsSaidAndNothingIsLeft() {
+    void failedPreflightChecksAreReportedAndLeaveNothingBehind() {
         refused(
                 "openssl s_server -accept 8443 -nocert >/dev/null 2>&1 </dev/null & until ss -Hltn"
                         + " | grep -q :8443; do sleep 0.05; done;",
@@ -100,7 +100,7 @@ final class OneMachineTest {
     }
 
     @Test
-    void aServiceComesBackWhenItIsKilledAndGoesWhenItIsUninstalled() {
+    void theServiceRestartsWhenKilledAndIsRemovedByUninstall() {
         String first = host.run(SOON, covey + "up --service 2>&1");
         assertThat(first).contains("Client link", "not the subscription", "It runs in the background");
         assertThat(first.indexOf("vless://")).isLessThan(first.indexOf("/sub/"));
@@ -129,7 +129,7 @@ final class OneMachineTest {
     }
 
     @Test
-    void optionsOfALaterStartAreHeededOrRefusedAndAPastedLineLivesOn() {
+    void changedStartOptionsAreAppliedOrRefusedAndThePinnedKeyStaysValid() {
         host.run("echo 10.77.0.1 panel.test >> /etc/hosts");
         host.run(SOON, covey + "up --service --name home");
         String line = host.run(SOON, covey + "join-info -o json");
@@ -157,7 +157,7 @@ final class OneMachineTest {
     }
 
     @Test
-    void aFullDiskOrALostDatabaseIsSaidAtTheNextStartAndNothingIsLost() {
+    void aFullDiskOrAMissingDatabaseIsReportedAtStartAndNothingIsLost() {
         host.run("mount -t tmpfs -o size=400m small /mnt");
         String here = " --data-dir /mnt/covey";
         host.run(SOON, covey + "create full --service" + here);
@@ -180,7 +180,7 @@ final class OneMachineTest {
     }
 
     @Test
-    void aBoughtCertificateIsShownToEveryoneButTheClustersOwn() {
+    void aCustomCertificateIsServedToAllButTheClustersOwnClients() {
         host.run("echo 10.77.0.1 panel.test >> /etc/hosts; mkdir /root/t; cd /root/t; " + Certificates.authority());
         host.run("cd /root/t; " + Certificates.issue("one", "DNS:panel.test", "-days 9"));
         host.run("cd /root/t; " + Certificates.issue("two", "DNS:panel.test", "-days 9"));

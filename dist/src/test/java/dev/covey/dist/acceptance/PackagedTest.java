@@ -52,7 +52,7 @@ final class PackagedTest {
     }
 
     @Test
-    void bothRunWithNothingInstalledAndTheDebGoesWithoutATrace() {
+    void theTarballAndTheDebRunWithoutDependenciesAndTheDebUninstallsCleanly() {
         host.run(SOON, "mkdir /srv/any && tar -C /srv/any -xzf /srv/made/covey-linux-*.tar.gz");
         runs("/srv/any/covey/bin/covey ", "/srv/first");
 

@@ -44,7 +44,7 @@ final class PastedLineTest {
     private LabHost bare;
 
     @Test
-    void aBareServerJoinsByOnePastedLineAndIsBareAgainAfterUninstall() {
+    void aFreshServerJoinsWithOnePastedLineAndUninstallsCleanly() {
         try (NamespaceLab lab = NamespaceLab.open()) {
             RunningProcess node = startMaster(lab);
             bare = bareHost(lab);

@@ -19,7 +19,7 @@ final class PowerCutTest {
     private static final Duration YEAR = Duration.ofDays(365);
 
     @Test
-    void nodesSurviveAPowerCutAndAWrongClockExpiresNobodyForGood() {
+    void nodesSurviveAPowerCutAndAWrongClockExpiresNoUserPermanently() {
         TestMachines.play(machines -> {
             Scenario scenario = new Scenario(machines);
             scenario.thePowerFailsRightAfterCreateAndJoin();

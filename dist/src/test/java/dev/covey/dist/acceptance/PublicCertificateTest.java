@@ -20,7 +20,7 @@ final class PublicCertificateTest {
     private static final String SERVICE = "--directory acme://pebble/pebble:14000";
 
     @Test
-    void mastersShowWhatAnAcmeServiceIssues() {
+    void mastersServeTheCertificateThatAnAcmeServiceIssues() {
         String pebble = TestMachines.program("pebble", "COVEY_PEBBLE");
         TestMachines.play(machines -> {
             new Town(machines).tell(pebble);

@@ -21,7 +21,7 @@ final class QuorumRecoveryTest {
     private static final Duration SHORT = Duration.ofSeconds(20);
 
     @Test
-    void oneOfThreeMastersGoesOnAloneAndTheLostAreRefusedWithWhatOnlyTheyHave() {
+    void oneOfThreeMastersRecoversAloneAndTheOthersAreRefusedAndListTheirLostWrites() {
         TestMachines.play(machines -> {
             Tale tale = new Tale(machines);
             tale.twoDieWithAWriteOfTheirOwn();

@@ -23,7 +23,7 @@ final class ReaddressTest {
     private static final String AUTHORITIES = "/var/lib/covey/pki/authorities.crt";
 
     @Test
-    void aMasterGoesOnUnderAnotherAddressWithoutARestart() {
+    void aMasterChangesItsAddressWithoutARestart() {
         SharedCluster.consume(ReaddressTest::tell);
     }
 

@@ -18,7 +18,7 @@ final class RestoreTest {
     private static final String PASSPHRASE = "COVEY_BACKUP_PASSPHRASE='an iron, often' ";
 
     @Test
-    void anotherMachineTakesThePlaceOfTheLostMaster() {
+    void aBackupRestoresALostMasterOnAnotherMachine() {
         TestMachines.play(machines -> {
             tell(machines);
         });

@@ -34,7 +34,7 @@ final class SecretsTest {
     private static final String SSH_PASSWORD = "ssh-Secret-4711";
 
     @Test
-    void secretsStayWhereTheyBelong() {
+    void secretsDoNotLeak() {
         try (NamespaceLab lab = NamespaceLab.open()) {
             Story story = new Story(lab);
             try {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 final class SingletonTest {
 
     @Test
-    void theOldOneIsDeadBeforeTheNewOneStarts() {
+    void theOldSingletonStopsBeforeItsReplacementStarts() {
         TestMachines.needPodman();
         TestMachines.play(machines -> {
             new Story(machines).tell();

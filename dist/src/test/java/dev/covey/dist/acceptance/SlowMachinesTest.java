@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 final class SlowMachinesTest {
 
     @Test
-    void slowNodesJoinVoteAndAreNotLostUntilTheyAre() {
+    void slowNodesJoinAndVoteAndAreLostOnlyWhenPoweredOff() {
         TestMachines.play(machines -> {
             LabHost one = machines.host("one", 1, HostCondition.TENTH_OF_A_CORE);
             start(machines, one, "create lab");

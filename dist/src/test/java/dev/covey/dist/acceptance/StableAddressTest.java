@@ -32,7 +32,7 @@ final class StableAddressTest {
     private static final Path DOCUMENT = Path.of("../docs/servers.md");
 
     @Test
-    void whoeverComesByAStableAddressOutlivesTheActiveMaster() throws IOException {
+    void clientsOfAStableAddressSurviveTheLossOfTheActiveMaster() throws IOException {
         String balancing = documented("frontend covey");
         TestMachines.play(machines -> {
             new Village(machines).tell(balancing);

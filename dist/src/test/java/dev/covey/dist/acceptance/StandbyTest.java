@@ -19,7 +19,7 @@ final class StandbyTest {
     private static final Duration BOUND = Duration.ofMinutes(2);
 
     @Test
-    void anObserverGoesOnWithTheClusterAndGivesItBack() {
+    void anObserverTakesOverTheClusterAndFailsBack() {
         TestMachines.play(machines -> {
             Tale tale = new Tale(machines);
             tale.itFollowsAndNeverVotes();

@@ -31,7 +31,7 @@ final class UnjoinedMachineTest {
     private LabHost two;
 
     @Test
-    void aMachineWithoutAClusterJoinsOnItsPage() {
+    void anUnjoinedMachineJoinsThroughItsJoinPage() {
         try (NamespaceLab lab = NamespaceLab.open()) {
             machines = new TestMachines(lab);
             one = machines.host("one", 1);

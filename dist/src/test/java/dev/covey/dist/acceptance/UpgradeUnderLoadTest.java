@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 final class UpgradeUnderLoadTest {
     @Test
-    void nothingIsLostAndNothingIsCut(@TempDir Path folder) {
+    void anUpgradeUnderLoadLosesNothingAndDropsNoConnection(@TempDir Path folder) {
         TestMachines.needPodman();
         String previous = System.getenv("COVEY_PREVIOUS_PACKAGE");
         assertThat(previous).as("the package that './dev test --long' builds").isNotNull();

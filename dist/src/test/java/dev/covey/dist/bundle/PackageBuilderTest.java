@@ -50,7 +50,7 @@ final class PackageBuilderTest {
     }
 
     @Test
-    void aNewProgramIsPackedAnewAndTheOldFileGoes() throws IOException {
+    void aChangedProgramIsRepackedAndTheOldPackageDeleted() throws IOException {
         Path old = new PackageBuilder(home, folder).tarball().file();
         Files.writeString(home.resolve("lib/covey.jar"), "longer");
 
@@ -61,7 +61,7 @@ final class PackageBuilderTest {
     }
 
     @Test
-    void aFileThatWentAwayIsPackedAgain() throws IOException {
+    void aDeletedPackageIsRebuilt() throws IOException {
         PackageBuilder builder = new PackageBuilder(home, folder);
         Files.delete(builder.tarball().file());
 
@@ -69,7 +69,7 @@ final class PackageBuilderTest {
     }
 
     @Test
-    void whatThePackerSaysIsInTheRefusal() throws IOException {
+    void thePackersErrorOutputIsInTheProblem() throws IOException {
         packer("echo 'no space left' >&2; exit 1");
 
         assertThatThrownBy(() -> new PackageBuilder(home, folder).tarball())
@@ -78,7 +78,7 @@ final class PackageBuilderTest {
     }
 
     @Test
-    void whatIsUnderWayIsEndedWithAllItHasStarted() throws IOException {
+    void stoppingTheBuilderKillsThePackerAndItsChildren() throws IOException {
         Path running = home.resolve("running");
         packer("sleep 1000 & echo $! >'" + running + "'; wait");
         PackageBuilder builder = new PackageBuilder(home, folder);
@@ -118,7 +118,7 @@ final class PackageBuilderTest {
     }
 
     @Test
-    void aPackageForAnotherKindOfMachineIsServedWhenItIsPutThere() throws IOException {
+    void aPackageForAnotherArchitectureIsServedOnceProvided() throws IOException {
         PackageBuilder builder = new PackageBuilder(home, folder);
         PackageTarball own = builder.tarball();
         String other = own.architecture().equals("arm64") ? "amd64" : "arm64";

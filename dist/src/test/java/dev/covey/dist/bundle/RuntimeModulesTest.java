@@ -36,7 +36,7 @@ final class RuntimeModulesTest {
     }
 
     @Test
-    void everyModuleOfTheListIsOneOfJavas() throws IOException {
+    void everyListedModuleExistsInTheJdk() throws IOException {
         assertThat(listed()).allMatch(module -> JAVA.find(module).isPresent());
     }
 

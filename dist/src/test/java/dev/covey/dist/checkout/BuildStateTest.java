@@ -49,26 +49,26 @@ final class BuildStateTest {
     }
 
     @Test
-    void aChangeIsBuilt() throws IOException {
+    void aChangedFileTriggersABuild() throws IOException {
         Files.writeString(source, "class Main { int x; }");
         assertThat(ensureBuilt()).isEqualTo("built");
         assertThat(ensureBuilt()).isEmpty();
     }
 
     @Test
-    void aRemovedFileIsBuilt() throws IOException {
+    void aRemovedFileTriggersABuild() throws IOException {
         Files.delete(source);
         assertThat(ensureBuilt()).isEqualTo("built");
     }
 
     @Test
-    void theSameTextWithANewTimeIsNotBuilt() throws IOException {
+    void aNewTimestampAloneTriggersNoBuild() throws IOException {
         Files.writeString(source, "class Main {}");
         assertThat(ensureBuilt()).isEmpty();
     }
 
     @Test
-    void testCodeIsNoPartOfTheProgram() throws IOException {
+    void changedTestCodeTriggersNoBuild() throws IOException {
         Path test = root.resolve("dist/src/test/java/MainTest.java");
         Files.createDirectories(root.resolve("dist/src/test/java"));
         Files.writeString(test, "class MainTest {}");
@@ -76,7 +76,7 @@ final class BuildStateTest {
     }
 
     @Test
-    void aJavaThatWentAwayIsLookedForAgain() throws IOException {
+    void aMissingJdkTriggersABuild() throws IOException {
         Files.delete(root.resolve("jdk/bin/java"));
         assertThat(ensureBuilt()).isEqualTo("built");
     }

@@ -94,7 +94,7 @@ final class FetchTest {
     }
 
     @Test
-    void whatCannotBeHadIsSaidOnceAndNotTriedAgainAtOnce() {
+    void aFailedDownloadIsReportedOnceAndNotRetriedAtOnce() {
         String blocked = "xray_by_go() { return 1; }; find_xray() { return 1; }; ";
 
         BashRunner.Result first = tools(blocked + "COVEY_XRAY_URL='" + server.url("/none") + "' get_xray");

@@ -61,7 +61,7 @@ final class InstallTest {
     }
 
     @Test
-    void theProgramIsWarmedUnlessThatIsNotWanted() throws IOException {
+    void theProgramIsWarmedUpUnlessDisabled() throws IOException {
         install(script("one"), "status");
         assertThat(prefix.resolve("covey/warm")).exists();
 
@@ -71,7 +71,7 @@ final class InstallTest {
     }
 
     @Test
-    void whatIsThereIsNotFetchedAgain() throws IOException {
+    void anInstalledVersionIsNotDownloadedAgain() throws IOException {
         String script = script("one");
         install(script, "join", "a");
 
@@ -83,7 +83,7 @@ final class InstallTest {
     }
 
     @Test
-    void aNewVersionTakesThePlaceOfTheOldOne() throws IOException {
+    void aNewVersionReplacesTheOldOne() throws IOException {
         install(script("one"), "status");
 
         BashRunner.Result result = install(script("two"), "status");
@@ -95,7 +95,7 @@ final class InstallTest {
     }
 
     @Test
-    void aPackageThatWasChangedOnTheWayIsRefused() throws IOException {
+    void aPackageWithAWrongDigestIsRefused() throws IOException {
         String script = script("one");
         server.put(PACKAGE, new byte[] {1, 2, 3});
 
@@ -108,7 +108,7 @@ final class InstallTest {
     }
 
     @Test
-    void aPackageForAnotherKindOfMachineIsRefused() throws IOException {
+    void aMissingPackageForThisArchitectureIsReported() throws IOException {
         String script = script("one").replaceAll("digest_(...)64='.*'", "digest_$164=''");
 
         BashRunner.Result result = install(script, "join", "covey1-abc");
@@ -119,7 +119,7 @@ final class InstallTest {
     }
 
     @Test
-    void aCommandThatFailsAndLeavesNoNodeLeavesNoProgram() throws IOException {
+    void aFailedCommandRemovesTheProgramUnlessANodeExists() throws IOException {
         Path data = Files.createDirectory(work.resolve("data"));
         String script = script("one", "echo refused >&2; exit 5");
 
@@ -137,7 +137,7 @@ final class InstallTest {
     }
 
     @Test
-    void aCommandThatFailsLeavesTheProgramThatWasThereBefore() throws IOException {
+    void aFailedCommandKeepsAnExistingInstallation() throws IOException {
         install(script("one"), "status");
 
         install(script("two", "exit 1"), "status", "--data-dir", work.toString());
@@ -146,7 +146,7 @@ final class InstallTest {
     }
 
     @Test
-    void halfAScriptDoesNothing() throws IOException {
+    void aTruncatedScriptDoesNothing() throws IOException {
         String script = script("one");
 
         install(script.substring(0, script.indexOf("\ninstall_covey\n")), "join", "covey1-abc");

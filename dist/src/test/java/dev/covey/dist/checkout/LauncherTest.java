@@ -55,7 +55,7 @@ final class LauncherTest {
     }
 
     @Test
-    void wordsWithSpacesStayWhole() throws IOException {
+    void argumentsAreNeitherSplitNorExpanded() throws IOException {
         BashRunner.program(home.resolve("runtime/bin/java"), "#!/bin/sh\nfor a; do echo \"[$a]\"; done\n");
 
         String out = BashRunner.run(Map.of(), launcher.toString(), "user", "create", "a  b", "*")
@@ -83,7 +83,7 @@ final class LauncherTest {
     }
 
     @Test
-    void aLinkThatFollowsNewVersionsIsTheHomeThatServicesGet() throws IOException {
+    void theHomeIsTheVersionIndependentSymlink() throws IOException {
         Path version = home.resolve("covey-1");
         Path its = version.resolve("bin/covey");
         Files.createDirectories(version.resolve("bin"));
@@ -110,7 +110,7 @@ final class LauncherTest {
     }
 
     @Test
-    void aCacheIsUsedOnceItIsMade() throws IOException {
+    void anAotCacheIsUsedOnceItExists() throws IOException {
         assertThat(start("status")).doesNotContain("AOTCache");
 
         BashRunner.Result training = BashRunner.run(Map.of("COVEY_TRAIN", "1"), launcher.toString(), "status");

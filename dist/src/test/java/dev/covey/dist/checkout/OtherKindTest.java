@@ -16,7 +16,7 @@ final class OtherKindTest {
     Path work;
 
     @Test
-    void thePackageHasTheRuntimeAndTheCoreOfThatKindAndNoneOfThisOne() throws IOException {
+    void aCrossPackageHasOnlyBinariesOfTheTargetArchitecture() throws IOException {
         Path app = app();
         BashRunner.program(work.resolve("runtime/bin/java"), "java of that kind");
         BashRunner.program(work.resolve("core"), "core of that kind");
@@ -38,7 +38,7 @@ final class OtherKindTest {
     }
 
     @Test
-    void withoutARuntimeOfThatKindThereIsNoPackage() throws IOException {
+    void packagingFailsWithoutARuntimeForTheTargetArchitecture() throws IOException {
         BashRunner.Result result = pack(app(), "'' ''");
 
         assertThat(result.exit()).isNotZero();

@@ -56,12 +56,12 @@ class NodeOptionsTest {
     }
 
     @Test
-    void withoutLinksTheNodeIsReachedWhereItsDefaultRouteLeads() {
+    void withoutLinkOptionsANodeGetsOneDefaultLink() {
         assertThat(links()).hasSize(1).allMatch(link -> link.number() == 0);
     }
 
     @Test
-    void aNodeThatIsThereTakesWhatCanBeChanged() {
+    void anExistingNodeAcceptsChangeableOptions() {
         DataDirectory directory = holding(Set.of(NodeRole.MASTER, NodeRole.WORKER));
         assertThat(options("--port-base", "8440", "--listen", "0.0.0.0").change(directory))
                 .isFalse();
@@ -79,7 +79,7 @@ class NodeOptionsTest {
     }
 
     @Test
-    void aNodeThatIsThereRefusesTheRestWithTheRemedy() {
+    void anExistingNodeRefusesOtherOptionsWithARemedy() {
         DataDirectory directory = holding(Set.of(NodeRole.MASTER));
         refused(directory, "--port-base 8440, which", "--port-base", "9000");
         refused(directory, "'covey node readdress'", "--link1", "10.0.0.9");
@@ -135,7 +135,7 @@ class NodeOptionsTest {
     }
 
     @Test
-    void aMasterIsRefusedALinkOnWhichItDoesNotListen() {
+    void aMasterCannotAdvertiseALinkThatItDoesNotListenOn() {
         NodePlan plan = options("--listen", "127.0.0.1", "--link0", "127.0.0.2").plan();
         assertThat(plan.faults(temp, Set.of(NodeRole.MASTER), Instant.EPOCH))
                 .anyMatch(fault -> fault.contains("it is 127.0.0.2 and --listen is 127.0.0.1"));

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 final class TopLevelHelpTest {
     @Test
-    void everyCommandIsInAGroupWithOneWholeSentence() {
+    void everyCommandIsInAGroupAndHasAOneLineDescription() {
         var commands = CliFactory.commands(InstantSource.system());
         NodeCommandLine.addTo(commands);
         String help = CliFactory.commandLine("0", commands).getUsageMessage();

@@ -92,7 +92,7 @@ final class DataDirectoryTest {
     }
 
     @Test
-    void aSecondHolderIsToldWhichProcessHasIt() {
+    void aLockedDirectoryNamesTheProcessThatHoldsIt() {
         DataDirectory directory = new DataDirectory(temp);
         directory.prepare();
         try (DirectoryLock _ = directory.lock()) {
@@ -104,7 +104,7 @@ final class DataDirectoryTest {
     }
 
     @Test
-    void aMutilatedNodeFileIsRefusedWithoutAStackTrace() throws IOException {
+    void aCorruptNodeFileIsRefusedWithoutAStackTrace() throws IOException {
         DataDirectory directory = new DataDirectory(temp);
         directory.prepare();
         for (String bad : List.of("", "{", "{\"nodeId\":\"../../x\"}", "[1]")) {

@@ -134,7 +134,7 @@ final class ClusterDiagnosisTest {
     }
 
     @Test
-    void aMasterWithoutQuorumShowsWhatTheActiveOneSaysAndTheBlockedDirection() {
+    void aMasterWithoutQuorumShowsTheActiveMastersStatusAndTheBlockedDirection() {
         answer("", "a");
         answer("b", "b", "c");
         closed.put("b>a:8445", Result.SILENT);
@@ -142,14 +142,14 @@ final class ClusterDiagnosisTest {
     }
 
     @Test
-    void aMasterThatIsCutOffDoesNotSpeakForTheOthers() {
+    void anIsolatedMasterReportsTheClusterStateAsUnknown() {
         answer("", "a");
         closed.put(".*", Result.SILENT);
         assertReport("Unknown", "this machine is cut off", "The others may have a quorum");
     }
 
     @Test
-    void mastersThatRefuseConnectionsAreStopped() {
+    void mastersThatRefuseConnectionsAreReportedAsStopped() {
         answer("", "a");
         closed.put(".*", Result.REFUSED);
         assertReport("Unavailable", "1 of 3 votes, 2 needed", "systemctl start covey");
@@ -164,7 +164,7 @@ final class ClusterDiagnosisTest {
     }
 
     @Test
-    void aChangedAddressIsNoFirewallAndItsRemedyKeepsTheOtherLinks() {
+    void aChangedAddressIsNotBlamedOnAFirewallAndItsRemedyKeepsTheOtherLinks() {
         answer("b", "a", "b", "c");
         closed.put(".>a.*", Result.SILENT);
         lacks = "a"::equals;
@@ -183,7 +183,7 @@ final class ClusterDiagnosisTest {
     }
 
     @Test
-    void aDeadLinkIsOneLineAndOneClosedPortIsNoDeadLink() {
+    void aDeadLinkIsOneProblemAndOneClosedPortIsNotADeadLink() {
         links = List.of(0, 1);
         answer("b", "a", "b", "c");
         closed.put(".>.:.*", Result.SILENT);

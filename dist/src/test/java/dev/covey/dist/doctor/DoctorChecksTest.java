@@ -59,7 +59,7 @@ final class DoctorChecksTest {
     }
 
     @Test
-    void withoutANodeItSaysHowToMakeOne() {
+    void withoutANodeTheDoctorSuggestsCoveyUp() {
         List<CheckResult> findings = new DoctorChecks(new DataDirectory(place), Clock.system(), TIMEOUT).examine();
         assertThat(bad(findings)).containsExactly("node");
         assertThat(findings.getFirst().remedy()).contains("covey up");
@@ -76,7 +76,7 @@ final class DoctorChecksTest {
     }
 
     @Test
-    void aCertificateOutOfItsDatesIsNamed() throws Exception {
+    void anExpiredCertificateFailsAndAnExpiringOneWarns() throws Exception {
         DataDirectory directory = founded();
         Clock later = new FakeClock(Instant.now().plus(Duration.ofDays(40)));
         assertThat(bad(new DoctorChecks(directory, later, TIMEOUT).examine())).contains("certificate");

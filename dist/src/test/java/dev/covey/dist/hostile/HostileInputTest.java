@@ -23,7 +23,7 @@ final class HostileInputTest {
     Path directory;
 
     @Test
-    void nothingThatComesInDoesHarm() throws Exception {
+    void hostileInputChangesNoStateAndExhaustsNoResource() throws Exception {
         try (LoopbackNode node = new LoopbackNode(directory)) {
             RootApiClient api = new RootApiClient(node);
             api.warmUp();

@@ -30,7 +30,7 @@ final class LostAnswerTest {
     Path directory;
 
     @Test
-    void aMachineWhoseAnswerIsLostAsksAgainAndIsLetInOnce() throws Exception {
+    void aJoinWithALostResponseIsRetriedAndCreatesOneNode() throws Exception {
         try (LoopbackNode node = new LoopbackNode(directory)) {
             RootApiClient api = new RootApiClient(node);
             JoinString string = JoinString.parse(api.joinString(600));

@@ -18,7 +18,7 @@ final class NodeImageStoreTest {
     Path root;
 
     @Test
-    void aMasterDeletesNothingBeforeItKnowsWhatImagesThereAre() throws IOException {
+    void aMasterDeletesNoImageBeforeItHasTheImageList() throws IOException {
         DataDirectory directory = new DataDirectory(root);
         Path content = directory.images().resolve("ab".repeat(32));
         Files.createDirectories(directory.images());

@@ -33,7 +33,7 @@ final class PreflightChecksTest {
     }
 
     @Test
-    void aWitnessNeedsNoPortButThatOfTheMembers() throws IOException {
+    void aWitnessNeedsOnlyOnePort() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             int port = taken.getLocalPort();
             NodePorts ports = new NodePorts(port, port, port, port);
@@ -45,17 +45,17 @@ final class PreflightChecksTest {
     }
 
     @Test
-    void aDirectoryWithRoomHasNoFault() {
+    void aDirectoryWithFreeSpacePasses() {
         assertThat(PreflightChecks.disk(temp.resolve("not/there/yet"))).isEmpty();
     }
 
     @Test
-    void aPlaceThatCannotBeWrittenIsAFault() {
+    void anUnwritableDirectoryFails() {
         assertThat(PreflightChecks.disk(Path.of("/proc/covey"))).isNotEmpty();
     }
 
     @Test
-    void anAddressOfAnotherMachineIsAFault() {
+    void anAddressOfAnotherMachineFails() {
         assertThat(PreflightChecks.addresses(List.of("127.0.0.1"))).isEmpty();
         assertThat(PreflightChecks.addresses(List.of("192.0.2.77"))).hasSize(1);
     }

@@ -64,7 +64,7 @@ class BackupRestorerTest {
     }
 
     @Test
-    void theMachineIsTheOldMasterWithANewKeyAndANewAddress() {
+    void theRestoredNodeIsTheOldMasterWithANewKeyAndAddress() {
         DataDirectory directory = new DataDirectory(disk.resolve("data"));
         BackupArchive archive = archive();
         NodeFile node = into(directory).restore(archive, PLAN);
@@ -91,7 +91,7 @@ class BackupRestorerTest {
     }
 
     @Test
-    void itIsANewEpochWithoutOtherMastersJoinStringsAndSessions() {
+    void aRestoreStartsANewEpochWithoutOtherMastersJoinStringsOrSessions() {
         DataDirectory directory = new DataDirectory(disk.resolve("data"));
         into(directory).restore(archive(), PLAN);
         KeySpaceView view = new KeySpaceView(

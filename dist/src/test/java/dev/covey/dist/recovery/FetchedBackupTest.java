@@ -79,7 +79,7 @@ class FetchedBackupTest {
     }
 
     @Test
-    void ofABucketTheNewestIsTakenOrTheOneThatIsNamed() {
+    void theNewestOrTheNamedBackupIsFetchedFromABucket() {
         Path file;
         try (FetchedBackup newest = fetch("s3://lab/x")) {
             file = newest.file();
@@ -96,7 +96,7 @@ class FetchedBackupTest {
     }
 
     @Test
-    void ofADirectoryTheNewestIsTakenAndStays() throws IOException {
+    void theNewestBackupInADirectoryIsUsedAndKept() throws IOException {
         Files.writeString(disk.resolve(OLD), "old");
         Path newest = Files.writeString(disk.resolve(NEW), "new");
         fetch(disk.toString()).close();

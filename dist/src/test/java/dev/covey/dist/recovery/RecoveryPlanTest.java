@@ -33,13 +33,13 @@ class RecoveryPlanTest {
     }
 
     @Test
-    void itMayBeDoneIfNobodyElseAnswers() {
+    void recoveryIsAllowedIfNoOtherMasterResponds() {
         assertThat(code(plan(RecoveryFixture.silent("m1"), RecoveryFixture.silent("m2")), false))
                 .isEmpty();
     }
 
     @Test
-    void itMayNotBeDoneWhereThereIsAQuorum() {
+    void recoveryIsRefusedWhileThereIsAQuorum() {
         Other leads = RecoveryFixture.answering("m1", RecoveryFixture.reach("m1", 1, true, LESS));
         assertThat(code(plan(leads, RecoveryFixture.silent("m2")), true)).isEqualTo("quorum_present");
         LocalReplica confirmed =
@@ -57,7 +57,7 @@ class RecoveryPlanTest {
     }
 
     @Test
-    void learnersAreNoMajority() {
+    void learnersDoNotCountTowardsAMajority() {
         RecoveryPlan plan = new RecoveryPlan(
                 RecoveryFixture.node(),
                 RecoveryFixture.own(Set.of("m1")),
@@ -67,7 +67,7 @@ class RecoveryPlanTest {
     }
 
     @Test
-    void itIsDoneOnTheOneThatHasMost() {
+    void recoveryOnAMasterThatIsBehindRequiresAcceptLoss() {
         Other[] five = {
             answering("m1", MORE),
             RecoveryFixture.silent("m2"),
@@ -83,14 +83,14 @@ class RecoveryPlanTest {
     }
 
     @Test
-    void whoAnswersMayYetElectOneOfThem() {
+    void recoveryIsRefusedUnlessForcedWhileAQuorumIsPossible() {
         RecoveryPlan plan = plan(answering("m1", LESS), RecoveryFixture.silent("m2"));
         assertThat(code(plan, false)).isEqualTo("quorum_possible");
         assertThat(code(plan, true)).isEmpty();
     }
 
     @Test
-    void nobodyGoesOnWithoutThoseWhoWentOnWithoutHim() {
+    void recoveryIsRefusedIfAnotherMasterHasAlreadyRecovered() {
         ReplicaPosition ahead = RecoveryFixture.reach("m2", 2, true, 5);
         RecoveryPlan plan = plan(RecoveryFixture.answering("m2", ahead), RecoveryFixture.silent("m1"));
         assertThat(code(plan, true)).isEqualTo("recovered_elsewhere");
@@ -98,7 +98,7 @@ class RecoveryPlanTest {
     }
 
     @Test
-    void thePlanSaysWhatEachHasAndWhatBecomesOfIt() {
+    void thePlanShowsEachMastersRevisionAndOutcome() {
         PlanText text = new PlanText(plan(answering("m1", LESS), RecoveryFixture.silent("m2")), RecoveryFixture.NOW);
         assertThat(String.join("\n", text.lines()))
                 .contains("NO QUORUM FOR", "goes on alone", "is left outside, with 2 inbounds")

@@ -54,7 +54,7 @@ class StoreSwitchoverTest {
     }
 
     @Test
-    void theSurvivorGoesOnAloneInANewEpoch() {
+    void theSurvivorIsTheOnlyVoterInANewEpoch() {
         Path kept = recover();
         OfflineStore.Contents survivor = now();
         KeySpaceView view = new KeySpaceView(survivor.keys());
@@ -69,7 +69,7 @@ class StoreSwitchoverTest {
     }
 
     @Test
-    void theLostAndTheirInboundsAreGoneAndSoAreJoinStringsAndSessions() {
+    void lostMastersTheirInboundsJoinStringsAndSessionsAreRemoved() {
         Path _ = recover();
         Resources resources = new Resources(new KeySpaceView(now().keys()));
         assertThat(resources.list(Type.NODE)).extracting(Resource::id).containsExactly("m3", "w1");
@@ -83,7 +83,7 @@ class StoreSwitchoverTest {
     }
 
     @Test
-    void theDatabaseSaysWhoWasLeftOutsideAndWhatTheSurvivorHad() {
+    void theRecoveryRecordListsExcludedMastersAndTheSurvivorsRevision() {
         Path _ = recover();
         KeySpaceView view = new KeySpaceView(now().keys());
         RecoveryRecord recovery = RecoveryRecord.without(view, "m1").orElseThrow();
@@ -98,7 +98,7 @@ class StoreSwitchoverTest {
     }
 
     @Test
-    void whatWasInterruptedIsFinishedByTheNextStart() throws IOException {
+    void anInterruptedSwitchoverIsFinishedAtTheNextStart() throws IOException {
         Path kept = recover();
         long incarnation = StoreIncarnation.of(now().keys());
         Path ready = directory.root().resolve("store-recovered");

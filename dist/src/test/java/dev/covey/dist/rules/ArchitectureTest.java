@@ -21,7 +21,7 @@ final class ArchitectureTest {
     private static final String PLATFORM = "dev.covey.master.platform.";
 
     @Test
-    void theProgramIsSeen() {
+    void theRulesFindTheCompiledClasses() {
         assertThat(CompiledClasses.written()).hasSizeGreaterThan(20);
     }
 
@@ -37,7 +37,7 @@ final class ArchitectureTest {
     }
 
     @Test
-    void thePlatformKnowsNoFeature() {
+    void thePlatformDependsOnNoFeature() {
         assertThat(CompiledClasses.written()
                         .filter(type -> type.getName().startsWith(PLATFORM))
                         .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
@@ -55,7 +55,7 @@ final class ArchitectureTest {
     }
 
     @Test
-    void controllersMeetOnlyInTheStore() {
+    void controllersDoNotDependOnEachOther() {
         List<JavaClass> controllers = implementations(Controller.class);
         assertThat(controllers)
                 .isNotEmpty()
@@ -106,7 +106,7 @@ final class ArchitectureTest {
     }
 
     @Test
-    void theKeyValueMachineStandsAlone() {
+    void theKeyValuePackageUsesNoClockIoOrLibrary() {
         RuleViolations violations = new RuleViolations(
                 "pure-kv",
                 "applying an entry must give the same result on every member and in every"

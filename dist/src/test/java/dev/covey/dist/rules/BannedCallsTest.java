@@ -91,7 +91,7 @@ final class BannedCallsTest {
 
     @ParameterizedTest
     @MethodSource("bans")
-    void aBannedCallIsMadeInItsPlaceOnly(Ban ban) {
+    void restrictedCallsAreMadeOnlyInTheirAllowedPackages(Ban ban) {
         RuleViolations violations = new RuleViolations(
                 "call-" + ban.owner.substring(ban.owner.lastIndexOf('.') + 1),
                 "clock, chance, threads and processes have one place each, so that a whole"
@@ -106,7 +106,7 @@ final class BannedCallsTest {
     }
 
     @Test
-    void onlyTheOutermostPartsPrint() {
+    void onlyTheOutermostModulesPrint() {
         RuleViolations violations = new RuleViolations("print", "a server's words go to its log; " + OUTPUT);
         CompiledClasses.written()
                 .filter(type -> !CompiledClasses.within(type.getPackageName(), List.of("dist", "cli")))

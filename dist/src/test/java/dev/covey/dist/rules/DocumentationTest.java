@@ -11,7 +11,7 @@ final class DocumentationTest {
     private static final ParsedSources MAIN = ParsedSources.MAIN;
 
     @Test
-    void aPackageSaysWhatItIsForAndThatNullIsMarked() {
+    void everyPackageHasANullMarkedPackageInfo() {
         RuleViolations violations = new RuleViolations(
                 "package-info",
                 "who opens a package learns from package-info.java what it is for, and the"
@@ -28,7 +28,7 @@ final class DocumentationTest {
     }
 
     @Test
-    void aPublicTypeSaysWhatItIs() {
+    void everyPublicTypeHasAComment() {
         RuleViolations violations = new RuleViolations(
                 "type-comment",
                 "a public type is read by people who do not read its code: say what it is,"

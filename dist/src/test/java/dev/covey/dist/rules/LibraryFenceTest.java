@@ -60,7 +60,7 @@ final class LibraryFenceTest {
 
     @ParameterizedTest
     @MethodSource("fences")
-    void aLibraryIsKnownBehindItsFenceOnly(Fence fence) {
+    void aLibraryIsUsedOnlyInItsAllowedPackages(Fence fence) {
         RuleViolations violations = new RuleViolations(
                 "fence",
                 "a heavy library is reached through one place, so that it can be replaced"

@@ -14,7 +14,7 @@ final class MarkdownLinksTest {
     private static final Pattern CODE = Pattern.compile("(?s)```.*?```|`[^`\n]*`");
 
     @Test
-    void everyLinkInTheDocumentsLeadsSomewhere() {
+    void everyLinkInTheDocumentsResolves() {
         RuleViolations violations =
                 new RuleViolations("dead-link", "a link that leads nowhere costs every reader: mend it");
         for (Path file : RepositoryFiles.files(".md")) {

@@ -22,7 +22,7 @@ final class ModulesGoldenTest {
                     + " Write docs/modules.txt again with ./dev docs";
 
     @Test
-    void edgesAndLibrariesAreTheOnesWrittenDown() throws IOException {
+    void moduleDependenciesMatchTheGoldenFile() throws IOException {
         String now = render();
         if (Boolean.getBoolean("rewrite")) {
             Files.writeString(RepositoryFiles.ROOT.resolve(GOLDEN), now);

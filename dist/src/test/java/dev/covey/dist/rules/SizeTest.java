@@ -13,7 +13,7 @@ final class SizeTest {
     private static final ParsedSources TESTS = new ParsedSources(RepositoryFiles.java("test"));
 
     @Test
-    void aFileHoldsOneConcept() {
+    void noFileExceeds600Lines() {
         RuleViolations violations =
                 new RuleViolations("file-size", "a file over 600 lines holds more than one concept; split it");
         for (Path file : RepositoryFiles.files(".java", ".ts", ".tsx", ".css", ".sh", ".proto")) {
@@ -27,7 +27,7 @@ final class SizeTest {
     }
 
     @Test
-    void aMethodFitsOnAScreen() {
+    void noMethodExceeds75Lines() {
         RuleViolations violations =
                 new RuleViolations("method-size", "a method over 75 lines does several things; name them");
         for (ParsedSources parsed : List.of(MAIN, TESTS)) {
@@ -52,7 +52,7 @@ final class SizeTest {
     }
 
     @Test
-    void aConstructorTakesFewThings() {
+    void noConstructorTakesMoreThanTenArguments() {
         RuleViolations violations =
                 new RuleViolations("constructor", "a class that needs more than 10 things does too much; split it");
         MAIN.methods.stream()
@@ -63,7 +63,7 @@ final class SizeTest {
     }
 
     @Test
-    void mostThingsAreSmall() {
+    void theMedianFileAndMethodAreSmall() {
         List<Integer> files = RepositoryFiles.java("main").stream()
                 .filter(file -> !file.endsWith("package-info.java"))
                 .map(file -> RepositoryFiles.lines(file).size())

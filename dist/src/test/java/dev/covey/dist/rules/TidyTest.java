@@ -57,7 +57,7 @@ final class TidyTest {
 
     @ParameterizedTest
     @MethodSource("unwanted")
-    void someTextStandsNowhere(Unwanted unwanted) {
+    void noFileContainsBannedText(Unwanted unwanted) {
         RuleViolations violations = new RuleViolations(unwanted.rule, unwanted.reason);
         for (Path file : RepositoryFiles.files(unwanted.endings.toArray(String[]::new))) {
             report(file, line -> unwanted.text.matcher(line).find(), violations);
@@ -66,7 +66,7 @@ final class TidyTest {
     }
 
     @Test
-    void linesFitBesideEachOther() {
+    void noLineExceedsTheColumnLimit() {
         RuleViolations violations =
                 new RuleViolations("line-length", "Java has 120 columns, as its formatter, and the rest 100");
         // Formatters do not break texts, and may let a text they broke stick out by a word.
@@ -94,7 +94,7 @@ final class TidyTest {
     }
 
     @Test
-    void everyTestExpectsSomething() {
+    void everyTestFileHasAnAssertion() {
         RuleViolations violations = new RuleViolations("no-assertion", "a test that expects nothing cannot fail");
         Pattern expects = Pattern.compile("assert|expect|verify|check\\(|\\.isEqualTo|extends \\w+Suite");
         for (Path file : RepositoryFiles.files("Test.java", ".test.ts", ".test.tsx", ".spec.ts")) {

@@ -30,12 +30,12 @@ final class SystemdServiceTest {
     }
 
     @Test
-    void theUnitIsWithoutFault() throws Exception {
+    void theUnitPassesSystemdVerification() throws Exception {
         assertThat(verified(Path.of("/var/lib/covey"))).isEmpty();
     }
 
     @Test
-    void aFolderWithAnyNameIsOneWord() throws Exception {
+    void aDataDirectoryWithSpecialCharactersIsQuoted() throws Exception {
         Path odd = Path.of("/srv/a b/100%/x\"y");
 
         assertThat(SystemdService.text(home, odd))

@@ -114,7 +114,7 @@ class JoinPageTest {
     }
 
     @Test
-    void strangersSeeAPageThatHoldsNothingAndProbes() throws Exception {
+    void anonymousClientsGetOnlyAPageWithoutSecretsAndHealthProbes() throws Exception {
         String page = client.get("/", "-i");
         assertThat(page)
                 .contains("belongs to no cluster", "script-src 'sha256-", "frame-ancestors 'none'")
@@ -133,7 +133,7 @@ class JoinPageTest {
     }
 
     @Test
-    void withoutTheCodeNothingIsDone() {
+    void requestsWithoutTheCodeAreRefused() {
         String good = string(NodeRole.WORKER, 1);
         assertThat(client.post(asked("", good))).startsWith("403 ").contains("wrong_code");
         assertThat(client.post("{}")).startsWith("403 ");
@@ -167,7 +167,7 @@ class JoinPageTest {
     }
 
     @Test
-    void whatIsTooLargeOrNoJoinStringIsRefused() {
+    void oversizedBodiesAndInvalidJoinStringsAreRefused() {
         assertThat(client.post(asked(code, "x".repeat(40_000)))).startsWith("413 ");
         // A stranger who goes on sending far beyond the limit loses the connection.
         assertThat(client.post(asked(code, "x".repeat(3_000_000)))).matches("(413|000) .*");
@@ -178,7 +178,7 @@ class JoinPageTest {
 
     /** A master's ports are checked, so the page steps aside and comes back with all faults. */
     @Test
-    void oneAttemptAtATimeSaysAllThatIsInTheWay() throws Exception {
+    void oneJoinRunsAtATimeAndReportsAllProblems() throws Exception {
         try (ServerSocket mute = new ServerSocket(0)) {
             String worker = asked(code, string(NodeRole.WORKER, mute.getLocalPort()));
             assertThat(client.post(worker)).startsWith("202 ").contains("running");

@@ -39,7 +39,7 @@ class MachineCodeTest {
     }
 
     @Test
-    void itIsTakenAsPeopleWriteItAndNothingElseIs() {
+    void theCodeIgnoresCaseAndSeparatorsButNothingElse() {
         assertThat(code.text()).matches("([2-9a-hjkmnp-z]{4}-){3}[2-9a-hjkmnp-z]{4}");
         assertThat(refusal(code.text())).isEqualTo("none");
         assertThat(refusal(" " + code.text().toUpperCase(Locale.ROOT).replace('-', ' ')))
@@ -52,7 +52,7 @@ class MachineCodeTest {
     }
 
     @Test
-    void afterFiveWrongOnesTheirNetworkWaits() {
+    void fiveWrongCodesLockOutTheirNetworkTemporarily() {
         for (int i = 0; i < 5; i++) {
             assertThat(refusal("wrong")).isEqualTo(MachineCode.WRONG);
         }
@@ -64,7 +64,7 @@ class MachineCodeTest {
     }
 
     @Test
-    void aStrangerCannotLockTheOwnerOut() {
+    void anotherNetworkCannotLockTheOwnerOut() {
         for (int i = 0; i < 200; i++) {
             assertThat(refusal("wrong")).isIn(MachineCode.WRONG, MachineCode.LOCKED);
         }

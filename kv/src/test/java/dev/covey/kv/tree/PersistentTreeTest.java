@@ -21,7 +21,7 @@ class PersistentTreeTest {
     private record Kept(PersistentTree<Integer, Long> tree, TreeMap<Integer, Long> expected) {}
 
     @Test
-    void everyTreeKeepsWhatItHeldWhileOthersAreMadeOutOfIt() {
+    void editingATreeLeavesEarlierVersionsUnchanged() {
         PersistentTree<Integer, Long> tree = PersistentTree.empty();
         TreeMap<Integer, Long> expected = new TreeMap<>();
         List<Kept> kept = new ArrayList<>();
@@ -71,7 +71,7 @@ class PersistentTreeTest {
     }
 
     @Test
-    void aQueueOfRisingKeysStaysSmallAndKnowsItsFirst() {
+    void aTreeUsedAsAQueueKeepsItsSize() {
         TreeEditor<Integer, String> editor =
                 PersistentTree.<Integer, String>empty().edit();
         for (int i = 0; i < 100_000; i++) {

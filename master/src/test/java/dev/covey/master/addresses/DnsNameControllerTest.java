@@ -60,7 +60,7 @@ class DnsNameControllerTest {
     }
 
     @Test
-    void theNameLeadsToTheMastersThatAreReady() {
+    void theNameResolvesToTheReadyMasters() {
         threeMastersAndAWorker();
         assertThat(last().addresses()).containsExactly("10.0.0.1", "10.0.0.2");
         told();
@@ -80,7 +80,7 @@ class DnsNameControllerTest {
     }
 
     @Test
-    void whatMayNotHaveArrivedIsSentAgainUnderAHigherNumber() {
+    void anUnconfirmedUpdateIsResentWithAHigherNumber() {
         threeMastersAndAWorker();
         long first = last().number();
         bench.reign();

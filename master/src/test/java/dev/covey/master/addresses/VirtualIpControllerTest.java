@@ -36,7 +36,7 @@ class VirtualIpControllerTest {
     }
 
     @Test
-    void whoMayHoldItIsWrittenBeforeItIsHeld() {
+    void theHolderIsRecordedBeforeTheAddressIsTaken() {
         bench.seed.cluster("c");
         bench.settle();
         assertThat(bench.started).isEmpty();
@@ -55,7 +55,7 @@ class VirtualIpControllerTest {
     }
 
     @Test
-    void onlyAnotherMachineIsOutwaited() {
+    void aTakeoverWaitsOnlyIfAnotherMachineHeldTheAddress() {
         bench.seed.cluster("c");
         wanted(Optional.of(IP));
         bench.started.getLast().scope().reportProgress(HoldVirtualIpEffect.HELD, "");
@@ -73,7 +73,7 @@ class VirtualIpControllerTest {
     }
 
     @Test
-    void whatFailsIsToldOnceAndTriedAgain() {
+    void aFailureIsReportedOnceAndRetried() {
         bench.seed.cluster("c");
         wanted(Optional.of(IP));
         for (int i = 0; i < 3; i++) {

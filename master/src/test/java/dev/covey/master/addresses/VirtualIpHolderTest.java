@@ -66,13 +66,13 @@ class VirtualIpHolderTest {
     }
 
     @Test
-    void theKernelEndsATenureBeforeTheNextOneBegins() {
+    void theAddressExpiresInTheKernelBeforeATakeover() {
         Duration longest = VirtualIpHolder.STEP.plus(VirtualIpHolder.LIFETIME).plus(VirtualIpHolder.KERNEL_DELAY);
         assertThat(longest).isLessThan(VirtualIpHolder.TAKEOVER);
     }
 
     @Test
-    void itIsRenewedAndGivenUpWhenNobodyWantsItAnyMore() throws InterruptedException {
+    void theAddressIsRenewedAndReleasedWhenUnconfigured() throws InterruptedException {
         CompletionStage<String> end = held();
         for (String step : new String[] {"check", "hold PT3S", "announce", "hold PT3S"}) {
             assertThat(done.take()).isEqualTo(step);
@@ -83,7 +83,7 @@ class VirtualIpHolderTest {
     }
 
     @Test
-    void whoLeadsNoLongerGivesItUp() throws InterruptedException {
+    void aFormerLeaderReleasesTheAddress() throws InterruptedException {
         CompletionStage<String> end = held();
         assertThat(done.take()).isEqualTo("check");
         assertThat(done.take()).startsWith("hold");

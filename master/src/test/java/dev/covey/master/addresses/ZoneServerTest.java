@@ -109,7 +109,7 @@ class ZoneServerTest {
     }
 
     @Test
-    void theZoneLeadsToTheMastersAndToEachNode() throws IOException {
+    void theZoneResolvesTheMastersAndEachNode() throws IOException {
         assertThat(found(ZONE, org.xbill.DNS.Type.A)).containsExactly("127.0.0.1");
         assertThat(found("active." + ZONE, org.xbill.DNS.Type.A)).containsExactly("127.0.0.1");
         assertThat(found("masters." + ZONE, org.xbill.DNS.Type.A)).containsExactlyInAnyOrder("127.0.0.1", "10.0.0.2");
@@ -123,7 +123,7 @@ class ZoneServerTest {
     }
 
     @Test
-    void anElasticClusterHasTheAddressesOfItsLoadBalancersThatServe() throws IOException {
+    void anElasticClusterResolvesToItsActiveLoadBalancers() throws IOException {
         node("w2", "10.0.0.5", NodeStatus.State.READY, NodeRole.WORKER);
         ElasticSpec shop = new ElasticSpec(
                 new WorkerInstanceSpec(
@@ -159,7 +159,7 @@ class ZoneServerTest {
     }
 
     @Test
-    void nothingElseIsAnswered() throws IOException {
+    void queriesOutsideTheZoneAreRefused() throws IOException {
         for (String other : new String[] {"example.org", "example.com", "x" + ZONE}) {
             Message refused = ask(other, org.xbill.DNS.Type.A, false);
             assertThat(refused.getRcode()).as(other).isEqualTo(Rcode.REFUSED);
@@ -168,7 +168,7 @@ class ZoneServerTest {
     }
 
     @Test
-    void mutilatedPacketsAreSilentlyIgnoredAndFloodsAreCutShort() throws IOException {
+    void malformedPacketsAreIgnoredAndFloodsAreRateLimited() throws IOException {
         SeededIdGenerator chance = new SeededIdGenerator(7);
         byte[] good = Message.newQuery(Record.newRecord(Name.fromString(ZONE + "."), org.xbill.DNS.Type.A, DClass.IN))
                 .toWire();
@@ -198,7 +198,7 @@ class ZoneServerTest {
     }
 
     @Test
-    void itFollowsTheSettings() throws IOException {
+    void aPortInUseIsRefusedAndRemovingTheZoneFreesThePort() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, LOOPBACK)) {
             ProblemException refused =
                     catchThrowableOfType(ProblemException.class, () -> server.check(taken.getLocalPort()));

@@ -22,7 +22,7 @@ class AwsRequestSignerTest {
         "lifecycle=, fea454ca298b7da1c68078a5d1bdbfbbe0d65c699e0f91ac7a200a0136783543",
         "max-keys=2&prefix=J, 34b48302e7b5fa45bde8084f4b7868a86f0a534bc59db6670ed5711ef69dc6f7"
     })
-    void requestsAreSignedAsTheReferenceSays(String query, String signature) {
+    void signaturesMatchTheAwsExamples(String query, String signature) {
         URI uri = URI.create(EXAMPLE.endpoint() + "/?" + query);
         var headers = new AwsRequestSigner(EXAMPLE, Instant.parse("2013-05-24T00:00:00Z"))
                 .headers("GET", uri, Sha256Digests.hex(""));

@@ -118,7 +118,7 @@ class BackupsTest {
     }
 
     @Test
-    void theFirstIsMadeAtOnceAndHoldsEverything() throws IOException {
+    void theFirstBackupRunsAtOnceAndContainsStateAndKeys() throws IOException {
         schedule(24, 7);
         carryOut();
         assertThat(record().lastGood()).isPresent();
@@ -135,7 +135,7 @@ class BackupsTest {
     }
 
     @Test
-    void oneFollowsAfterEachPeriodAndTheOldestGo() throws IOException {
+    void aBackupRunsEachPeriodAndTheOldestAreDeleted() throws IOException {
         schedule(24, 2);
         for (int day = 0; day < 4; day++) {
             assertThat(bench.started).hasSize(day + 1);
@@ -150,7 +150,7 @@ class BackupsTest {
     }
 
     @Test
-    void aFailedOneLeavesNothingSaysWhyAndIsTriedAgainWithinTheHour() throws IOException {
+    void aFailedBackupLeavesNoFileRecordsTheReasonAndIsRetriedWithinAnHour() throws IOException {
         Files.writeString(place, "a file where the directory should be");
         schedule(24, 7);
         carryOut();
@@ -165,7 +165,7 @@ class BackupsTest {
     }
 
     @Test
-    void itIsOverdueWhenNoneWasGoodForTwicePeriod() {
+    void aBackupIsOverdueAfterTwoPeriodsWithoutSuccess() {
         schedule(24, 7);
         assertThat(record().overdue(bench.clock.instant().plus(DAY.multipliedBy(2))))
                 .isEmpty();
@@ -174,7 +174,7 @@ class BackupsTest {
     }
 
     @Test
-    void onDemandOnlyMeansNoneByItself() {
+    void anOnDemandScheduleStartsNoBackup() {
         schedule(0, 7);
         bench.clock.advance(DAY.multipliedBy(30));
         bench.settle();
@@ -184,7 +184,7 @@ class BackupsTest {
     }
 
     @Test
-    void oneToAnotherPlaceDeletesNothingAndDoesNotCount() throws IOException {
+    void aBackupToAnotherTargetPrunesNothingAndDoesNotCountAsScheduled() throws IOException {
         schedule(0, 1);
         Path elsewhere = disk.resolve("usb");
         for (int i = 0; i < 2; i++) {
@@ -207,7 +207,7 @@ class BackupsTest {
     }
 
     @Test
-    void withoutAPlaceItIsRefused() {
+    void aBackupWithoutATargetIsRefused() {
         bench.seed.create("o", OperationSpec.of(BackupSchedule.OPERATION, "", "anna", Map.of()));
         bench.settle();
         EngineFixture.Started begun = bench.started.getLast();

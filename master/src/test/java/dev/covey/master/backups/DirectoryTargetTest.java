@@ -44,7 +44,7 @@ class DirectoryTargetTest {
 
     /** As if the machine had lost its power while a backup was copied. */
     @Test
-    void whatWasInterruptedIsNoBackupAndIsNotInTheWay() throws IOException {
+    void anInterruptedCopyIsNotListedAndDoesNotBlockTheNext() throws IOException {
         DirectoryTarget target = new DirectoryTarget(disk.resolve("place"));
         Path file = Files.writeString(disk.resolve("file"), "whole");
         target.put("first", file);
@@ -56,7 +56,7 @@ class DirectoryTargetTest {
     }
 
     @Test
-    void aDirectoryThatEndsWithCoveyIsRefused() throws IOException {
+    void aDirectoryThatDisappearsWhenCoveyStopsIsRefused() throws IOException {
         List<String> mounts = List.of(
                 "1 0 8:1 / / rw - ext4 /dev/sda1 rw",
                 "2 1 8:1 /tmp/systemd-private-0-covey/tmp /tmp rw - ext4 /dev/sda1 rw",

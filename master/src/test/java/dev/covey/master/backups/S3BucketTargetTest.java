@@ -71,7 +71,7 @@ class S3BucketTargetTest {
     }
 
     @Test
-    void whatIsPutThereIsListedGotAndDeleted() throws IOException, InterruptedException {
+    void objectsAreUploadedListedDownloadedAndDeleted() throws IOException, InterruptedException {
         try (Server server = new Server(disk).awaited()) {
             S3BucketTarget bucket = server.bucket("lab", "covey/a b/");
             Path file = Files.write(disk.resolve("file"), new byte[3_000_000]);
@@ -89,7 +89,7 @@ class S3BucketTargetTest {
     }
 
     @Test
-    void refusalsAreSaidInTheServicesWords() throws IOException {
+    void errorsIncludeTheServicesErrorCode() throws IOException {
         try (Server server = new Server(disk).awaited()) {
             Path back = Files.createFile(disk.resolve("back"));
             assertThatThrownBy(() -> server.bucket("lab", "").get("none", back))

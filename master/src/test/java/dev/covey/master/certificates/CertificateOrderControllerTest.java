@@ -86,13 +86,13 @@ final class CertificateOrderControllerTest {
     }
 
     @Test
-    void nothingIsOrderedUnlessSomebodySaysWhere() {
+    void nothingIsOrderedWithoutAnAcmeService() {
         bench.pass(Duration.ofDays(1));
         assertThat(orders()).isEmpty();
     }
 
     @Test
-    void oneIsOrderedForTheNamesOfMastersAndAgainWhenItIsOld() {
+    void aCertificateIsOrderedForTheMastersNamesAndRenewed() {
         choose(SERVICE);
         assertThat(orders())
                 .singleElement()
@@ -108,7 +108,7 @@ final class CertificateOrderControllerTest {
     }
 
     @Test
-    void otherNamesOrAnotherServiceNeedAnotherOne() {
+    void changedNamesOrAnotherServiceTriggerANewOrder() {
         choose(SERVICE);
         issued("m1.example");
         bench.seed.node("m2", NodeRole.MASTER);
@@ -120,7 +120,7 @@ final class CertificateOrderControllerTest {
     }
 
     @Test
-    void afterAFailureTheServiceIsLeftAloneForAnHour() {
+    void aFailedOrderIsRetriedAfterAnHour() {
         choose(SERVICE);
         end(State.FAILED);
         bench.pass(Duration.ofMinutes(50));
@@ -133,7 +133,7 @@ final class CertificateOrderControllerTest {
     }
 
     @Test
-    void whereNobodyIsNamedThereIsNothingToOrder() {
+    void nothingIsOrderedWithoutAMasterName() {
         bench.seed.roles("m1", NodeRole.WORKER);
         choose(SERVICE);
         assertThat(orders()).isEmpty();

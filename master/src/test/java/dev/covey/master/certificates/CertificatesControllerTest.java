@@ -40,7 +40,7 @@ final class CertificatesControllerTest {
     }
 
     @Test
-    void aCertificateThatIsNotRenewedInTimeIsTold() {
+    void aCertificateThatIsNotRenewedInTimeRaisesAWarning() {
         bench.seed.node("w1", NodeRole.WORKER);
         is(NodeStatus.State.READY);
         holds(Use.NODE, Duration.ofHours(24));
@@ -53,7 +53,7 @@ final class CertificatesControllerTest {
     }
 
     @Test
-    void whoIsAwayIsNotWarnedOf() {
+    void aLostNodeGetsNoCertificateWarning() {
         bench.seed.node("w1", NodeRole.WORKER);
         is(NodeStatus.State.READY);
         holds(Use.BOUGHT, Duration.ofMinutes(1));

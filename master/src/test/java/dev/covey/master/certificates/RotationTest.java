@@ -83,7 +83,7 @@ final class RotationTest {
     }
 
     @Test
-    void every_node_is_known_by_its_new_key_only() {
+    void aKeyRotationReplacesTheKeyOfEveryNode() {
         String before = pin("w1");
         begin(StartRotation.KEYS, Map.of());
         assertThat(run()).isEqualTo("3 nodes have new keys");
@@ -92,7 +92,7 @@ final class RotationTest {
     }
 
     @Test
-    void one_node_may_be_chosen_and_who_goes_away_is_not_waited_for() {
+    void aKeyRotationCanTargetOneNodeAndDoesNotWaitForALostOne() {
         String before = pin("w2");
         begin(StartRotation.KEYS, Map.of(StartRotation.NODE, "w1"));
         meanwhile = _ -> nodes.is("w1", NodeStatus.State.LOST);
@@ -102,7 +102,7 @@ final class RotationTest {
     }
 
     @Test
-    void both_authorities_are_believed_before_the_new_one_issues_and_after_it_alone() {
+    void bothAuthoritiesAreTrustedUntilTheNewOneHasTakenOver() {
         String old = X509Fingerprint.of(nodes.founding.certificate());
         begin(StartRotation.AUTHORITY, Map.of());
         assertThat(run()).contains("create a backup");
@@ -114,7 +114,7 @@ final class RotationTest {
     }
 
     @Test
-    void the_next_active_master_goes_on_with_the_same_heir() {
+    void theNextActiveMasterContinuesWithTheSameNewAuthority() {
         begin(StartRotation.AUTHORITY, Map.of());
         meanwhile = pause -> {
             if (pause == 0) {
@@ -135,7 +135,7 @@ final class RotationTest {
     }
 
     @Test
-    void cancelled_before_the_new_one_issues_all_is_as_it_was() {
+    void cancellingBeforeTheNewAuthorityIssuesChangesNothing() {
         begin(StartRotation.AUTHORITY, Map.of());
         meanwhile = _ -> bench.seed.change(Type.OPERATION, "o", OperationSpec::asCancelled);
         assertThatThrownBy(this::run).hasMessageContaining("cancelled");
@@ -144,7 +144,7 @@ final class RotationTest {
     }
 
     @Test
-    void who_does_not_follow_is_named() {
+    void nodesThatDoNotCompleteAStepAreNamed() {
         begin(StartRotation.AUTHORITY, Map.of());
         meanwhile = _ -> {};
         assertThatThrownBy(this::run).hasMessageContaining("these have not: w1, w2, w3.");

@@ -92,7 +92,7 @@ class ClusterControllerTest {
     }
 
     @Test
-    void aWithdrawnInboundDegradesItAndASuspectOneIsAWarning() {
+    void aWithdrawnInboundDegradesTheClusterAndASuspectOneIsAWarning() {
         node("m1", NodeStatus.State.READY);
         bench.seed.inbound("i1", "m1", "");
         inbound(InboundStatus.State.UNAVAILABLE, InboundStatus.Reason.UNREACHABLE);
@@ -104,7 +104,7 @@ class ClusterControllerTest {
     }
 
     @Test
-    void it_is_provisioning_until_a_node_is_ready_and_degraded_while_one_is_lost() {
+    void theClusterIsProvisioningUntilANodeIsReadyAndDegradedWhileOneIsLost() {
         assertThat(status().state()).isEqualTo(State.PROVISIONING);
 
         node("m1", NodeStatus.State.READY);
@@ -121,7 +121,7 @@ class ClusterControllerTest {
     }
 
     @Test
-    void a_second_master_without_a_vote_and_an_even_number_of_votes_are_warned_of() {
+    void aNonVotingSecondMasterAndAnEvenVoteCountRaiseWarnings() {
         node("m1", NodeStatus.State.READY);
         bench.seed.node("m2", NodeRole.MASTER);
         bench.settle();
@@ -134,7 +134,7 @@ class ClusterControllerTest {
     }
 
     @Test
-    void a_witness_beside_a_single_master_waits_for_a_second_one() {
+    void aWitnessBesideASingleMasterWaitsForASecondOne() {
         node("m1", NodeStatus.State.READY);
         bench.seed.node("v1", NodeRole.WITNESS);
         bench.settle();
@@ -142,7 +142,7 @@ class ClusterControllerTest {
     }
 
     @Test
-    void a_zone_that_holds_the_majority_and_a_vote_that_the_database_misses_are_warned_of() {
+    void aMajorityInOneZoneAndAnUnreachableVoterRaiseWarnings() {
         voters = List.of("m1", "m2", "m3");
         bench.seed.node("m2", NodeRole.MASTER).node("m3", NodeRole.MASTER);
         for (String master : voters) {
@@ -182,7 +182,7 @@ class ClusterControllerTest {
     }
 
     @Test
-    void a_clock_that_is_not_followed_degrades_the_cluster_and_is_written_once() {
+    void aClockJumpDegradesTheClusterAndIsWrittenOnce() {
         node("m1", NodeStatus.State.READY);
         Instant now = bench.clock.instant();
         jump = Optional.of(new ClockJump(now, now, "stepped by 24 h"));
@@ -201,7 +201,7 @@ class ClusterControllerTest {
     }
 
     @Test
-    void a_backup_that_failed_and_one_that_is_missing_for_long_are_warned_of() {
+    void failedAndOverdueBackupsRaiseWarnings() {
         Instant since = bench.clock.instant();
         BackupSchedule daily = new BackupSchedule(since, "/b", 24, 7, ResourceSeeder.sealed("iron"), Optional.empty());
         bench.seed.change(Type.OWN_CLUSTER, "c", spec -> spec.with(daily));
@@ -221,7 +221,7 @@ class ClusterControllerTest {
     }
 
     @Test
-    void an_order_of_a_certificate_that_failed_is_warned_of_until_nobody_wants_one() {
+    void aFailedCertificateOrderRaisesAWarningUntilAcmeIsDisabled() {
         AcmeSettings settings = new AcmeSettings("https://ca.example/dir", "", bench.clock.instant());
         bench.seed.change(Type.OWN_CLUSTER, "c", spec -> spec.withAcme(Optional.of(settings)));
         bench.seed.create("o", OperationSpec.of(AcmeSettings.OPERATION, "m1", "x", Map.of()));
@@ -238,7 +238,7 @@ class ClusterControllerTest {
     }
 
     @Test
-    void a_dead_link_is_one_alarm_across_failovers_and_one_notice_when_it_is_back() {
+    void aDeadLinkIsOneAlarmAcrossFailoversAndOneNoticeWhenItIsBack() {
         bench.seed.node("m2", NodeRole.MASTER);
         for (String id : List.of("m1", "m2")) {
             List<NodeLink> links = List.of(new NodeLink(0, id + ".a", 9), new NodeLink(1, id + ".b", 0));

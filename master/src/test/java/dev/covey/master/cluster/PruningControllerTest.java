@@ -37,7 +37,7 @@ class PruningControllerTest {
     }
 
     @Test
-    void events_that_are_too_old_or_too_many_go() {
+    void eventsArePrunedByAgeAndCount() {
         Instant now = bench.clock.instant();
         for (int i = 0; i < 40; i++) {
             event(now.minus(Duration.ofDays(31)).plusSeconds(i));
@@ -51,7 +51,7 @@ class PruningControllerTest {
     }
 
     @Test
-    void audit_lines_go_however_steadily_others_come() {
+    void oldAuditLinesArePrunedDespiteConcurrentWrites() {
         Instant now = bench.clock.instant();
         for (int i = 0; i < 90; i++) {
             bench.seed.commit(audit(now.minus(Duration.ofDays(401)).plusSeconds(i)));
@@ -70,7 +70,7 @@ class PruningControllerTest {
     }
 
     @Test
-    void failed_logins_displace_only_each_other() {
+    void failedLoginsDisplaceOnlyEachOther() {
         Instant now = bench.clock.instant();
         bench.seed.commit(audit(now.minusSeconds(1)));
         AuditSpec line = new AuditSpec("network:192.0.2.1", "session.fail", "", "");
@@ -91,7 +91,7 @@ class PruningControllerTest {
     }
 
     @Test
-    void sessions_go_when_they_expire_and_tokens_and_join_strings_a_day_later() {
+    void sessionsArePrunedAtExpiryAndTokensAndJoinStringsADayLater() {
         Instant soon = bench.clock.instant().plusSeconds(60);
         bench.seed.create("s", new SessionSpec("a", "hash", soon));
         bench.seed.create("t", new TokenSpec(AccessRole.ADMIN, "hash", "a", Optional.of(soon)));
@@ -111,7 +111,7 @@ class PruningControllerTest {
     }
 
     @Test
-    void ended_operations_go_after_a_month_and_those_that_run_stay() {
+    void finishedOperationsArePrunedAfterAMonthAndRunningOnesAreKept() {
         operation("old", OperationStatus.State.FAILED);
         operation("running", OperationStatus.State.RUNNING);
         bench.clock.advance(Duration.ofDays(31));
@@ -130,7 +130,7 @@ class PruningControllerTest {
     }
 
     @Test
-    void a_cluster_with_nothing_to_prune_is_left_in_peace() {
+    void nothingIsWrittenIfThereIsNothingToPrune() {
         event(bench.clock.instant());
         long before = bench.store.view().revision();
         bench.pass(Duration.ofMinutes(30));

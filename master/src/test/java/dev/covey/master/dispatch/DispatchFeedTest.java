@@ -24,7 +24,7 @@ class DispatchFeedTest {
     }
 
     @Test
-    void a_node_gets_its_inbounds_and_the_users_whose_routes_lead_to_it() {
+    void aNodeGetsItsInboundsAndTheUsersOfTheirRoutes() {
         bench.seed.route("a").route("b").inbound("i1", "w1", "a").inbound("i2", "w2", "b");
         bench.activeUser("everywhere", 1).activeUser("only-a", 2, "a").activeUser("only-b", 3, "b");
         FakeAgent agent = registered("w1");
@@ -35,7 +35,7 @@ class DispatchFeedTest {
     }
 
     @Test
-    void a_node_without_inbounds_gets_nothing_but_is_told_so() {
+    void aNodeWithoutInboundsGetsAnEmptySet() {
         bench.activeUser("u", 1);
         FakeAgent agent = registered("w1");
 
@@ -44,7 +44,7 @@ class DispatchFeedTest {
     }
 
     @Test
-    void a_change_of_a_user_is_one_delta() {
+    void aChangeOfAUserIsOneDelta() {
         bench.seed.inbound("i1", "w1", "");
         bench.activeUser("u", 1);
         FakeAgent agent = registered("w1");
@@ -59,7 +59,7 @@ class DispatchFeedTest {
     }
 
     @Test
-    void a_user_who_is_disabled_is_cut_off_before_any_controller_has_judged_it() {
+    void aDisabledUserIsUnassignedWithoutWaitingForAController() {
         bench.seed.inbound("i1", "w1", "");
         bench.activeUser("u", 1);
         FakeAgent agent = registered("w1");
@@ -83,7 +83,7 @@ class DispatchFeedTest {
     }
 
     @Test
-    void moving_an_inbound_to_another_route_brings_and_takes_whole_groups() {
+    void movingAnInboundToAnotherRouteSwapsItsUsers() {
         bench.seed.route("a").route("b").inbound("i1", "w1", "a");
         bench.activeUser("only-a", 1, "a").activeUser("only-b", 2, "b").activeUser("both", 3, "a", "b");
         FakeAgent agent = registered("w1");
@@ -99,7 +99,7 @@ class DispatchFeedTest {
     }
 
     @Test
-    void the_last_inbound_takes_everybody_with_it() {
+    void deletingTheLastInboundUnassignsAllUsers() {
         bench.seed.inbound("i1", "w1", "");
         bench.activeUser("u", 1);
         FakeAgent agent = registered("w1");
@@ -111,7 +111,7 @@ class DispatchFeedTest {
     }
 
     @Test
-    void a_new_reign_resumes_an_agent_without_sending_anything() {
+    void aNewLeaderTermResumesAnAgentWithoutResendingAssignments() {
         bench.seed.inbound("i1", "w1", "");
         bench.activeUser("u", 1);
         FakeAgent before = registered("w1");
@@ -133,7 +133,7 @@ class DispatchFeedTest {
     }
 
     @Test
-    void a_full_set_comes_in_chunks_and_changes_on_the_way_are_not_lost() {
+    void aFullSetIsSentInChunksAndConcurrentChangesAreNotLost() {
         bench.seed.inbound("i1", "w1", "");
         for (int n = 1; n <= 1200; n++) {
             bench.activeUser("u" + n, n);
@@ -157,7 +157,7 @@ class DispatchFeedTest {
     }
 
     @Test
-    void whatever_happens_in_whatever_order_the_agent_has_what_it_should() {
+    void theAgentConvergesAfterRandomChanges() {
         Random random = new Random(42);
         bench.seed.route("a").route("b").route("c");
         for (int n = 1; n <= 30; n++) {
@@ -200,7 +200,7 @@ class DispatchFeedTest {
     }
 
     @Test
-    void a_worker_learns_every_address_of_other_nodes_and_their_public_ports() {
+    void aWorkerLearnsEveryAddressOfOtherNodesAndTheirPublicPorts() {
         bench.seed.inbound("i1", "w1", "");
         FakeAgent agent = registered("w1");
         Register.Builder register =

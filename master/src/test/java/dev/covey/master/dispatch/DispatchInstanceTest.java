@@ -60,7 +60,7 @@ class DispatchInstanceTest {
     }
 
     @Test
-    void an_instance_that_moves_is_taken_from_one_node_and_given_to_another() {
+    void anInstanceThatMovesIsTakenFromOneNodeAndGivenToAnother() {
         FakeAgent one = registered("w1");
         FakeAgent two = registered("w2");
         is(State.PENDING, "w1");
@@ -73,7 +73,7 @@ class DispatchInstanceTest {
     }
 
     @Test
-    void a_singleton_is_confirmed_on_its_own_node_until_it_is_withdrawn() {
+    void aSingletonIsConfirmedOnItsOwnNodeUntilItIsWithdrawn() {
         FakeAgent one = registered("w1");
         FakeAgent two = registered("w2");
         is(State.RUNNING, "w1");

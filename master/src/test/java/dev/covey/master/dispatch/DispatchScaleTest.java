@@ -33,7 +33,7 @@ class DispatchScaleTest {
     }
 
     @Test
-    void a_hundred_workers_with_a_hundred_thousand_users_are_resumed_and_told_of_changes() {
+    void aHundredWorkersWithAHundredThousandUsersResumeAndGetChanges() {
         seed();
         long start = System.nanoTime();
         bench.settle();

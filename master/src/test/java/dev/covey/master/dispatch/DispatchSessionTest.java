@@ -30,7 +30,7 @@ class DispatchSessionTest {
     }
 
     @Test
-    void an_agent_that_registers_is_welcomed_with_the_epoch_and_the_masters() {
+    void anAgentThatRegistersIsWelcomedWithTheEpochAndTheMasters() {
         FakeAgent agent = registered("w1");
 
         var welcome = agent.told.getFirst().getWelcome();
@@ -44,7 +44,7 @@ class DispatchSessionTest {
     }
 
     @Test
-    void nobody_is_welcomed_while_leadership_cannot_be_confirmed() {
+    void nobodyIsWelcomedWhileLeadershipCannotBeConfirmed() {
         bench.settle();
         bench.cluster.cut("m1");
         FakeAgent agent = registered("w1");
@@ -57,7 +57,7 @@ class DispatchSessionTest {
     }
 
     @Test
-    void a_heartbeat_is_answered_only_after_a_confirmation_begun_after_it() {
+    void aHeartbeatIsAnsweredOnlyAfterAConfirmationBegunAfterIt() {
         FakeAgent agent = registered("w1");
         bench.cluster.cut("m1");
         agent.beat(1);
@@ -73,7 +73,7 @@ class DispatchSessionTest {
     }
 
     @Test
-    void an_idle_cluster_writes_nothing_however_many_heartbeats_come() {
+    void heartbeatsCauseNoWrites() {
         FakeAgent agent = registered("w1");
         long before = bench.store.view().revision();
         for (int i = 0; i < 100; i++) {
@@ -86,7 +86,7 @@ class DispatchSessionTest {
     }
 
     @Test
-    void a_node_of_another_incarnation_is_left_outside_and_not_told_to_erase_its_instances() {
+    void aNodeOfAnotherIncarnationIsExcludedButNotToldToEraseItsInstances() {
         EpochMark seen = EpochMark.newBuilder().setIncarnation(0).setTerm(1).build();
         FakeAgent late = bench.agent("late")
                 .say(FromAgent.newBuilder()
@@ -99,7 +99,7 @@ class DispatchSessionTest {
     }
 
     @Test
-    void an_unknown_node_of_a_later_incarnation_is_not_told_to_stop() {
+    void anUnknownNodeOfALaterIncarnationIsNotToldToStop() {
         EpochMark seen = EpochMark.newBuilder().setIncarnation(7).setTerm(1).build();
         FakeAgent late = bench.agent("late")
                 .say(FromAgent.newBuilder()
@@ -112,7 +112,7 @@ class DispatchSessionTest {
     }
 
     @Test
-    void a_stranger_is_sent_away_for_ever_and_so_is_one_who_is_removed() {
+    void unknownAndRemovedNodesAreRefusedPermanently() {
         FakeAgent stranger = registered("nobody");
         FakeAgent agent = registered("w1");
         bench.seed.delete(Type.NODE, "w1");
@@ -125,7 +125,7 @@ class DispatchSessionTest {
     }
 
     @Test
-    void another_key_than_the_pinned_one_is_refused() {
+    void aKeyOtherThanThePinnedOneIsRefused() {
         FakeAgent agent = bench.agent("w1");
         agent.pin = "0".repeat(64);
         agent.register();
@@ -135,7 +135,7 @@ class DispatchSessionTest {
     }
 
     @Test
-    void an_agent_that_obeyed_a_higher_epoch_is_not_taken() {
+    void anAgentThatHasSeenAHigherEpochIsRefused() {
         FakeAgent agent = bench.agent("w1").register(ByteString.EMPTY, 7);
         bench.settle();
 
@@ -143,7 +143,7 @@ class DispatchSessionTest {
     }
 
     @Test
-    void the_newest_session_of_a_node_replaces_the_one_before() {
+    void theNewestSessionOfANodeReplacesTheOneBefore() {
         FakeAgent first = registered("w1");
         FakeAgent second = registered("w1");
 
@@ -152,7 +152,7 @@ class DispatchSessionTest {
     }
 
     @Test
-    void what_comes_before_registering_ends_the_session() {
+    void aMessageBeforeRegistrationEndsTheSession() {
         FakeAgent agent = bench.agent("w1").beat(1);
         bench.settle();
 
@@ -161,7 +161,7 @@ class DispatchSessionTest {
     }
 
     @Test
-    void a_silent_session_and_one_that_never_registers_are_ended() {
+    void aSilentSessionAndOneThatNeverRegistersAreEnded() {
         FakeAgent silent = registered("w1");
         FakeAgent mute = bench.agent("w2");
         bench.pass(Duration.ofSeconds(20));
@@ -171,7 +171,7 @@ class DispatchSessionTest {
     }
 
     @Test
-    void reports_become_rows_and_are_acknowledged_once_committed() {
+    void reportsBecomeRowsAndAreAcknowledgedOnceCommitted() {
         bench.seed.route("r").inbound("i1", "w1", "r").inbound("i2", "w2", "r");
         FakeAgent agent = registered("w1");
         bench.cluster.hold();
@@ -189,7 +189,7 @@ class DispatchSessionTest {
     }
 
     @Test
-    void a_report_whose_commit_is_lost_is_written_again() {
+    void aReportWhoseCommitIsLostIsWrittenAgain() {
         bench.seed.inbound("i1", "w1", "");
         FakeAgent agent = registered("w1");
         bench.cluster.hold();
@@ -204,7 +204,7 @@ class DispatchSessionTest {
     }
 
     @Test
-    void the_report_on_an_inbound_goes_with_it() {
+    void anInboundsReportIsDeletedWithTheInbound() {
         bench.seed.inbound("i1", "w1", "");
         registered("w1").report(1, "i1", 1, "active");
         bench.settle();
@@ -215,7 +215,7 @@ class DispatchSessionTest {
     }
 
     @Test
-    void a_certificate_is_renewed_for_the_node_of_the_session() {
+    void aCertificateIsRenewedForTheNodeOfTheSession() {
         FakeAgent agent = registered("w1");
         agent.say(FromAgent.newBuilder().setRenewal(Renewal.getDefaultInstance()));
         bench.settle();
@@ -224,7 +224,7 @@ class DispatchSessionTest {
     }
 
     @Test
-    void a_new_master_is_told_to_all() {
+    void aNewMasterIsAnnouncedToAgents() {
         FakeAgent agent = registered("w1");
         bench.seed.node("m2", NodeRole.MASTER);
         bench.settle();
@@ -233,7 +233,7 @@ class DispatchSessionTest {
     }
 
     @Test
-    void a_node_hears_what_it_is_to_the_masters_and_that_it_is_in_their_group_no_more() {
+    void aNodeIsNotifiedOfChangesToItsRoleAndMembership() {
         FakeAgent agent = registered("w1");
         assertThat(offices(agent)).containsExactly("");
 
@@ -250,7 +250,7 @@ class DispatchSessionTest {
     }
 
     @Test
-    void a_master_that_cannot_confirm_that_it_leads_gives_nobody_an_office() {
+    void aMasterThatCannotConfirmLeadershipAssignsNoRole() {
         FakeAgent agent = registered("w1");
         bench.seed.roles("w1", NodeRole.MASTER, NodeRole.WORKER);
         bench.cluster.cut("m1");
@@ -269,7 +269,7 @@ class DispatchSessionTest {
     }
 
     @Test
-    void the_list_of_a_new_reign_is_newer_though_nothing_was_written() {
+    void aNewLeaderTermSendsANewerMastersListEvenWithoutChanges() {
         long before = registered("w1").told.getFirst().getWelcome().getMasters().getRevision();
         bench.cluster.elect("m1");
         bench.dispatch = bench.start();
@@ -279,7 +279,7 @@ class DispatchSessionTest {
     }
 
     @Test
-    void asking_for_everything_again_and_again_ends_the_session() {
+    void repeatedRequestsForTheFullSetEndTheSession() {
         FakeAgent agent = registered("w1");
         FromAgent.Builder ask = FromAgent.newBuilder().setAskFull(AskFull.getDefaultInstance());
         agent.say(ask);
@@ -291,7 +291,7 @@ class DispatchSessionTest {
     }
 
     @Test
-    void at_the_end_of_the_reign_everybody_is_sent_away_and_newcomers_too() {
+    void aStoppedDispatcherRefusesExistingAndNewSessions() {
         FakeAgent agent = registered("w1");
         bench.dispatch.stop();
         bench.settle();

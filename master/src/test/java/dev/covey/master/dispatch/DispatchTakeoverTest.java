@@ -40,7 +40,7 @@ class DispatchTakeoverTest {
     }
 
     @Test
-    void an_agent_is_let_in_and_heard_while_users_are_still_being_read() {
+    void anAgentIsServedWhileUsersAreStillLoading() {
         manyUsers();
         FakeAgent agent = greeted(SetHash.EMPTY);
         someSteps();
@@ -58,7 +58,7 @@ class DispatchTakeoverTest {
     }
 
     @Test
-    void an_agent_that_has_everything_is_told_nothing() {
+    void anUpToDateAgentGetsNoAssignments() {
         manyUsers();
         FakeAgent before = greeted(SetHash.EMPTY);
         bench.settle();
@@ -72,7 +72,7 @@ class DispatchTakeoverTest {
     }
 
     @Test
-    void what_changes_meanwhile_is_told_once_all_is_read() {
+    void changesDuringLoadingAreSentAfterwards() {
         manyUsers();
         FakeAgent agent = greeted(SetHash.EMPTY);
         someSteps();
@@ -91,7 +91,7 @@ class DispatchTakeoverTest {
     }
 
     @Test
-    void who_asks_for_everything_meanwhile_gets_all_and_not_the_part_that_is_read() {
+    void aFullSetRequestedDuringLoadingIsComplete() {
         manyUsers();
         FakeAgent agent = greeted(SetHash.EMPTY);
         someSteps();
@@ -106,7 +106,7 @@ class DispatchTakeoverTest {
     }
 
     @Test
-    void traffic_of_users_who_are_not_read_yet_is_counted_and_keeps_no_heartbeat_waiting() {
+    void trafficOfUsersNotYetLoadedIsCountedAndDelaysNoHeartbeat() {
         manyUsers();
         FakeAgent agent = greeted(SetHash.EMPTY);
         someSteps();
@@ -131,7 +131,7 @@ class DispatchTakeoverTest {
     }
 
     @Test
-    void more_batches_than_may_wait_are_heard_later_and_all_counted() {
+    void batchesBeyondTheQueueLimitAreReadLaterAndAllCounted() {
         manyUsers();
         FakeAgent agent = greeted(SetHash.EMPTY);
         someSteps();
@@ -149,7 +149,7 @@ class DispatchTakeoverTest {
     }
 
     @Test
-    void a_user_whose_secret_cannot_be_opened_is_told_to_nobody_and_keeps_its_counter() {
+    void aUserWithAnUndecryptableSecretIsNotAssignedAndKeepsItsCounter() {
         bench.seed.route("a").inbound("i1", "w1", "a");
         bench.activeUser("broken", 1).activeUser("sound", 2);
         bench.store

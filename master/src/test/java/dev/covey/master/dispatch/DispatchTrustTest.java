@@ -60,7 +60,7 @@ final class DispatchTrustTest {
     }
 
     @Test
-    void aNodeIsToldWhomToBelieveOnceThatWasChosen() {
+    void aNodeIsSentTheTrustedAuthoritiesOnceTheyAreStored() {
         bench.settle();
         assertThat(told()).isEmpty();
         var chosen = ClusterTrust.in(Anchor.bootstrap(authority.certificate())).put();
@@ -84,7 +84,7 @@ final class DispatchTrustTest {
     }
 
     @Test
-    void whatANodeHoldsIsWrittenDownIfItIsItsOwn() {
+    void aNodesReportedCertificatesAreStoredOnlyIfTheyAreItsOwn() {
         bench.settle();
         agent.say(FromAgent.newBuilder().setHeld(held("w1")));
         bench.settle();

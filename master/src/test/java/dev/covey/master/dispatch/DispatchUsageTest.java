@@ -36,7 +36,7 @@ class DispatchUsageTest {
     }
 
     @Test
-    void batches_are_summed_and_committed_together_and_then_acknowledged() {
+    void batchesAreSummedAndCommittedTogetherAndThenAcknowledged() {
         bench.activeUser("u", 1);
         FakeAgent agent = registered("w1");
         agent.usage("e1", 1, 1, 100).usage("e1", 2, 1, 50);
@@ -54,7 +54,7 @@ class DispatchUsageTest {
     }
 
     @Test
-    void a_batch_that_is_sent_twice_is_counted_once() {
+    void aBatchThatIsSentTwiceIsCountedOnce() {
         bench.activeUser("u", 1);
         FakeAgent agent = registered("w1");
         agent.usage("e1", 1, 1, 100).usage("e1", 1, 1, 100);
@@ -67,7 +67,7 @@ class DispatchUsageTest {
     }
 
     @Test
-    void a_session_that_resumes_goes_on_after_what_is_committed() {
+    void aResumedSessionContinuesAfterTheLastCommittedBatch() {
         bench.activeUser("u", 1);
         registered("w1").usage("e1", 1, 1, 100);
         bench.pass(FLUSH);
@@ -81,7 +81,7 @@ class DispatchUsageTest {
     }
 
     @Test
-    void what_a_dead_master_had_not_committed_is_counted_by_the_next() {
+    void usageThatADeadMasterDidNotCommitIsCountedByTheNext() {
         bench.activeUser("u", 1);
         registered("w1").usage("e1", 1, 1, 100);
         bench.settle();
@@ -96,7 +96,7 @@ class DispatchUsageTest {
     }
 
     @Test
-    void a_commit_of_unknown_outcome_is_counted_once_whether_it_happened_or_not() {
+    void aCommitOfUnknownOutcomeIsCountedOnceWhetherItHappenedOrNot() {
         bench.activeUser("u", 1);
         FakeAgent agent = registered("w1");
         bench.cluster.loseAnswers(1);
@@ -116,7 +116,7 @@ class DispatchUsageTest {
     }
 
     @Test
-    void a_commit_that_comes_late_after_it_was_given_up_is_not_counted_twice() {
+    void aCommitThatSucceedsAfterItsTimeoutIsNotCountedTwice() {
         bench.activeUser("u", 1);
         FakeAgent agent = registered("w1");
         bench.cluster.hold();
@@ -132,7 +132,7 @@ class DispatchUsageTest {
     }
 
     @Test
-    void a_write_that_is_lost_is_tried_again_ever_more_rarely() {
+    void aLostWriteIsRetriedWithBackoff() {
         bench.activeUser("u", 1);
         FakeAgent agent = registered("w1");
         bench.cluster.hold();
@@ -149,7 +149,7 @@ class DispatchUsageTest {
     }
 
     @Test
-    void a_user_who_crosses_a_limit_is_committed_at_once() {
+    void usageThatCrossesALimitIsCommittedAtOnce() {
         bench.seed.create("u", ResourceSeeder.userSpec(1, 1000, Optional.empty()));
         bench.status("u", UserStatus.State.ACTIVE);
         FakeAgent agent = registered("w1");
@@ -165,7 +165,7 @@ class DispatchUsageTest {
     }
 
     @Test
-    void bytes_weigh_what_their_node_says_and_raw_ones_are_kept_beside() {
+    void usageIsWeightedByNodeAndRawBytesAreKept() {
         bench.activeUser("u", 1);
         bench.seed.change(
                 Type.NODE,
@@ -186,7 +186,7 @@ class DispatchUsageTest {
     }
 
     @Test
-    void a_gap_is_counted_and_told() {
+    void batchesAfterAGapAreCountedAndTheGapIsReported() {
         bench.activeUser("u", 1);
         FakeAgent agent = registered("w1");
         agent.usage("e1", 1, 1, 10).usage("e1", 5, 1, 10).usage("e2", 1, 1, 10);
@@ -197,7 +197,7 @@ class DispatchUsageTest {
     }
 
     @Test
-    void a_core_epoch_that_is_over_is_not_counted_again() {
+    void aLateBatchOfAnEarlierCoreEpochIsIgnored() {
         bench.activeUser("u", 1);
         FakeAgent agent = registered("w1");
         agent.usage("e1", 1, 1, 10).usage("e2", 1, 1, 10).usage("e1", 2, 1, 10);
@@ -210,7 +210,7 @@ class DispatchUsageTest {
     }
 
     @Test
-    void more_users_than_one_transaction_has_room_for_are_counted_all_at_one_revision() {
+    void nineHundredUsersAreCountedInOneRevision() {
         UsageBatch.Builder batch = UsageBatch.newBuilder().setCoreEpoch("e1").setSeq(1);
         for (int n = 1; n <= 900; n++) {
             bench.seed.user("u" + n, n);
@@ -227,7 +227,7 @@ class DispatchUsageTest {
     }
 
     @Test
-    void more_users_than_one_request_has_room_for_are_counted_one_batch_after_another() {
+    void usageTooLargeForOneRequestIsCommittedBatchByBatch() {
         for (int n = 1; n <= 3000; n++) {
             bench.seed.user("u" + n, n);
         }
@@ -255,7 +255,7 @@ class DispatchUsageTest {
     }
 
     @Test
-    void many_users_deleted_at_once_do_not_keep_the_others_from_being_counted() {
+    void manyUsersDeletedAtOnceDoNotKeepTheOthersFromBeingCounted() {
         for (int from = 1; from <= 3000; from += 100) {
             TransactionBuilder builder = new TransactionBuilder(bench.store.view());
             for (int n = from; n < from + 100; n++) {
@@ -272,7 +272,7 @@ class DispatchUsageTest {
     }
 
     @Test
-    void the_counter_of_a_deleted_user_goes_too() {
+    void aUsersCounterIsDeletedWithTheUser() {
         bench.activeUser("u", 1);
         FakeAgent agent = registered("w1");
         agent.usage("e1", 1, 1, 10);
@@ -286,7 +286,7 @@ class DispatchUsageTest {
     }
 
     @Test
-    void counters_of_users_who_went_while_nobody_looked_are_cleared_away() {
+    void countersOfUsersDeletedBetweenLeaderTermsAreRemoved() {
         bench.activeUser("u", 1);
         registered("w1").usage("e1", 1, 1, 10);
         bench.pass(FLUSH);
@@ -303,7 +303,7 @@ class DispatchUsageTest {
     }
 
     @Test
-    void a_batch_without_a_sound_name_of_its_core_is_refused() {
+    void aBatchWithAnInvalidCoreEpochIsRefused() {
         FakeAgent nameless = registered("w1").usage("", 1, 1, 10);
         FakeAgent hostile = registered("w2").usage("e".repeat(1 << 20), 1, 1, 10);
         bench.settle();
@@ -313,7 +313,7 @@ class DispatchUsageTest {
     }
 
     @Test
-    void an_overlong_batch_is_refused() {
+    void anOverlongBatchIsRefused() {
         FakeAgent agent = registered("w1");
         UsageBatch.Builder batch = UsageBatch.newBuilder().setCoreEpoch("e1").setSeq(1);
         for (int n = 0; n <= 1_000; n++) {

@@ -36,7 +36,7 @@ final class DuplicateDetectorTest {
 
     @ParameterizedTest
     @ValueSource(strings = {OWN, OTHER})
-    void copiesAreRefusedWithOneEventWhileTheOriginalGoesOn(String address) {
+    void duplicatesAreRefusedWithOneEventWhileTheOriginalStaysConnected(String address) {
         FakeAgent original = register("original", OWN);
         List<String> refusals = new ArrayList<>();
         for (int second = 0; second < 20; second++) {
@@ -60,7 +60,7 @@ final class DuplicateDetectorTest {
     }
 
     @Test
-    void aRestartAfterAPowerCutIsNoCopy() {
+    void aRestartAfterAPowerCutIsNotADuplicate() {
         FakeAgent dead = register("first", OWN);
         assertThat(register("second", OWN).refusals()).containsExactly("session_exists");
         dead.beat(1);

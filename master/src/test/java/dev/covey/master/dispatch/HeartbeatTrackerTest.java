@@ -22,7 +22,7 @@ final class HeartbeatTrackerTest {
     }
 
     @Test
-    void aPauseOfTheMasterIsNotTheSilenceOfANode() {
+    void aPauseOfTheMasterDoesNotCountAsMissedHeartbeats() {
         tracker.beat("w1", false, Optional.empty());
         listen(1);
 

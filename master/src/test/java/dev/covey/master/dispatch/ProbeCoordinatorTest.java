@@ -69,14 +69,14 @@ final class ProbeCoordinatorTest {
     }
 
     @Test
-    void oneWitnessOnlyRaisesASuspicion() {
+    void oneFailingProberOnlyMarksTheInboundSuspect() {
         workers(2);
         block("i1");
         assertThat(after(9)).isEqualTo(Map.of("i1", SUSPECT));
     }
 
     @Test
-    void workersWithOneAddressAreOneWitness() {
+    void workersWithTheSameAddressCountAsOneProber() {
         workers(3);
         NodeSpec second =
                 new Resources(bench.store.view()).require(Type.NODE, "w2").spec();
@@ -97,7 +97,7 @@ final class ProbeCoordinatorTest {
     }
 
     @Test
-    void witnessesThatLoseHalfOfTheirTargetsAreNotBelieved() {
+    void probersThatFailHalfOfTheirTargetsAreIgnored() {
         workers(5);
         blocked = (worker, inbound) -> worker.matches("w[345]") && inbound.matches("i[12]");
         assertThat(after(9)).isEmpty();
@@ -112,7 +112,7 @@ final class ProbeCoordinatorTest {
     }
 
     @Test
-    void knownFailuresDoNotDiscreditWitnesses() {
+    void knownFailuresDoNotDiscreditProbers() {
         workers(4);
         disconnect("w4");
         block("i1", "i4");
@@ -122,7 +122,7 @@ final class ProbeCoordinatorTest {
     }
 
     @Test
-    void aLoneWorkerFindsItsSiteGoneAndBack() {
+    void aSingleWorkerDetectsThatItsMasqueradeSiteFailsAndRecovers() {
         workers(1);
         own = ProbeOutcome.SITE_DOWN;
         assertThat(after(3)).isEqualTo(Map.of("i1", MASQUERADE_DOWN));
@@ -131,7 +131,7 @@ final class ProbeCoordinatorTest {
     }
 
     @Test
-    void aSilentWorkerThatServesIsToldFromOneThatIsDown() {
+    void aDisconnectedWorkerThatStillServesIsDistinguishedFromADeadOne() {
         workers(3);
         disconnect("w1");
         assertThat(after(3)).isEqualTo(Map.of("i1", SERVING_SILENTLY));
@@ -149,7 +149,7 @@ final class ProbeCoordinatorTest {
     }
 
     @Test
-    void aVerdictSurvivesAFailoverAndGoesWithItsInbound() {
+    void aVerdictSurvivesAFailoverAndIsDeletedWithItsInbound() {
         workers(3);
         block("i1");
         after(3);

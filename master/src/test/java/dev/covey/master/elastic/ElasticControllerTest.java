@@ -21,7 +21,7 @@ final class ElasticControllerTest {
     private static final Rollout ROLLING = new Rollout(Mode.ROLLING, 1, 10, 0);
 
     @Test
-    void itHasTheInstancesItNeedsAndTwoWorkersThatLeadToThem() {
+    void aNewClusterGetsItsInstancesAndTwoLoadBalancers() {
         ElasticFixture web =
                 new ElasticFixture(3).with(3, 5, "one", Rollout.LAZY).pass(5);
         assertThat(web.state().status().state()).isEqualTo(State.ACTIVE);
@@ -34,7 +34,7 @@ final class ElasticControllerTest {
     }
 
     @Test
-    void itGrowsWithItsWorkAndShrinksWithoutARequestLost() {
+    void theClusterScalesOutWithLoadAndBackInToItsMinimum() {
         ElasticFixture web =
                 new ElasticFixture(3).with(2, 6, "one", Rollout.LAZY).pass(60);
         web.work = 1.9;
@@ -75,7 +75,7 @@ final class ElasticControllerTest {
     }
 
     @Test
-    void lazilyOnlyNewInstancesAreNew() {
+    void aLazyRolloutAffectsOnlyNewInstances() {
         ElasticFixture web =
                 new ElasticFixture(2).with(2, 2, "one", Rollout.LAZY).pass(5);
         web.change("two", Rollout.LAZY);
@@ -89,7 +89,7 @@ final class ElasticControllerTest {
     }
 
     @Test
-    void rollingTheyAreReplacedWhileAsManyAnswer() {
+    void aRollingUpdateReplacesAllInstancesWithoutReducingTheHealthyCount() {
         ElasticFixture web =
                 new ElasticFixture(3).with(3, 3, "one", Rollout.LAZY).pass(5);
         web.change("two", ROLLING);
@@ -102,7 +102,7 @@ final class ElasticControllerTest {
     }
 
     @Test
-    void aFewAreNewAtFirstWhateverComesMeanwhile() {
+    void aCanaryRolloutKeepsItsCountWhileTheClusterIsResized() {
         ElasticFixture web =
                 new ElasticFixture(3).with(4, 4, "one", Rollout.LAZY).pass(5);
         web.change("two", new Rollout(Mode.ROLLING, 3, 10, 1));
@@ -122,7 +122,7 @@ final class ElasticControllerTest {
     }
 
     @Test
-    void aFewThatNeverAnswerAreGivenUp() {
+    void unhealthyCanariesAreRolledBack() {
         ElasticFixture web =
                 new ElasticFixture(3).with(4, 4, "one", Rollout.LAZY).pass(5);
         web.change("broken", new Rollout(Mode.ROLLING, 1, 10, 2));
@@ -132,7 +132,7 @@ final class ElasticControllerTest {
     }
 
     @Test
-    void whatNeverAnswersIsGivenUpForWhatRanBefore() {
+    void anUpdateThatNeverBecomesHealthyIsRolledBack() {
         ElasticFixture web =
                 new ElasticFixture(3).with(3, 3, "one", Rollout.LAZY).pass(5);
         web.change("broken", ROLLING);
@@ -152,7 +152,7 @@ final class ElasticControllerTest {
     }
 
     @Test
-    void aMasterThatTakesOverGoesOnWithARollout() {
+    void aNewMasterContinuesARollout() {
         ElasticFixture web =
                 new ElasticFixture(3).with(4, 4, "one", Rollout.LAZY).pass(5);
         web.change("two", ROLLING);
@@ -165,7 +165,7 @@ final class ElasticControllerTest {
     }
 
     @Test
-    void aLostWorkersInstancesAndItsLoadBalancerGoElsewhere() {
+    void aLostWorkersInstancesAndLoadBalancerMoveToOtherWorkers() {
         ElasticFixture web =
                 new ElasticFixture(3).with(3, 3, "one", Rollout.LAZY).pass(5);
         String gone =
@@ -196,7 +196,7 @@ final class ElasticControllerTest {
     }
 
     @Test
-    void manyGoAtOnceAndNoneOfThemComesBack() {
+    void aLargeScaleInDrainsAllSurplusInstancesAtOnce() {
         ElasticFixture web =
                 new ElasticFixture(20).with(60, 60, "one", Rollout.LAZY).pass(10);
         web.resize(5);
@@ -207,7 +207,7 @@ final class ElasticControllerTest {
     }
 
     @Test
-    void aDrainedWorkerIsEmptiedWhileAsManyAnswer() {
+    void drainingAWorkerMovesItsInstancesWithoutReducingTheHealthyCount() {
         ElasticFixture web =
                 new ElasticFixture(3).with(3, 3, "one", Rollout.LAZY).pass(5);
         String drained = web.instances().getFirst().status().orElseThrow().node();
@@ -240,7 +240,7 @@ final class ElasticControllerTest {
     }
 
     @Test
-    void nothingIsLeftOfOneThatIsDeleted() {
+    void deletingAClusterRemovesItsInstancesBalancersAndState() {
         ElasticFixture web =
                 new ElasticFixture(2).with(30, 30, "one", Rollout.LAZY).pass(10);
         web.bench.seed.commit(new TransactionBuilder(web.bench.store.view())

@@ -78,7 +78,7 @@ final class ElasticPlacementTest {
     }
 
     @Test
-    void spreadingOutweighsSpareRoom() {
+    void spreadingOutweighsFreeCapacity() {
         ElasticFixture web = new ElasticFixture(2).with(1, 1, "one", ROLLING).pass(3);
         web.lose("w1");
         for (int i = 0; i < 4; i++) {
@@ -146,7 +146,7 @@ final class ElasticPlacementTest {
     }
 
     @Test
-    void aDrainReplacesFirstEvenWithoutSurgeOrRoom() {
+    void aDrainCreatesTheReplacementFirstEvenWithoutSurgeOrCapacity() {
         ElasticFixture web =
                 new ElasticFixture(3, 10).with(2, 2, "one", IN_PLACE).pass(5);
         for (String worker : List.of("w1", "w2")) {

@@ -137,7 +137,7 @@ final class ConfigEndpointsTest {
     }
 
     @Test
-    void noWayIntoACheckedPathSkipsTheCheck() {
+    void noKindOfWriteBypassesAPathsCheck() {
         put("app/a.cfg", "bad");
         write(change("rename", "app").put("target", "old"));
         root.post(RULES, "{\"path\":\"app\",\"suffix\":\".cfg\",\"check\":\"grep good $FILE\"}");

@@ -56,7 +56,7 @@ final class HostileClusterTest {
     }
 
     @Test
-    void anAnswerThatDripsIsNotWaitedFor() {
+    void aSlowlyTricklingResponseTimesOut() {
         Problem refusal = refusal(out -> {
             HostileServer.text("HTTP/1.1 200 OK\nContent-Length: 1000000\n\n").play(out);
             while (true) {
@@ -80,7 +80,7 @@ final class HostileClusterTest {
     }
 
     @Test
-    void aRedirectLeadsNowhere() {
+    void aRedirectIsNotFollowed() {
         try (HostileServer other = new HostileServer(papers, HostileServer.text(""))) {
             String to = "https://" + other.address() + "/v1/clusters/self";
             Problem refusal =
@@ -91,7 +91,7 @@ final class HostileClusterTest {
     }
 
     @Test
-    void nothingIsSaidToAServerOfAnotherAuthority() {
+    void nothingIsSentToAServerWithAnotherCa() {
         try (HostileServer server = new HostileServer(papers, HostileServer.text(""))) {
             Problem refusal = refusal(server, "ab".repeat(32));
             assertThat(refusal.message()).contains("its CA does not have the SHA-256");
@@ -100,7 +100,7 @@ final class HostileClusterTest {
     }
 
     @Test
-    void whatIsNoClusterIsRefusedAndWhatIsTooLongIsCut() {
+    void aNonClusterResponseIsRefusedAndLongTextIsTruncated() {
         String nonsense = "HTTP/1.1 200 OK\nContent-Type: application/json\nContent-Length: %d\n\n%s";
         assertThat(refusal(HostileServer.text(nonsense.formatted(2, "{}"))).code())
                 .isEqualTo("not_a_cluster");
@@ -118,7 +118,7 @@ final class HostileClusterTest {
     }
 
     @Test
-    void theNextMasterIsAskedWhereOneIsGone() {
+    void theNextMasterIsTriedIfOneIsUnreachable() {
         String body = "{\"id\":\"c\",\"status\":{\"state\":\"Active\"}}";
         try (HostileServer server = new HostileServer(
                 papers,
@@ -140,7 +140,7 @@ final class HostileClusterTest {
     }
 
     @Test
-    void aWorkerSaysWhereTheMastersAreAndNeverSeesTheToken() {
+    void aWorkerRefersToTheMastersAndNeverSeesTheToken() {
         String body = "{\"masters\":[{\"host\":\"192.0.2.7\",\"port\":8443}]}";
         var answer = HostileServer.text("HTTP/1.1 200 OK\nContent-Length: %d\n\n%s".formatted(body.length(), body));
         try (var worker = new HostileServer(papers.tls(PeerName.node("theirs", "w1")), answer)) {
@@ -164,7 +164,7 @@ final class HostileClusterTest {
     }
 
     @Test
-    void aWriteWhoseAnswerIsLostIsUnknownAndWasSentUnderOneId() {
+    void aWriteWithALostResponseHasAnUnknownOutcomeAndKeepsItsRequestId() {
         try (HostileServer server = new HostileServer(papers, _ -> {})) {
             RemoteClusterAccess access = new RemoteClusterAccess(List.of(server.address()), papers.digest(), TOKEN);
             RemoteRequest write = new RemoteRequest("POST", "/v1/x", Map.of(), new byte[0], "request-7");

@@ -50,7 +50,7 @@ final class FailureHistoryControllerTest {
     }
 
     @Test
-    void moreFailuresThanAreKeptCauseNoEndlessWrites() {
+    void failuresBeyondTheLimitCauseNoEndlessWrites() {
         for (int i = 0; i < FailureHistoryController.MAX_FAILURES + 20; i++) {
             crash("a" + i);
         }

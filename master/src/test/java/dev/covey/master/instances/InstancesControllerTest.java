@@ -109,7 +109,7 @@ final class InstancesControllerTest {
     }
 
     @Test
-    void oneWaitsUntilAWorkerHasRoomForIt() {
+    void anInstanceIsPendingUntilAWorkerIsAvailable() {
         instance("a");
         assertThat(status("a").why()).isEqualTo("There is no worker.");
         worker("w");
@@ -119,7 +119,7 @@ final class InstancesControllerTest {
     }
 
     @Test
-    void byDefaultItStaysWhereItsDiskIs() {
+    void byDefaultAnInstanceStaysOnItsLostWorker() {
         worker("w");
         instance("a");
         put(new ObservedInstance("w", "active", "").put("a"));
@@ -132,7 +132,7 @@ final class InstancesControllerTest {
     }
 
     @Test
-    void whatFailsIsToldOnce() {
+    void repeatedFailuresRaiseOneEvent() {
         worker("w");
         instance("a");
         put(new ObservedInstance("w", "failed", "It ended with code 1.").put("a"));
@@ -143,7 +143,7 @@ final class InstancesControllerTest {
     }
 
     @Test
-    void anExitIsAnEventAndOutlastsTheAgentsMemory() {
+    void anExitRaisesAnEventAndStaysInTheStatus() {
         InstanceExit exit = new InstanceExit(
                 Instant.EPOCH, InstanceExit.ExitReason.OUT_OF_MEMORY, Optional.of(137), "It ran out of memory.");
         worker("w");
@@ -160,7 +160,7 @@ final class InstancesControllerTest {
     }
 
     @Test
-    void manyArePlacedInSeveralParts() {
+    void aHundredInstancesAreAllPlaced() {
         for (int i = 0; i < 60; i++) {
             worker("w" + i);
         }
@@ -192,7 +192,7 @@ final class InstancesControllerTest {
     }
 
     @Test
-    void aSingletonIsWithdrawnBeforeItIsPlacedAnew() {
+    void aSingletonIsWithdrawnBeforeItIsRescheduled() {
         worker("w");
         instance("a", InstanceClass.SINGLETON);
         put(new ObservedInstance("w", "active", "").put("a"));
@@ -216,7 +216,7 @@ final class InstancesControllerTest {
     }
 
     @Test
-    void aWorkerIsEmptiedOfWhatCanMove() {
+    void drainingAWorkerMovesReplicasAndSingletonsOnly() {
         worker("w");
         instance("one", InstanceClass.SINGLETON);
         instance("many", InstanceClass.REPLICA);
@@ -237,7 +237,7 @@ final class InstancesControllerTest {
     }
 
     @Test
-    void whoPrefersAWorkerComesBackToIt() {
+    void anInstanceReturnsToItsPreferredWorker() {
         worker("a");
         worker("w");
         instance("i", InstanceClass.REPLICA, new InstanceSpec.Placement("", "", "", "", "w"));
@@ -251,7 +251,7 @@ final class InstancesControllerTest {
     }
 
     @Test
-    void whatDoesNotRunOnOneWorkerIsTriedOnOthers() {
+    void aFailingReplicaIsTriedOnALimitedNumberOfWorkers() {
         worker("u");
         instance("a", InstanceClass.REPLICA);
         instance("kept", InstanceClass.KEEP);
@@ -290,7 +290,7 @@ final class InstancesControllerTest {
     }
 
     @Test
-    void theFirstWorkerBackDoesNotEndTheMinuteOfItsZone() {
+    void oneReturningWorkerDoesNotEndItsZonesGracePeriod() {
         for (String worker : List.of("w1", "w2")) {
             worker(worker);
             bench.seed.change(Type.NODE, worker, spec -> inNorth(spec));
@@ -307,7 +307,7 @@ final class InstancesControllerTest {
     }
 
     @Test
-    void whatEndsNowAndThenStays() {
+    void anInstanceThatCrashesOccasionallyIsNotMoved() {
         worker("v");
         instance("a", InstanceClass.REPLICA);
         worker("w");
@@ -333,7 +333,7 @@ final class InstancesControllerTest {
     }
 
     @Test
-    void aZoneThatFallsSilentAsAWholeIsGivenTime() {
+    void instancesOfALostZoneMoveOnlyAfterAGracePeriod() {
         for (String worker : List.of("w1", "w2")) {
             worker(worker);
             bench.seed.change(Type.NODE, worker, spec -> inNorth(spec));
@@ -350,7 +350,7 @@ final class InstancesControllerTest {
     }
 
     @Test
-    void whoIsHeardInTimeKeepsItsSingleton() {
+    void aWorkerThatReturnsInTimeKeepsItsSingleton() {
         worker("w");
         instance("a", InstanceClass.SINGLETON);
         put(new ObservedInstance("w", "active", "").put("a"));
@@ -363,7 +363,7 @@ final class InstancesControllerTest {
     }
 
     @Test
-    void aReplicaIsReplacedWhenThereIsRoom() {
+    void aReplicaIsReplacedOnceAWorkerHasCapacity() {
         worker("w");
         instance("a", InstanceClass.REPLICA);
         pass(20, "w");

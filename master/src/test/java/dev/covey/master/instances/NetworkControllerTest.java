@@ -69,7 +69,7 @@ final class NetworkControllerTest {
     }
 
     @Test
-    void workersLearnWhereTheOthersAreAndWhatTheyAreCalled() {
+    void workersLearnTheirPeersAndTheNamesOfInstances() {
         instance("db", "v", "10.200.0.2");
         assertThat(segments())
                 .singleElement()
@@ -89,7 +89,7 @@ final class NetworkControllerTest {
     }
 
     @Test
-    void nothingIsLeftOfANetworkThatIsEmpty() {
+    void anEmptyNetworkHasNoSegments() {
         instance("db", "v", "10.200.0.2");
         bench.seed.delete(Type.INSTANCE, "db");
         bench.settle();

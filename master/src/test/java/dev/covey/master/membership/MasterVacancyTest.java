@@ -69,20 +69,20 @@ final class MasterVacancyTest {
     }
 
     @Test
-    void theOneThatWasToWaitLeastTakesThePlace() {
+    void theStandInWithTheShortestDelayReplacesTheLostMaster() {
         assertThat(after(299)).isEqualTo("nobody");
         assertThat(after(300)).isEqualTo("w2 for m3");
     }
 
     @Test
-    void aZoneWithoutALivingMasterComesFirst() {
+    void aZoneWithoutALiveMasterIsPreferred() {
         place("w1", "elsewhere", 600);
 
         assertThat(after(600)).isEqualTo("w1 for m3");
     }
 
     @Test
-    void whoIsNotReadyOrSetAsideTakesNoPlace() {
+    void aLostOrDrainedWorkerIsNotChosen() {
         is("w2", State.LOST);
         seed.change(Type.NODE, "w1", n -> n.withAvailability(NodeSpec.Availability.DRAINED));
 
@@ -90,7 +90,7 @@ final class MasterVacancyTest {
     }
 
     @Test
-    void aMasterThatWasSetAsideKeepsItsPlace() {
+    void aMasterInMaintenanceIsNotReplaced() {
         seed.change(Type.NODE, "m3", n -> n.withAvailability(NodeSpec.Availability.MAINTENANCE));
 
         assertThat(after(9_000)).isEqualTo("nobody");
@@ -104,7 +104,7 @@ final class MasterVacancyTest {
     }
 
     @Test
-    void whatWasTriedIsNotTriedAgainForAnHour() {
+    void aFailedReplacementIsNotRetriedForAnHour() {
         seed.create("o", OperationSpec.of(OperationSpec.MASTER_STAND_IN, "", "a", OperationSpec.swap("w2", "m3")));
         assertThat(after(9_000)).as("it holds the topology").isEqualTo("nobody");
 

@@ -101,7 +101,7 @@ class MembershipControllerTest {
     }
 
     @Test
-    void a_node_joins_is_ready_when_heard_and_lost_after_twelve_seconds_of_silence() {
+    void aNodeIsReadyAfterAHeartbeatAndLostAfterTwelveSecondsWithoutOne() {
         bench.seed.node("w1", NodeRole.WORKER);
         bench.pass(Duration.ofSeconds(30));
         assertThat(status().state()).isEqualTo(State.JOINING);
@@ -121,7 +121,7 @@ class MembershipControllerTest {
     }
 
     @Test
-    void a_join_that_came_to_nothing_is_undone_and_its_string_is_good_again() {
+    void anAbandonedJoinIsUndoneAndItsJoinStringIsUsableAgain() {
         bench.seed.node("w1", NodeRole.WORKER).inbound("in", "w1", "");
         bench.seed.create(
                 "j",
@@ -141,7 +141,7 @@ class MembershipControllerTest {
     }
 
     @Test
-    void a_node_that_came_once_or_is_in_the_group_of_masters_stays_however_silent() {
+    void aNodeThatOnceConnectedOrIsARaftMemberIsNeverCleanedUp() {
         bench.seed.node("w1", NodeRole.WORKER).node("m1", NodeRole.MASTER);
         group.put("m1", MemberHealth.UNREACHABLE);
         wake();
@@ -152,7 +152,7 @@ class MembershipControllerTest {
     }
 
     @Test
-    void neither_a_stepped_clock_nor_a_time_without_masters_undoes_a_join() {
+    void neitherAClockStepNorALeaderChangeUndoesAJoin() {
         bench.seed.node("w1", NodeRole.WORKER);
         bench.settle();
         bench.clock.step(Duration.ofDays(1));
@@ -164,7 +164,7 @@ class MembershipControllerTest {
     }
 
     @Test
-    void nothing_is_written_while_nothing_changes() {
+    void nothingIsWrittenWhileNothingChanges() {
         bench.seed.node("w1", NodeRole.WORKER);
         wake();
         long before = bench.store.view().revision();
@@ -177,7 +177,7 @@ class MembershipControllerTest {
     }
 
     @Test
-    void a_new_reign_counts_from_its_own_claim() {
+    void aNewLeaderTermRestartsTheNodeTimeout() {
         bench.seed.node("w1", NodeRole.WORKER);
         wake();
         bench.pass(Duration.ofSeconds(10));
@@ -191,7 +191,7 @@ class MembershipControllerTest {
     }
 
     @Test
-    void a_lost_node_stays_lost_in_a_new_reign_until_it_is_heard() {
+    void aLostNodeStaysLostInANewLeaderTerm() {
         bench.seed.node("w1", NodeRole.WORKER);
         wake();
         bench.pass(Duration.ofSeconds(20));
@@ -202,7 +202,7 @@ class MembershipControllerTest {
     }
 
     @Test
-    void the_state_since_is_cluster_time_and_the_version_comes_from_the_report() {
+    void aReportUpdatesVersionAndWarningsButNotTheStateTimestamp() {
         bench.seed.node("w1", NodeRole.WORKER);
         bench.pass(Duration.ofSeconds(5));
         wake();
@@ -224,7 +224,7 @@ class MembershipControllerTest {
     }
 
     @Test
-    void a_clock_that_is_far_off_is_alarmed_once_and_its_words_do_not_change_with_it() {
+    void aLargeClockOffsetRaisesOneAlarmWhoseTextStaysTheSame() {
         bench.seed.node("w1", NodeRole.WORKER);
         ahead.put("w1", Duration.ofHours(3));
         wake();
@@ -250,7 +250,7 @@ class MembershipControllerTest {
     }
 
     @Test
-    void events_name_the_node() {
+    void eventsNameTheNode() {
         bench.seed.node("w1", NodeRole.WORKER);
         wake();
 
@@ -260,7 +260,7 @@ class MembershipControllerTest {
     }
 
     @Test
-    void a_starved_node_is_slow_with_the_cause_and_lost_only_after_a_minute() {
+    void aStarvedNodeIsSlowWithTheCauseAndLostOnlyAfterAMinute() {
         bench.seed.node("w1", NodeRole.WORKER);
         wake();
         HostAlert alert = new HostAlert(HostAlert.Cause.CPU_STARVED, "It is throttled.");
@@ -274,7 +274,7 @@ class MembershipControllerTest {
     }
 
     @Test
-    void the_active_master_is_never_lost() {
+    void theActiveMasterIsNeverLost() {
         bench.seed.node("w1", NodeRole.MASTER);
         active = "w1";
         wake();
@@ -286,7 +286,7 @@ class MembershipControllerTest {
     }
 
     @Test
-    void a_master_is_not_called_ready_until_its_database_follows_again() {
+    void aMasterIsNotCalledReadyUntilItsDatabaseFollowsAgain() {
         bench.seed.node("w1", NodeRole.MASTER);
         group.put("w1", MemberHealth.REACHABLE);
         wake();
@@ -305,7 +305,7 @@ class MembershipControllerTest {
     }
 
     @Test
-    void a_dead_master_is_lost_after_twelve_seconds_and_never_slow() {
+    void aDeadMasterIsLostAfterTwelveSecondsAndNeverSlow() {
         bench.seed.node("w1", NodeRole.MASTER);
         group.put("w1", MemberHealth.REACHABLE);
         wake();
@@ -318,7 +318,7 @@ class MembershipControllerTest {
     }
 
     @Test
-    void the_node_timeout_is_a_setting_of_the_cluster() {
+    void theNodeTimeoutIsASettingOfTheCluster() {
         bench.seed.cluster("c").node("w1", NodeRole.WORKER);
         bench.seed.change(
                 Type.OWN_CLUSTER, "c", spec -> spec.withSettings("", "", Optional.empty(), Optional.of(40_000L)));

@@ -28,7 +28,7 @@ final class StandInControllerTest {
     }
 
     @Test
-    void aLostMastersPlaceIsTakenOnceAndInTime() {
+    void aLostMasterIsReplacedOnceAfterTheDelay() {
         for (String master : List.of("m1", "m2", "m3")) {
             bench.seed.node(master, NodeRole.MASTER);
             is(master, State.READY);

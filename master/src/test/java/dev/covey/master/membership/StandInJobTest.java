@@ -80,7 +80,7 @@ final class StandInJobTest {
     }
 
     @Test
-    void theWorkerVotesInTheLostMastersPlaceAndTheLeadStays() {
+    void theWorkerReplacesTheLostVoterAndTheLeaderStays() {
         assertThat(run()).isEqualTo("w1");
         assertThat(group.leader).isEqualTo("m1");
         assertThat(group.seats).containsOnlyKeys("m1", "w1");

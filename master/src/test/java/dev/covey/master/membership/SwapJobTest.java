@@ -93,7 +93,7 @@ final class SwapJobTest {
     }
 
     @Test
-    void the_worker_leads_in_the_end_and_the_master_works() {
+    void aSwapMakesTheWorkerTheLeaderAndTheMasterAWorker() {
         assertThat(run()).isEqualTo("w1");
         assertThat(group.leader).isEqualTo("w1");
         assertThat(group.seats).containsOnlyKeys("w1");
@@ -102,7 +102,7 @@ final class SwapJobTest {
     }
 
     @Test
-    void run_again_from_the_start_it_finds_all_done() {
+    void rerunningAFinishedSwapChangesNothing() {
         run();
         long before = bench.store.view().revision();
         assertThat(run()).isEqualTo("w1");
@@ -110,7 +110,7 @@ final class SwapJobTest {
     }
 
     @Test
-    void a_worker_that_never_comes_is_a_worker_again_and_the_master_still_leads() {
+    void aSwapIsRolledBackIfTheWorkerNeverCatchesUp() {
         follows = false;
         assertThatThrownBy(this::run)
                 .isInstanceOf(CompletionException.class)
@@ -122,7 +122,7 @@ final class SwapJobTest {
     }
 
     @Test
-    void cancelled_before_the_lead_is_handed_over_it_is_undone() {
+    void aSwapCancelledBeforeTheTransferIsRolledBack() {
         bench.seed.change(Type.OPERATION, "o", OperationSpec::asCancelled);
         assertThatThrownBy(this::run).hasMessageContaining("cancelled");
         assertThat(roles("w1")).containsExactly(NodeRole.WORKER);

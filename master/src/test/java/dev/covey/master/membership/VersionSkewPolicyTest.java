@@ -19,7 +19,7 @@ final class VersionSkewPolicyTest {
         "0.9.0, '', false",
         "99999999999.1, 0.1.0, false"
     })
-    void neighboursWorkTogether(String one, String other, boolean apart) {
+    void onlyAdjacentVersionsAreCompatible(String one, String other, boolean apart) {
         assertThat(VersionSkewPolicy.apart(one, other)).isEqualTo(apart);
     }
 }

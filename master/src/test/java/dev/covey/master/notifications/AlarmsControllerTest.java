@@ -57,7 +57,7 @@ class AlarmsControllerTest {
     }
 
     @Test
-    void a_storm_is_one_letter_and_the_next_one_comes_after_a_rest() {
+    void aBurstOfAlarmsIsOneEmailAndTheNextWaitsForTheMinimumInterval() {
         happens(Severity.ALARM, "before mail was set up");
         mailIsSetUp();
         happens(Severity.WARNING, "a warning");
@@ -88,7 +88,7 @@ class AlarmsControllerTest {
     }
 
     @Test
-    void the_next_leader_sends_a_letter_again_whose_end_is_not_known() {
+    void theNextLeaderResendsAnEmailWithAnUnknownOutcome() {
         mailIsSetUp();
         happens(Severity.ALARM, "node x is lost");
         bench.pass(AlarmsController.BATCH_DELAY.plusSeconds(1));
@@ -104,7 +104,7 @@ class AlarmsControllerTest {
     }
 
     @Test
-    void a_server_that_fails_is_tried_again_and_told_of_once() {
+    void aFailedEmailIsRetriedAndReportedOnce() {
         mailIsSetUp();
         happens(Severity.ALARM, "node x is lost");
         bench.pass(AlarmsController.BATCH_DELAY.plusSeconds(1));

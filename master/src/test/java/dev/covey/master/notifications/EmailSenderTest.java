@@ -56,14 +56,14 @@ final class EmailSenderTest {
     }
 
     @Test
-    void aCodeIsOpenedForItsLetterOnly() throws InterruptedException {
+    void aSealedCodeIsDecryptedIntoTheEmail() throws InterruptedException {
         server.answers.put("EHLO", "250 AUTH PLAIN");
         assertThat(send(Duration.ofSeconds(30))).contains("queued");
         assertThat(server.taken.take()).contains("The code:\n\n    12345678\n");
     }
 
     @Test
-    void aServerThatIsSilentIsNotWaitedForForEver() {
+    void anUnresponsiveServerTimesOut() {
         server.answers.put("", "");
         ProblemException late = catchThrowableOfType(ProblemException.class, () -> send(Duration.ofSeconds(1)));
         assertThat(late.problem().message()).contains("within 1 s", "has not answered");

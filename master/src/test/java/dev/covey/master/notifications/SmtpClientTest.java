@@ -57,7 +57,7 @@ final class SmtpClientTest {
     }
 
     @Test
-    void aLetterArrivesWholeAndSaysNothingElse() throws Exception {
+    void anEmailArrivesIntactWithoutInjectedHeadersOrRecipients() throws Exception {
         assertThat(send(Security.STARTTLS, "ops@example.org")).isEqualTo("250 2.0.0 queued as 7");
 
         String message = server.taken.take();
@@ -80,19 +80,19 @@ final class SmtpClientTest {
     }
 
     @Test
-    void aWrongPasswordIsNamedButNotRepeated() {
+    void aFailedLoginIsReportedWithoutThePassword() {
         server.answers.put("AUTH", "535 5.7.8 '" + PASSWORD + "' is wrong");
         assertThat(refusal()).contains("let 'covey' log in", "5.7.8").doesNotContain(PASSWORD);
     }
 
     @Test
-    void whatIsRefusedOfAMessageIsSaidWithoutItsCode() {
+    void aRejectedMessageIsReportedWithoutItsConfirmationCode() {
         server.answers.put("DATA", "554 5.7.1 no numbers like " + CODE);
         assertThat(refusal()).contains("554 5.7.1 no numbers like •••").doesNotContain(CODE);
     }
 
     @Test
-    void aRefusedRecipientKeepsTheOthersFromNothing() throws Exception {
+    void aRefusedRecipientDoesNotBlockTheOthers() throws Exception {
         server.answers.put("RCPT TO:<eve@", "550 5.1.1 no such user");
         assertThat(send(Security.STARTTLS, "ops@example.org", "eve@example.org"))
                 .contains("sent to ops@example.org only", "5.1.1 no such user");
@@ -103,7 +103,7 @@ final class SmtpClientTest {
     }
 
     @Test
-    void nothingIsSaidToAServerWithoutTheRightCertificate() {
+    void noCredentialsAreSentToAServerWithAWrongCertificate() {
         server.close();
         server = new FakeMailServer("127.0.0.2");
         assertThat(refusal()).contains("certificate");
@@ -117,14 +117,14 @@ final class SmtpClientTest {
     }
 
     @Test
-    void nothingIsSentInTheOpenWhenEncryptionIsTakenAway() {
+    void noCredentialsAreSentIfStartTlsIsStripped() {
         server.answers.put("EHLO", "250 AUTH PLAIN LOGIN");
         assertThat(refusal()).contains("STARTTLS");
         assertThat(server.heard).noneMatch(line -> line.startsWith("AUTH"));
     }
 
     @Test
-    void aServerThatIsNotThereIsNamed() {
+    void anUnreachableServerIsNamed() {
         server.close();
         assertThat(refusal()).contains("127.0.0.1:" + server.port(), "to be reachable");
     }

@@ -60,7 +60,7 @@ class WebhookControllerTest {
     }
 
     @Test
-    void eventsAreToldOneByOneInTheirOrder() {
+    void eventsAreDeliveredOneByOneInOrder() {
         happens(Severity.ALARM, "before it was set up");
         isSetUp();
         happens(Severity.NOTICE, "a notice");
@@ -78,7 +78,7 @@ class WebhookControllerTest {
     }
 
     @Test
-    void whatIsRefusedIsToldAgainLessAndLessOften() {
+    void aFailedDeliveryIsRetriedWithBackoff() {
         isSetUp();
         happens(Severity.ALARM, "node x is lost");
         bench.pass(WebhookController.SETTLED.plusSeconds(1));
@@ -99,7 +99,7 @@ class WebhookControllerTest {
     }
 
     @Test
-    void theNextLeaderTellsAgainWhatMayNotHaveBeenTold() {
+    void theNextLeaderRepeatsAnUnconfirmedDelivery() {
         isSetUp();
         happens(Severity.ALARM, "node x is lost");
         bench.pass(WebhookController.SETTLED.plusSeconds(1));

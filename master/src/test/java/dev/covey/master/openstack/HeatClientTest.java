@@ -117,7 +117,7 @@ class HeatClientTest {
     }
 
     @Test
-    void serversComeDrainLeaveAndAreReplaced() {
+    void serversAreCreatedDrainedRemovedAndReplaced() {
         Server one = server("a-1", "app-v1");
         Server two = server("a-2", "app-v1");
         Server three = server("a-3", "app-v2");
@@ -150,7 +150,7 @@ class HeatClientTest {
     }
 
     @Test
-    void serversHaveAddressesOfTheirOwnAndAreToldOfThem() {
+    void serversGetTheirOwnAddressesInTheirUserData() {
         Server one = server("d-1", "app-v1");
         DesiredStack order = scattered(NAME, one, server("d-2", "app-v1"), server("d-3", "app-v1"));
         ObservedStack made = awaited("three", seen -> seen.state() == State.SETTLED, order);
@@ -173,7 +173,7 @@ class HeatClientTest {
     }
 
     @Test
-    void anOrderMayChangeWhileHeatIsBusy() {
+    void theDesiredStackMayChangeWhileHeatIsBusy() {
         Server one = server("c-1", "app-v1");
         awaited("one begun", seen -> !seen.stack().isEmpty(), order(NAME, one));
         awaited("a bad one besides", seen -> seen.state() == State.COMING, order(NAME, one, server("c-2", "app-bad")));

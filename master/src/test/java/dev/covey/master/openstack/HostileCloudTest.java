@@ -34,7 +34,7 @@ class HostileCloudTest {
     }
 
     @Test
-    void aWrongPasswordIsToldWithoutIt() {
+    void aFailedLoginIsReportedWithoutThePassword() {
         CloudCredentials wrong = cloud.login("a wrong secret");
         assertThat(wrong.toString()).doesNotContain("a wrong secret");
         assertThatThrownBy(() -> settle(wrong))
@@ -66,7 +66,7 @@ class HostileCloudTest {
     }
 
     @Test
-    void anEndlessAnswerIsGivenUp() {
+    void anEndlessResponseIsAborted() {
         cloud.instead("GET /heat", exchange -> pour(exchange, 100 << 20));
         assertThatThrownBy(() -> settle(cloud.login())).isInstanceOf(ProblemException.class);
         settle(cloud.login());
@@ -83,7 +83,7 @@ class HostileCloudTest {
     }
 
     @Test
-    void whatIsNotJsonIsNotBelieved() {
+    void aResponseThatIsNotJsonIsRefused() {
         cloud.instead("GET /heat", exchange -> send(exchange, 200, "<html>Welcome</html>"));
         assertThatThrownBy(() -> settle(cloud.login())).hasMessageContaining("no 'stacks' in it");
         cloud.instead("/identity", exchange -> send(exchange, 201, "[1,"));
@@ -100,7 +100,7 @@ class HostileCloudTest {
     }
 
     @Test
-    void noTokenFollowsARedirect() {
+    void aRedirectIsNotFollowed() {
         try (CloudStub stranger = new CloudStub()) {
             String there = stranger.login().authUrl();
             cloud.instead("GET /heat", exchange -> {
@@ -113,7 +113,7 @@ class HostileCloudTest {
     }
 
     @Test
-    void aCloudWithAnAuthorityOfItsOwnIsBelievedByItAlone() {
+    void aCloudWithAPrivateCaIsTrustedOnlyWithThatCa() {
         try (CloudStub own = new CloudStub(PrivateCa.make())) {
             CloudCredentials known = own.login();
             CloudCredentials unknown =
@@ -125,7 +125,7 @@ class HostileCloudTest {
     }
 
     @Test
-    void aCloudThatIsGoneIsToldSo() {
+    void anUnreachableCloudAndAnInvalidUrlAreReported() {
         cloud.close();
         assertThatThrownBy(() -> settle(cloud.login())).hasMessageContaining("the connection failed");
         CloudCredentials noUrl = new CloudCredentials("the cloud", "", "demo", "Default", "demo", "secret", "");

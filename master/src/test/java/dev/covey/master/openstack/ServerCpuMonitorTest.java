@@ -66,7 +66,7 @@ final class ServerCpuMonitorTest {
     }
 
     @Test
-    void theReporterStandsInForUselessMeasures() {
+    void theReporterIsTheFallbackForUnusableMeasures() {
         cloud.offerGnocchi();
         createStack();
         cloud.refuse(MEASURES, 404, "No such resource");
@@ -83,7 +83,7 @@ final class ServerCpuMonitorTest {
     }
 
     @Test
-    void theRealReporterIsBelievedOnlyWhileItReports(@TempDir Path directory) throws Exception {
+    void theRealReportersValuesAreUsedOnlyWhileFresh(@TempDir Path directory) throws Exception {
         createStack();
         String userData = CpuReporter.addTo("");
         String script = userData.substring(userData.indexOf("#!"), userData.lastIndexOf("\n--"));

@@ -145,7 +145,7 @@ class StackControllerTest {
     }
 
     @Test
-    void itGrowsShrinksAndBecomesAnotherVersion() {
+    void theClusterScalesOutScalesInAndChangesItsImage() {
         running();
         change(1, 4, "one");
         pass(Duration.ofSeconds(30));
@@ -159,7 +159,7 @@ class StackControllerTest {
     }
 
     @Test
-    void itHasAsManyAsItsConnectionsNeed() {
+    void theClusterScalesByConnections() {
         running();
         var cluster = bench.resources().require(Type.CLUSTER, SHOP);
         ElasticSpec was = cluster.spec().elastic().orElseThrow();
@@ -175,7 +175,7 @@ class StackControllerTest {
     }
 
     @Test
-    void whatTheCloudCannotMakeIsGivenUpWhileTheOthersStay() {
+    void aFailedUpdateIsRolledBackAndTheOldServersStay() {
         running();
         change(2, 2, "bad");
         pass(Duration.ofMinutes(15));
@@ -184,7 +184,7 @@ class StackControllerTest {
     }
 
     @Test
-    void aCloudThatIsSilentLosesNothing() {
+    void anUnresponsiveCloudCausesNoChanges() {
         running();
         mute = true;
         pass(Duration.ofMinutes(20));
@@ -197,7 +197,7 @@ class StackControllerTest {
     }
 
     @Test
-    void itsStackIsRememberedUntilNothingIsLeftAlsoByTheNextMaster() {
+    void aDeletedClustersStackIsTrackedAcrossMastersUntilItIsGone() {
         running();
         var cluster = bench.resources().require(Type.CLUSTER, SHOP);
         bench.seed.commit(new TransactionBuilder(bench.store.view()).delete(cluster));

@@ -52,7 +52,7 @@ class StackReconcilerTest {
     }
 
     @Test
-    void aStackComesAndIsThenOnlyLookedAt() {
+    void aStackIsCreatedOnceAndThenOnlyPolled() {
         assertThat(settle(ORDER).state()).isEqualTo(State.COMING);
         ObservedStack made = decided(ORDER);
         assertThat(made.state()).isEqualTo(State.SETTLED);
@@ -68,7 +68,7 @@ class StackReconcilerTest {
     }
 
     @Test
-    void withoutALoadBalancerEachServerHasAnAddressThatItIsToldOf() {
+    void withoutALoadBalancerEachServerGetsItsOwnAddress() {
         DesiredStack order = scattered("web", server("a-1", "app-v1"), server("a-2", "app-v1"));
         String template = HeatTemplate.of(order).tree().toString();
         assertThat(template).doesNotContain("Octavia").contains("str_replace", "a_a-1", "a_a-2");
@@ -81,7 +81,7 @@ class StackReconcilerTest {
     }
 
     @Test
-    void anotherMasterGoesOnWithWhatIsThere() {
+    void anotherMasterAdoptsTheExistingStack() {
         decided(ORDER);
         DesiredStack drained = order("web", leaving(server("a-1", "app-v1")), server("a-2", "app-v1"));
         StackReconciler other = new StackReconciler(clock);
@@ -92,7 +92,7 @@ class StackReconcilerTest {
     }
 
     @Test
-    void aServerThatFailsSaysWhyAndIsTriedAgainAfterAPause() {
+    void aFailedServerIsReportedWithItsReasonAndRetriedAfterAPause() {
         DesiredStack bad = order("web", server("a-1", "app-v1"), server("a-2", "app-bad"));
         ObservedStack failed = decided(bad);
         assertThat(failed.state()).isEqualTo(State.FAILED);
@@ -108,7 +108,7 @@ class StackReconcilerTest {
     }
 
     @Test
-    void whatIsRefusedIsToldAndAskedForAgainAfterAPause() {
+    void aRefusedStackIsReportedAndRetriedAfterAPause() {
         cloud.refuse("POST /heat", 403, "You have reached the maximum stacks per tenant, 5.");
         ObservedStack refused = settle(ORDER);
         assertThat(refused.state()).isEqualTo(State.FAILED);
@@ -120,7 +120,7 @@ class StackReconcilerTest {
     }
 
     @Test
-    void whoMayOrderNoStacksWithAnApplicationCredentialIsToldWhatHelps() {
+    void aDeniedApplicationCredentialSuggestsAPasswordLogin() {
         CloudCredentials credentials = new CloudCredentials(cloud.login().authUrl(), "", "its id", "", "", "right", "");
         cloud.refuse("POST /heat", 403, "Access was denied to this resource.");
         assertThat(stacks.reconcile(credentials, ORDER, () -> {}).why())
@@ -128,14 +128,14 @@ class StackReconcilerTest {
     }
 
     @Test
-    void theSequenceOfServersDoesNotMatter() {
+    void theOrderOfServersDoesNotMatter() {
         decided(ORDER);
         DesiredStack turned = order("web", server("a-2", "app-v1"), server("a-1", "app-v1"));
         assertThat(settle(turned).state()).isEqualTo(State.SETTLED);
     }
 
     @Test
-    void afterALostAnswerTheNextStepFindsOut() {
+    void aLostResponseDoesNotCreateTheStackTwice() {
         cloud.loseAnswer("POST /heat");
         assertThatThrownBy(() -> settle(ORDER)).isInstanceOf(ProblemException.class);
         assertThat(decided(ORDER).state()).isEqualTo(State.SETTLED);
@@ -143,7 +143,7 @@ class StackReconcilerTest {
     }
 
     @Test
-    void aNameIsFreeOnceTheStackBeforeHasEnded() {
+    void aNameIsReusedOnceTheEarlierStackIsDeleted() {
         decided(ORDER);
         stacks.remove(cloud.login(), "web", ORDER.owner(), () -> {});
         String next = "5c7a52c9-5d18-4c52-b52d-9e6c31ad0a40";
@@ -165,7 +165,7 @@ class StackReconcilerTest {
     }
 
     @Test
-    void aStackEndsAndMayComeAgain() {
+    void aStackCanBeDeletedAndRecreated() {
         decided(ORDER);
         assertThat(stacks.remove(cloud.login(), "web", OWNER, () -> {})).isFalse();
         assertThat(settle(ORDER).why()).contains("earlier stack");
@@ -195,7 +195,7 @@ class StackReconcilerTest {
     }
 
     @Test
-    void whoMayNotActChangesNothing() {
+    void aDeposedMasterChangesNothing() {
         Runnable deposed = () -> {
             throw new IllegalStateException("deposed");
         };
@@ -208,7 +208,7 @@ class StackReconcilerTest {
     }
 
     @Test
-    void whatWasDeletedByHandIsMadeAnew() {
+    void manuallyDeletedResourcesAreRecreated() {
         String balancer = decided(ORDER).balancer();
         cloud.lose(balancer);
         cloud.lose(balancer.replace(LoadBalancerTemplate.BALANCER, LoadBalancerTemplate.POOL));
@@ -223,7 +223,7 @@ class StackReconcilerTest {
     }
 
     @Test
-    void anImageIsMadeOfAServer() {
+    void aServerIsSnapshottedIntoAnImage() {
         decided(ORDER);
         NovaSnapshotClient snapshots = stacks.snapshots(cloud.login());
         assertThat(snapshots.server("web", OWNER, "a-3")).isEmpty();
@@ -237,7 +237,7 @@ class StackReconcilerTest {
     }
 
     @Test
-    void theOfferHasNamesAndIds() {
+    void theInventoryHasNamesAndIds() {
         ProjectInventory inventory = stacks.inventory(cloud.login());
         assertThat(inventory.images()).contains(new ProjectInventory.Item("id-of-app-v1", "app-v1"));
         assertThat(inventory.flavors()).extracting(ProjectInventory.Item::name).contains("small");

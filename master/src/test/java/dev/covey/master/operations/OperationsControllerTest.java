@@ -69,7 +69,7 @@ class OperationsControllerTest {
     }
 
     @Test
-    void it_runs_through_its_stages_and_succeeds() {
+    void anOperationRunsThroughItsStagesAndSucceeds() {
         start("single");
         assertThat(status().state()).isEqualTo(State.RUNNING);
         assertThat(stages()).containsOnly(State.PENDING);
@@ -90,7 +90,7 @@ class OperationsControllerTest {
     }
 
     @Test
-    void it_fails_at_the_stage_that_ran_and_may_be_tried_again() {
+    void anOperationFailsAtTheRunningStageAndCanBeRetried() {
         start("single");
         last().scope().reportProgress("reach", "");
         bench.settle();
@@ -110,7 +110,7 @@ class OperationsControllerTest {
     }
 
     @Test
-    void news_of_an_attempt_that_is_over_change_nothing() {
+    void progressOfAnEarlierAttemptIsIgnored() {
         start("single");
         EngineFixture.Started first = last();
         fail("once");
@@ -123,7 +123,7 @@ class OperationsControllerTest {
     }
 
     @Test
-    void a_cancelled_one_ends_as_cancelled_when_its_job_stops() {
+    void aCancelledOperationEndsWhenItsJobStops() {
         start("single");
         change(1, true);
         assertThat(status().state()).isEqualTo(State.RUNNING);
@@ -133,7 +133,7 @@ class OperationsControllerTest {
     }
 
     @Test
-    void the_next_leader_runs_a_resumable_one_again_and_fails_another_with_a_reason() {
+    void theNextLeaderResumesResumableOperationsAndFailsOthers() {
         start("resumable");
         bench.reign();
         assertThat(bench.started).hasSize(2);
@@ -151,7 +151,7 @@ class OperationsControllerTest {
     }
 
     @Test
-    void a_resumable_one_is_begun_again_when_only_who_leads_was_in_doubt() {
+    void aResumableOperationRestartsIfLeadershipCouldNotBeConfirmed() {
         start("resumable");
         last().scope().reportProgress("install", "");
         doubt();
@@ -196,7 +196,7 @@ class OperationsControllerTest {
     }
 
     @Test
-    void one_that_needs_a_code_begins_when_it_was_given() {
+    void anOperationThatNeedsACodeStartsOnceItIsEntered() {
         startWithCode();
         bench.reign();
         tried(false);
@@ -207,7 +207,7 @@ class OperationsControllerTest {
     }
 
     @Test
-    void a_code_that_comes_too_late_or_wrong_too_often_is_waited_for_no_longer() {
+    void anExpiredCodeOrTooManyWrongOnesCancelTheOperation() {
         startWithCode();
         bench.pass(Duration.ofSeconds(101));
         assertThat(status().state()).isEqualTo(State.CANCELLED);
@@ -227,7 +227,7 @@ class OperationsControllerTest {
     }
 
     @Test
-    void a_code_is_mailed_once_and_again_only_if_nobody_knows_what_became_of_it() {
+    void aCodeIsMailedAgainOnlyIfTheOutcomeIsUnknown() {
         bench.seed.cluster("c").mail("c", "ops@example.org");
         ConfirmationCode code =
                 ConfirmationCode.of(ResourceSeeder.sealed("1"), bench.time.now().plusSeconds(600));
@@ -255,7 +255,7 @@ class OperationsControllerTest {
     }
 
     @Test
-    void a_code_that_cannot_be_mailed_is_still_waited_for_and_the_log_says_who_can_read_it() {
+    void aCodeThatCannotBeMailedStaysValidAndTheLogSaysHowToReadIt() {
         bench.seed.cluster("c").mail("c", "ops@example.org");
         startWithCode(1);
         fail("no route to host");
@@ -269,7 +269,7 @@ class OperationsControllerTest {
     }
 
     @Test
-    void what_this_version_cannot_do_fails_at_once() {
+    void anUnknownOperationTypeFailsAtOnce() {
         start("from-the-future");
 
         assertThat(status().state()).isEqualTo(State.FAILED);

@@ -48,7 +48,7 @@ class InboundStatusControllerTest {
     }
 
     @Test
-    void failingProbesWithdrawItWithOneAlarmUntilTheyPass() {
+    void failingProbesWithdrawAnInboundWithOneAlarmUntilTheyPass() {
         report(1, true, "");
         verdict(ProbeVerdict.SUSPECT);
         assertThat(status().state()).isEqualTo(State.ACTIVE);
@@ -79,7 +79,7 @@ class InboundStatusControllerTest {
     }
 
     @Test
-    void it_is_pending_until_its_worker_reports_and_then_active() {
+    void anInboundIsPendingUntilItsWorkerReports() {
         assertThat(status().state()).isEqualTo(State.PENDING);
 
         report(1, true, "");
@@ -88,7 +88,7 @@ class InboundStatusControllerTest {
     }
 
     @Test
-    void it_fails_with_the_reason_that_its_worker_gives_and_says_so_once() {
+    void anInboundFailsWithItsWorkersReasonAndOneEvent() {
         report(1, false, "port 443 is taken");
         report(2, false, "port 443 is taken");
 
@@ -97,7 +97,7 @@ class InboundStatusControllerTest {
     }
 
     @Test
-    void it_is_unavailable_while_its_worker_is_lost_and_back_with_it() {
+    void anInboundIsUnavailableWhileItsWorkerIsLost() {
         report(1, true, "");
         node(NodeStatus.State.LOST);
         assertThat(status())
@@ -112,7 +112,7 @@ class InboundStatusControllerTest {
     }
 
     @Test
-    void it_is_unavailable_when_its_worker_is_removed() {
+    void anInboundIsUnavailableWhenItsWorkerIsRemoved() {
         bench.seed.delete(Type.NODE, "w1");
         bench.settle();
 

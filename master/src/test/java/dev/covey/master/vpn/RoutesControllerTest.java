@@ -38,7 +38,7 @@ class RoutesControllerTest {
     }
 
     @Test
-    void it_counts_inbounds_and_those_that_live() {
+    void aRouteCountsItsTotalAndLiveInbounds() {
         assertThat(status("a")).isEqualTo(new RouteStatus(2, 2));
         assertThat(status("b")).isEqualTo(new RouteStatus(0, 0));
 
@@ -48,7 +48,7 @@ class RoutesControllerTest {
     }
 
     @Test
-    void an_inbound_that_moves_is_counted_where_it_is() {
+    void aMovedInboundIsCountedInItsNewRoute() {
         bench.seed.change(Type.INBOUND, "i1", i -> i.inRoute("b"));
         bench.settle();
 
@@ -62,7 +62,7 @@ class RoutesControllerTest {
     }
 
     @Test
-    void inbounds_of_a_drained_node_do_not_live() {
+    void inboundsOfADrainedNodeDoNotCountAsLive() {
         bench.seed.change(Type.NODE, "w1", n -> n.withAvailability(NodeSpec.Availability.DRAINED));
         bench.settle();
 

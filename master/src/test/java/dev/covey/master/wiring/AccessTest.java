@@ -36,7 +36,7 @@ final class AccessTest {
     }
 
     @Test
-    void nobodySeesAnythingButWhatEveryoneMaySee() {
+    void anonymousClientsReachOnlyPublicEndpoints() {
         for (String path : List.of(USERS, "/v1/clusters", "/v1/session", "/v1/admins", "/v1/audit")) {
             TestApiClient.Answer answer = nobody.get(path);
             assertThat(answer.status()).as(path).isEqualTo(401);
@@ -80,14 +80,14 @@ final class AccessTest {
     }
 
     @Test
-    void aSessionEndsWithItsTime() {
+    void aSessionExpires() {
         TestApiClient browser = browser(login("anna", ApiFixture.PASSWORD));
         fixture.time.advance(Duration.ofHours(25));
         assertThat(browser.get("/v1/session").status()).isEqualTo(401);
     }
 
     @Test
-    void aViewerLooksAndChangesNothing() {
+    void aViewerCanReadButNotWriteOrSeeSecrets() {
         TestApiClient.Answer login = login("victor", ApiFixture.PASSWORD);
         TestApiClient viewer =
                 browser(login).with("Covey-Csrf", login.json().path("csrf").asString());
@@ -136,7 +136,7 @@ final class AccessTest {
     }
 
     @Test
-    void guessingIsSlowedDown() {
+    void passwordGuessingIsThrottled() {
         for (int i = 0; i < 5; i++) {
             assertThat(login("anna", "wrong password " + i).status()).isEqualTo(401);
         }
@@ -160,7 +160,7 @@ final class AccessTest {
     }
 
     @Test
-    void aGivenPasswordMustBeReplacedFirst() {
+    void aGeneratedPasswordMustBeChangedFirst() {
         JsonNode made =
                 root.post("/v1/admins", "{\"name\":\"ben\",\"role\":\"admin\"}").json();
         TestApiClient.Answer login = login("ben", made.path("password").asString());
@@ -192,7 +192,7 @@ final class AccessTest {
     }
 
     @Test
-    void whoClaimsToBeAMasterNeedsAMastersCertificate() {
+    void forwardedIdentityHeadersRequireAMastersCertificate() {
         TestApiClient.Answer claimed =
                 nobody.with("Covey-Actor", "admin%3Aanna;role=admin").get(USERS);
         assertThat(claimed.status()).isEqualTo(403);

@@ -31,7 +31,7 @@ final class AddressTest {
     }
 
     @Test
-    void whatIsSetShowsAndLeadsJoinersThere() {
+    void stableAddressesAreShownAndIncludedInJoinStrings() {
         TestApiClient.Answer set = root.put(ADDRESS + "/virtual-ip", "{\"address\":\"10.0.0.50\"}");
         assertThat(set.json().at("/address/virtualIp/address").asString()).isEqualTo("10.0.0.50");
         root.put(ADDRESS + "/balancer", "{\"address\":\"lb.example.org:443\"}");
@@ -51,7 +51,7 @@ final class AddressTest {
     }
 
     @Test
-    void whatCannotWorkIsRefused() {
+    void invalidOrUnsupportedAddressesAreRefused() {
         machine.able = false;
         assertThat(root.put(ADDRESS + "/virtual-ip", "{\"address\":\"10.0.0.50\"}")
                         .code())
@@ -69,7 +69,7 @@ final class AddressTest {
     }
 
     @Test
-    void aDnsServerIsAskedBeforeItIsTrusted() {
+    void dnsSettingsAreValidatedAndTestedBeforeTheyAreSaved() {
         String good = """
                 {"name":"covey.example.org","server":"127.0.0.1:1","keyName":"covey",
                  "secret":"c2VjcmV0"}\

@@ -31,7 +31,7 @@ final class BackupsApiTest {
     }
 
     @Test
-    void whatIsInTheDirectoryOfThisClusterIsListedTheNewestFirst() throws IOException {
+    void thisClustersBackupsAreListedNewestFirst() throws IOException {
         assertThat(root.get(BACKUPS).json().has("to")).isFalse();
         assertThat(root.post(BACKUPS, "{}").code()).isEqualTo("no_backup_place");
         TestApiClient.Answer changed =
@@ -79,7 +79,7 @@ final class BackupsApiTest {
     }
 
     @Test
-    void whatIsNoPlaceOrNoPassphraseIsRefused() {
+    void anInvalidTargetOrPassphraseIsRefused() {
         assertThat(root.patch(BACKUPS, "{\"to\": \"/x\"}").text()).contains("passphrase");
         String[] refused = {
             "{\"to\": \"relative\", \"passphrase\": \"an iron, often\"}",

@@ -52,7 +52,7 @@ final class CertificatesApiTest {
     }
 
     @Test
-    void eachSaysWhatItIsWorth() {
+    void eachCertificateShowsItsValidityState() {
         holds(ApiFixture.NODE, Use.NODE, Duration.ofHours(10));
         holds("gone", Use.NODE, Duration.ofHours(10));
         assertThat(states()).containsExactly("gone revoked", "master-1 valid");
@@ -63,7 +63,7 @@ final class CertificatesApiTest {
     }
 
     @Test
-    void oneRotationAtATimeIsBegun() {
+    void onlyOneValidRotationStartsAtATime() {
         String path = ALL + ":rotate";
         assertThat(root.post(path, "{\"what\":\"all\"}").status()).isEqualTo(400);
         assertThat(root.post(path, "{\"what\":\"authority\",\"node\":\"m1\"}").status())

@@ -52,7 +52,7 @@ final class CloudClustersTest {
     }
 
     @Test
-    void aCloudIsAddedOnlyIfItLetsCoveyInAndHasWhatIsSaid() {
+    void aCloudIsAddedOnlyIfItsLoginAndNetworksAreValid() {
         for (List<String> bad : List.of(
                 List.of("\"right\"", "\"wrong\"", "cloud_login"),
                 List.of("\"backend\"", "\"moon\"", "network"),
@@ -69,7 +69,7 @@ final class CloudClustersTest {
     }
 
     @Test
-    void aClusterIsMadeOfWhatTheOnlyCloudHas() {
+    void aClusterDefaultsToTheOnlyCloudAndIsValidatedAgainstIt() {
         assertThat(root.post(CLUSTERS, SHOP).text()).contains("cloud", "there are 0");
         added();
         for (List<String> bad : List.of(
@@ -94,7 +94,7 @@ final class CloudClustersTest {
     }
 
     @Test
-    void serversThatJoinByThemselvesAreGivenTheirOwnUserData() {
+    void aVpnClusterInACloudRefusesOptionsThatDoNotApply() {
         added();
         assertThat(root.post("/v1/clusters/self/routes", "{\"name\": \"pool\"}").status())
                 .isEqualTo(201);
@@ -113,7 +113,7 @@ final class CloudClustersTest {
     }
 
     @Test
-    void whatServersAreMadeOfChangesAndWhereTheyAreDoesNot() {
+    void imageAndUserDataCanChangeButTheCloudCannot() {
         added();
         String shop = made();
         assertThat(root.patch(shop, "{\"minSize\": 4, \"maxSize\": 4}").status())

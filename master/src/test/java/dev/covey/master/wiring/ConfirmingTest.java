@@ -51,7 +51,7 @@ final class ConfirmingTest {
     }
 
     @Test
-    void aSwapBeginsWithItsCodeAndWithNothingElse() {
+    void aSwapStartsOnlyWithItsConfirmationCode() {
         JsonNode operation = swap();
         String code = code(operation);
         assertThat(code).matches("[0-9]{8}");
@@ -68,7 +68,7 @@ final class ConfirmingTest {
     }
 
     @Test
-    void fiveWrongCodesAndTenMinutesAreTheEndOfIt() {
+    void fiveWrongCodesInvalidateTheCode() {
         JsonNode guessed = swap();
         String code = code(guessed);
         for (int i = 0; i < 5; i++) {
@@ -80,7 +80,7 @@ final class ConfirmingTest {
     }
 
     @Test
-    void aCodeThatComesTooLateIsWorthNothing() {
+    void anExpiredCodeIsRefused() {
         JsonNode operation = swap();
         String code = code(operation);
         fixture.time.step(Duration.ofMinutes(10));
@@ -112,7 +112,7 @@ final class ConfirmingTest {
     }
 
     @Test
-    void whoIsNoWorkerTakesNothingOver() {
+    void onlyAReadyWorkerCanTakeOver() {
         assertThat(root.post(SELF + "/nodes/nobody:makeMaster", "{}").status()).isEqualTo(404);
         new ResourceSeeder(fixture.store).node("w2", NodeRole.WORKER).node("v1", NodeRole.WITNESS);
         assertThat(root.post(SELF + "/nodes/w2:makeMaster", "{}").code()).isEqualTo("node_not_ready");

@@ -16,7 +16,7 @@ final class ConsoleTest {
     }
 
     @Test
-    void everyPageIsTheOneDocumentUnderAStrictPolicy() {
+    void everyPageServesTheIndexWithAStrictContentSecurityPolicy() {
         for (String path : new String[] {"/", "/nodes", "/users/ann", "/index.html"}) {
             TestApiClient.Answer page = browser.get(path);
             assertThat(page.status()).as(path).isEqualTo(200);
@@ -30,7 +30,7 @@ final class ConsoleTest {
     }
 
     @Test
-    void whatHasAHashInItsNameIsKeptAndCompressed() {
+    void hashedAssetsAreCachedAndCompressed() {
         TestApiClient.Answer script = browser.get("/assets/app-B1gHash9.js");
         assertThat(script.header("Cache-Control")).contains("immutable");
         assertThat(script.text()).contains("console.log");
@@ -42,7 +42,7 @@ final class ConsoleTest {
     }
 
     @Test
-    void whatIsNotThereIsNotMadeUp() {
+    void unknownAssetsAndApiPathsDoNotFallBackToTheIndex() {
         assertThat(browser.get("/assets/other.js").status()).isEqualTo(404);
         assertThat(browser.get("/v1/nothing").status()).isEqualTo(404);
         assertThat(browser.post("/nodes", "{}").status()).isEqualTo(405);
@@ -51,7 +51,7 @@ final class ConsoleTest {
     }
 
     @Test
-    void aBareServerGetsScriptAndPackage() {
+    void theInstallScriptAndThePackageAreServedWithoutALogin() {
         assertThat(browser.get("/install.sh").text()).contains("fetch https://203.0.113.7:8443/package\n");
         assertThat(browser.get("/package/covey-linux-amd64.tar.gz").text()).isEqualTo("a package");
         assertThat(browser.get("/metrics").text()).contains("covey_active 1.0");

@@ -166,7 +166,7 @@ class ControlPlaneTest {
     }
 
     @Test
-    void only_the_active_master_runs_anything() {
+    void onlyTheActiveMasterRunsAnything() {
         assertThat(plane1.epoch()).contains(new Epoch(1, 1));
         assertThat(plane2.epoch()).isEmpty();
         assertThat(drive1.names()).containsExactlyInAnyOrder("controllers 1.1", "dispatch 1.1");
@@ -175,7 +175,7 @@ class ControlPlaneTest {
     }
 
     @Test
-    void an_agent_at_the_wrong_door_is_told_who_is_active() {
+    void aStandbyRefersAnAgentToTheActiveMaster() {
         Agent agent = Agent.of(plane2);
 
         assertThat(agent.closed).isTrue();
@@ -188,7 +188,7 @@ class ControlPlaneTest {
     }
 
     @Test
-    void with_the_leadership_everything_moves_and_the_former_ends_by_itself() {
+    void aLeaderChangeStopsTheOldTermAndStartsTheNewOne() {
         Agent agent = Agent.of(plane1);
         settle();
         assertThat(agent.kinds()).contains(FromMaster.MessageCase.WELCOME);
@@ -206,7 +206,7 @@ class ControlPlaneTest {
     }
 
     @Test
-    void one_that_leads_again_begins_a_new_reign() {
+    void aReelectedMasterStartsANewLeaderTerm() {
         cluster.elect("m1");
         settle();
 
@@ -215,7 +215,7 @@ class ControlPlaneTest {
     }
 
     @Test
-    void a_deposed_master_that_does_not_know_it_changes_nothing() {
+    void aDeposedMasterThatDoesNotKnowItChangesNothing() {
         cluster.cut("m1");
         cluster.elect("m2");
         settle();
@@ -233,7 +233,7 @@ class ControlPlaneTest {
     }
 
     @Test
-    void closing_ends_the_reign() {
+    void closingEndsTheLeaderTerm() {
         plane1.close();
         settle();
 
@@ -244,7 +244,7 @@ class ControlPlaneTest {
     }
 
     @Test
-    void it_runs_on_real_threads_too() {
+    void theControlPlaneRunsOnRealThreads() {
         Clock real = Clock.system();
         plane1.close();
         try (ControlPlane plane = plane("m1", real, StepScheduler.threads(real)).start()) {

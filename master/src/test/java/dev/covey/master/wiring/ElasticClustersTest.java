@@ -63,7 +63,7 @@ final class ElasticClustersTest {
     }
 
     @Test
-    void itIsShownAsItWasMadeWithoutItsSecrets() {
+    void aClusterIsShownAsCreatedWithoutItsSecrets() {
         TestApiClient.Answer shop = root.get(made());
         JsonNode elastic = shop.json().path("elastic");
         assertThat(elastic.path("minSize").asInt(0)).isEqualTo(2);
@@ -91,7 +91,7 @@ final class ElasticClustersTest {
     }
 
     @Test
-    void onlyWhatInstancesAreMadeOfStartsAnOperation() {
+    void onlyAChangedInstanceTemplateStartsAnOperation() {
         String shop = made();
         assertThat(root.patch(shop, "{\"maxSize\": 5}").status()).isEqualTo(200);
         assertThat(root.patch(shop, "{\"image\": \"one\"}").status()).isEqualTo(200);
@@ -119,7 +119,7 @@ final class ElasticClustersTest {
     }
 
     @Test
-    void noSurgeNeedsUnavailableInstances() {
+    void zeroSurgeRequiresMaxUnavailable() {
         String shop = made();
         assertThat(shop().at("/elastic/rebalance").asBoolean(false)).isTrue();
         root.patch(shop, "{\"rebalance\": false, \"rollout\": {\"mode\": \"rolling\"}}");
@@ -132,7 +132,7 @@ final class ElasticClustersTest {
     }
 
     @Test
-    void badInputIsRefusedByItsField() {
+    void badInputIsRefusedAndNamesTheField() {
         for (List<String> bad : List.of(
                 List.of("\"port\": 80", "\"port\": 0", "port"),
                 List.of("\"port\": 80", "\"port\": \"x\"", "port"),
@@ -152,7 +152,7 @@ final class ElasticClustersTest {
     }
 
     @Test
-    void twoClustersNeverHaveOnePortAndNothingTheyAreMadeOfIsDeleted() {
+    void aClustersPortIsExclusiveAndItsImageCannotBeDeleted() {
         String shop = made();
         assertThat(root.post(CLUSTERS, SHOP.replace("shop", "other")).code()).isEqualTo("port_taken");
         assertThat(root.delete("/v1/clusters/self/images/one").code()).isEqualTo("in_use");
@@ -162,7 +162,7 @@ final class ElasticClustersTest {
     }
 
     @Test
-    void aDomainBelongsToItsClusterAndNeedsPortsThatNobodyHas() {
+    void aDomainBelongsToItsClusterAndNeedsFreePorts() {
         String domains = made() + "/domains";
         String www = "{\"name\": \"www.example.org\", \"agree\": true}";
         assertThat(root.post(domains, "{\"name\": \"www.example.org\"}").text()).contains("agree");
@@ -183,7 +183,7 @@ final class ElasticClustersTest {
     }
 
     @Test
-    void aVpnHasNoPortOfItsOwnAndKeepsItsRoute() {
+    void aVpnClusterHasNoPortAndItsRouteCannotBeDeleted() {
         assertThat(root.post("/v1/clusters/self/routes", "{\"name\": \"pool\"}").status())
                 .isEqualTo(201);
         String crowd = SHOP.replace("\"port\": 80", "\"vpnRoute\": \"pool\", \"masquerade\": \"example.com\"");
@@ -199,7 +199,7 @@ final class ElasticClustersTest {
     }
 
     @Test
-    void nothingIsBelowIt() {
+    void anElasticClusterHasNoNodesEndpoint() {
         assertThat(root.get(made() + "/nodes").status()).isEqualTo(404);
     }
 }

@@ -155,7 +155,7 @@ final class FirewallApiTest {
                 "from=1.2.3.4&to=instance::22",
                 "from=1.2.3.4&to=m1:22&protocol=x"
             })
-    void aBadQuestionIsRefused(String query) {
+    void anInvalidVerdictQueryIsRefused(String query) {
         assertThat(root.get(FIREWALL + "/verdict?" + query).status()).isEqualTo(400);
     }
 

@@ -44,7 +44,7 @@ final class FleetTest {
     }
 
     @Test
-    void aLinkedClusterIsShownAfterOnesOwnWithWhatItSaysOfItself() {
+    void aLinkedClusterIsListedAfterTheOwnOneWithItsReportedStatus() {
         link();
         JsonNode items = root.get(ALL).json().path("items");
         assertThat(items.valueStream().map(c -> c.path("self").asBoolean())).containsExactly(true, false);
@@ -59,7 +59,7 @@ final class FleetTest {
     }
 
     @Test
-    void whatIsBelowItIsAskedOfItself() throws IOException {
+    void requestsBelowALinkedClusterAreForwardedToIt() throws IOException {
         link();
         TestApiClient.Answer made = root.post(OTHER + "/users", "{\"name\":\"ann\"}");
         assertThat(made.status()).as(made.text()).isEqualTo(201);
@@ -74,7 +74,7 @@ final class FleetTest {
     }
 
     @Test
-    void aViewerHereIsNoMoreThere() {
+    void aViewerIsAlsoAViewerInALinkedCluster() {
         link();
         root.post(OTHER + "/users", "{\"name\":\"ann\"}");
         TestApiClient viewer = viewer();
@@ -88,7 +88,7 @@ final class FleetTest {
     }
 
     @Test
-    void whatCannotBeLinkedIsRefusedAndLeavesNothing() {
+    void anInvalidLinkIsRefusedAndLeavesNothing() {
         String good = other.link(other.token("admin"));
         List<String> wrong = List.of(
                 good.replace(other.digest(), "ab".repeat(32)),
@@ -107,7 +107,7 @@ final class FleetTest {
     }
 
     @Test
-    void lettingGoLeavesItAloneAndKeepsTheCard() {
+    void unlinkingLeavesTheClusterRunningAndArchivesIt() {
         link();
         JsonNode plan = root.delete(OTHER + "?unlink=true&plan=true").json();
         assertThat(plan.path("removes")).isEmpty();
@@ -127,7 +127,7 @@ final class FleetTest {
     }
 
     @Test
-    void aClusterThatIsAwayIsShownAsItWas() {
+    void anUnreachableClusterIsShownWithItsLastKnownState() {
         link();
         other.close();
         await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
@@ -166,7 +166,7 @@ final class FleetTest {
     }
 
     @Test
-    void aClusterIsBornOnAServerWhoseKeyIsKnown() {
+    void provisioningAClusterRequiresAConfirmedHostKey() {
         String body = "{\"name\":\"oslo\",\"server\":{\"host\":\"203.0.113.9\",\"password\":\"p\"%s}}";
         assertThat(root.post(ALL, body.formatted("")).code()).isEqualTo("host_key_unconfirmed");
         String key = ",\"hostKey\":\"SHA256:" + "a".repeat(43) + "\"";

@@ -123,7 +123,7 @@ final class ForwardTest {
     }
 
     @Test
-    void aStandbyHasWritesDoneByTheActiveMasterInTheCallersName() {
+    void aStandbyForwardsWritesWithTheCallersIdentity() {
         TestApiClient root = start();
         TestApiClient.Answer made = root.post(USERS, "{\"name\":\"ann\"}");
         assertThat(made.status()).as(made.text()).isEqualTo(201);
@@ -136,7 +136,7 @@ final class ForwardTest {
     }
 
     @Test
-    void anyNameComesThroughAsACallerAndInAPath() {
+    void anyNameSurvivesForwardingAsACallerAndInAPath() {
         TestApiClient root = start();
         for (String name : HostileNamesTest.NAMES) {
             String wish = HostileNamesTest.body(name, ",\"role\":\"admin\"");
@@ -152,7 +152,7 @@ final class ForwardTest {
     }
 
     @Test
-    void streamsComeThrough() throws IOException {
+    void eventStreamsWorkThroughAStandby() throws IOException {
         TestApiClient root = start();
         try (EventReader events = root.events("/v1/clusters/self/watch?kinds=users,metrics")) {
             events.next(e -> e.name().equals("synced"));
@@ -163,7 +163,7 @@ final class ForwardTest {
     }
 
     @Test
-    void aStandbyHasTheFiguresOfTheActiveMasterWhileThereIsOne() {
+    void aStandbyMirrorsTheActiveMastersMetricsWhileThereIsOne() {
         start();
         NodeMetrics figures = new NodeMetrics(
                 "m1",
@@ -197,7 +197,7 @@ final class ForwardTest {
     }
 
     @Test
-    void withoutAnActiveMasterNothingIsWrittenAndReadsSayHowOldTheyAre() {
+    void withoutAnActiveMasterWritesFailAndReadsAreMarkedStale() {
         TestApiClient root = start();
         root.post(USERS, "{\"name\":\"ann\"}");
         cluster.depose();
@@ -222,7 +222,7 @@ final class ForwardTest {
     }
 
     @Test
-    void aMasterThatOnlyBelievesInALeaderShowsNoQuorumAnywhere() {
+    void aMasterWithAnUnconfirmedLeaderReportsNoQuorumOnEveryEndpoint() {
         TestApiClient root = start();
         assertThat(root.get("/v1/status").json().at("/masters/quorum/ok").asBoolean())
                 .isTrue();

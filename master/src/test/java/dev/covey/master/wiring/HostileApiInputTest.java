@@ -60,7 +60,7 @@ final class HostileApiInputTest {
                 "{\"name\":\"a\\u202eb\"}",
                 "{\"name\":\"a\\ud83c\"}",
             })
-    void aBodyThatIsWrongIsRefusedAndChangesNothing(String body) {
+    void anInvalidBodyIsRefusedAndChangesNothing(String body) {
         long before = fixture.store.view().revision();
         TestApiClient.Answer answer = root.post(USERS, body);
         assertThat(answer.status()).as(answer.text()).isEqualTo(400);
@@ -103,7 +103,7 @@ final class HostileApiInputTest {
                 "/console/../MasterApi.class",
                 "/META-INF/MANIFEST.MF",
             })
-    void aPathThatLeadsNowhereIsRefused(String path) throws IOException {
+    void anInvalidPathIsRefused(String path) throws IOException {
         String answer = raw("GET " + path + " HTTP/1.1\r\nHost: a\r\n" + authorization());
         assertThat(answer).matches("(?s)HTTP/1.1 (400|404|405).*");
         assertThat(answer).doesNotContain("at dev.covey", "Exception", "root:");
@@ -122,7 +122,7 @@ final class HostileApiInputTest {
                 "POST /v1/session HTTP/1.1\r\nHost: a\r\nContent-Length: x\r\n\r\n",
                 "POST / HTTP/1.1\r\nHost: a\r\nContent-Length: 5\r\nTransfer-Encoding: x\r\n\r\n",
             })
-    void bytesThatAreNoRequestEndTheConnection(String bytes) throws IOException {
+    void malformedHttpEndsTheConnection(String bytes) throws IOException {
         String answer = raw(bytes.substring(0, bytes.length() - 2));
         assertThat(answer).matches("(?s)(HTTP/1.1 4\\d\\d .*)?");
         assertThat(answer).doesNotContain("at dev.covey", "at org.eclipse", "Exception");
@@ -156,7 +156,7 @@ final class HostileApiInputTest {
     }
 
     @Test
-    void manyAtOnceAreAllServed() {
+    void concurrentWritesAllSucceed() {
         List<TestApiClient.Answer> answers = new ArrayList<>();
         List<Thread> threads = new ArrayList<>();
         for (int i = 0; i < 40; i++) {

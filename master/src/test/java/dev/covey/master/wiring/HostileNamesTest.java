@@ -86,7 +86,7 @@ final class HostileNamesTest {
 
     @ParameterizedTest
     @FieldSource("NAMES")
-    void theVpnCarriesANameToEveryClient(String name) {
+    void anyNameReachesEveryVpnClientFormat(String name) {
         ok(root.patch(SELF, body(name, ",\"profileTitle\":@")));
         ok(root.patch(SELF + "/nodes/master-1", body(name, ",\"zone\":@")));
         create(SELF + "/routes", name, "");
@@ -134,7 +134,7 @@ final class HostileNamesTest {
 
     @ParameterizedTest
     @FieldSource("NAMES")
-    void guestsAndTheirPartsTakeAName(String name) {
+    void guestsAndTheirResourcesAcceptAnyName(String name) {
         String digest = ",\"digest\":\"%s\"".formatted(Sha256Digests.hex("x"));
         create(SELF + "/images", name, digest + ",\"bytes\":1,\"layout\":\"root\"");
         ok(root.put(at(SELF + "/images", name) + "/content?offset=0", "x"));
@@ -152,7 +152,7 @@ final class HostileNamesTest {
 
     @ParameterizedTest
     @FieldSource("NAMES")
-    void anAdministratorActsUnderANameHereAndInALinkedCluster(String name) {
+    void anyAdministratorNameWorksLocallyAndInALinkedCluster(String name) {
         String password = create("/v1/admins", name, ",\"role\":\"admin\"")
                 .path("password")
                 .asString();
@@ -180,7 +180,7 @@ final class HostileNamesTest {
     }
 
     @Test
-    void twoSpellingsOfALetterAreOneName() {
+    void namesAreUnicodeNormalized() {
         assertThat(ok(root.post(USERS, body("Zoe\u0308", ""))).path("name").asString())
                 .isEqualTo("Zoë");
         assertThat(root.post(USERS, body("Zoë", "")).code()).isEqualTo("already_exists");
@@ -215,7 +215,7 @@ final class HostileNamesTest {
                 "\\u200d",
                 "a\\ufeff"
             })
-    void whatCannotBeShownIsRefused(String json) {
+    void unprintableNamesAreRefused(String json) {
         TestApiClient.Answer answer = root.post(USERS, "{\"name\":\"" + json + "\"}");
         assertThat(answer.code()).as(answer.text()).isEqualTo("invalid");
         assertThat(answer.json().path("detail").asString()).doesNotContainPattern("[\\p{Cc}\\u2028\\u202e\\u2066]");

@@ -104,7 +104,7 @@ final class ImageDownloadTest {
     }
 
     @Test
-    void theQueryReachesTheServerAndNothingElse() {
+    void theUrlsQueryIsSentToTheServerButNeverStored() {
         awaitState(start("/missing?token=" + SECRET, SHA256), "Failed");
         awaitState(start("/signed?token=" + SECRET, SHA256), "Succeeded");
 
@@ -159,7 +159,7 @@ final class ImageDownloadTest {
     }
 
     @Test
-    void theNextLeaderBeginsAgain() {
+    void theNextLeaderRestartsTheDownload() {
         String operation = start("/endless", SHA256);
         await().atMost(Duration.ofMinutes(1))
                 .until(() -> root.get(operation).text().contains("Received 0 MiB."));

@@ -60,7 +60,7 @@ final class InstanceConsoleTest {
     }
 
     @Test
-    void aLogIsPassedOnToItsEnd() {
+    void aLogIsStreamedToItsEnd() {
         fixture.worker.says = _ -> List.of(output("hi"), NodeReply.newBuilder().setExitCode(0));
         TestApiClient.Answer log = root.get(BLOG + "/log?lines=5");
         assertThat(log.text()).contains("event: output\ndata: {\"data\":\"aGk=\"}", "event: end");
@@ -69,7 +69,7 @@ final class InstanceConsoleTest {
     }
 
     @Test
-    void whatAWorkerCannotDoIsSaidAtOnce() {
+    void aWorkersFailureIsReturnedAtOnce() {
         fixture.worker.says = _ -> List.of(NodeReply.newBuilder().setFailure("It is stopped: start it."));
         TestApiClient.Answer restart = root.post(BLOG + ":restart", "{}");
         assertThat(restart.status()).isEqualTo(502);
@@ -77,13 +77,13 @@ final class InstanceConsoleTest {
     }
 
     @Test
-    void aWorkerThatFallsSilentEndsTheLogWithAReason() {
+    void aLostWorkerConnectionEndsTheLogWithAReason() {
         fixture.worker.says = _ -> List.of(output("hi"));
         assertThat(root.get(BLOG + "/log").text()).contains("event: failure", "connection to its worker was lost");
     }
 
     @Test
-    void aCommandIsNotedWithoutItsArguments() {
+    void aCommandIsRecordedWithoutItsArguments() {
         fixture.worker.says = _ -> List.of(NodeReply.newBuilder().setExitCode(3));
         TestApiClient.Answer run = root.post(BLOG + "/commands", "{\"command\":[\"login\",\"hush\"]}");
         assertThat(run.text()).contains("event: begun", "{\"code\":3}");

@@ -54,7 +54,7 @@ final class InstancesApiTest {
     }
 
     @Test
-    void anImageComesInPartsAndIsUsedWhenItIsWhole() {
+    void anImageIsUploadedInPartsAndUsableOnlyWhenComplete() {
         assertThat(arrived("", "")).isZero();
         assertThat(arrived("?offset=0", CONTENT.substring(0, 5))).isEqualTo(5);
         assertThat(root.post(INSTANCES, instance("")).code()).isEqualTo("image_incomplete");
@@ -89,7 +89,7 @@ final class InstancesApiTest {
     }
 
     @Test
-    void whatIsUsedStaysAndSecretsAreNotShown() {
+    void resourcesInUseCannotBeDeletedAndSecretsAreNotShown() {
         arrived("?offset=0", CONTENT);
         TestApiClient.Answer made = root.post(INSTANCES, instance(",\"environment\":{\"TOKEN\":\"hush-hush\"}"));
         assertThat(made.status()).as(made.text()).isEqualTo(201);
@@ -105,7 +105,7 @@ final class InstancesApiTest {
     }
 
     @Test
-    void wishesThatContradictEachOtherAreRefused() {
+    void conflictingPlacementConstraintsAreRefused() {
         arrived("?offset=0", CONTENT);
         String first = ",\"zone\":\"north\",\"apart\":\"web\",\"together\":\"shop\"";
         assertThat(root.post(INSTANCES, instance(first)).status()).isEqualTo(201);
@@ -123,7 +123,7 @@ final class InstancesApiTest {
     }
 
     @Test
-    void badInputIsRefusedByItsField() {
+    void badInputIsRefusedAndNamesTheField() {
         arrived("?offset=0", CONTENT);
         for (String[] bad : new String[][] {
             {",\"environment\":{\"A B\":\"x\"}", "environment"},

@@ -77,7 +77,7 @@ final class JoinTest {
     }
 
     @Test
-    void aMachineIsLetInOnceWithItsOwnKey() {
+    void aMachineJoinsWithItsOwnKeyAndUsesUpTheJoinString() {
         JoinString string = invite("{\"role\":\"worker\"}");
         ObjectNode body = request(string, key, "192.0.2.9", "worker");
         JsonNode papers = nobody.post("/v1/join", Json.text(body)).json();
@@ -127,7 +127,7 @@ final class JoinTest {
     }
 
     @Test
-    void aNewAddressThatANodeLacksIsTheOutsideOfItsNat() {
+    void aNewAddressThatTheNodeDoesNotHaveIsTreatedAsItsNatAddress() {
         JoinString string = invite("{\"role\":\"worker\"}");
         String node =
                 join(request(string, key, "10.0.0.1", "worker")).path("nodeId").asString();
@@ -229,7 +229,7 @@ final class JoinTest {
     }
 
     @Test
-    void whoMayNotJoinIsToldWhy() {
+    void aRefusedJoinGivesTheReason() {
         JoinString string = invite("{\"role\":\"worker\",\"uses\":5}");
         ObjectNode master = request(string, key, "192.0.2.9", "master");
         assertThat(nobody.post("/v1/join", Json.text(master)).code()).isEqualTo("join_string_role");
@@ -255,7 +255,7 @@ final class JoinTest {
     }
 
     @Test
-    void aCheckSaysAllThatStandsInTheWayAndUsesNothingUp() {
+    void aCheckReportsAllProblemsAndDoesNotUseUpTheJoinString() {
         JoinString string = invite("{\"role\":\"worker\"}");
         ObjectNode bad = request(string, key, "127.0.0.1", "worker");
         bad.put("clockMillis", 0);
@@ -277,7 +277,7 @@ final class JoinTest {
     }
 
     @Test
-    void aMachineThatHadNoAnswerIsLetInAgainAsTheSameNode() {
+    void aRepeatedJoinReturnsTheSameNode() {
         JoinString string = invite("{\"role\":\"worker\"}");
         ObjectNode body = request(string, key, "192.0.2.9", "worker");
         JsonNode first = nobody.post("/v1/join", Json.text(body)).json();
@@ -311,7 +311,7 @@ final class JoinTest {
     }
 
     @Test
-    void ofManyMachinesAtOnceAsManyGetInAsTheStringAllows() throws Exception {
+    void concurrentJoinsRespectTheJoinStringsUseLimit() throws Exception {
         JoinString string = invite("{\"role\":\"worker\",\"uses\":3}");
         List<CompletableFuture<Integer>> answers = new ArrayList<>();
         List<Integer> all = new ArrayList<>();
@@ -333,7 +333,7 @@ final class JoinTest {
     }
 
     @Test
-    void aMachineThatNeedsApprovalWaitsUntilItIsLetIn() {
+    void aMachineThatNeedsApprovalWaitsUntilItIsApproved() {
         JoinString string = invite("{\"role\":\"worker\",\"approval\":true}");
         ObjectNode body = request(string, key, "192.0.2.9", "worker").put("name", "new");
         assertThat(nobody.post("/v1/join:check", Json.text(body)).json().path("approval"))
@@ -360,7 +360,7 @@ final class JoinTest {
     }
 
     @Test
-    void aMachineThatIsRejectedStaysOutWhateverItTries() {
+    void aRejectedMachineCannotJoin() {
         JoinString string = invite("{\"role\":\"worker\",\"approval\":true,\"uses\":9}");
         ObjectNode body = request(string, key, "192.0.2.9", "worker");
         assertThat(nobody.post("/v1/join", Json.text(body)).status()).isEqualTo(409);
@@ -375,7 +375,7 @@ final class JoinTest {
     }
 
     @Test
-    void whoWaitsHoldsNothingForEverAndNotManyWait() {
+    void pendingApprovalsAreBoundedAndExpire() {
         JoinString string = invite("{\"role\":\"worker\",\"approval\":true,\"ttlSeconds\":86400}");
         for (int i = 0; i < 16; i++) {
             ObjectNode one = request(string, P256Key.generate(), "192.0.2." + i, "worker");
@@ -392,7 +392,7 @@ final class JoinTest {
     }
 
     @Test
-    void aJoinStringThatIsRevokedEndsTheWaiting() {
+    void revokingAJoinStringEndsPendingApprovals() {
         JoinString string = invite("{\"role\":\"worker\",\"approval\":true}");
         String body = Json.text(request(string, key, "192.0.2.9", "worker"));
         assertThat(nobody.post("/v1/join", body).status()).isEqualTo(409);
@@ -401,7 +401,7 @@ final class JoinTest {
     }
 
     @Test
-    void aMasterDialsBackOnlyWhoMayJoinAndOnlyAsAMaster() {
+    void aDialBackRequiresAValidJoinStringForAMaster() {
         JoinString string = invite("{\"role\":\"master\"}");
         ObjectNode body = request(string, key, "127.0.0.1", "master");
         body.putObject("ports").put("https", 1).put("agents", 2).put("raft", 3).put("inbound", 4);
@@ -445,7 +445,7 @@ final class JoinTest {
     }
 
     @Test
-    void whoShowsNoCertificateOfANodeCannotLeaveForIt() {
+    void leavingRequiresANodeCertificate() {
         assertThat(nobody.post("/v1/leave", "{}").code()).isEqualTo("not_a_member");
         assertThat(root.post("/v1/leave", "{}").code()).isEqualTo("not_a_member");
     }

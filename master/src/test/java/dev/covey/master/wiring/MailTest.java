@@ -40,7 +40,7 @@ final class MailTest {
     }
 
     @Test
-    void aTestArrivesAndTheServerIsQuoted() throws InterruptedException {
+    void aTestEmailArrivesAndTheServersReplyIsShown() throws InterruptedException {
         assertThat(root.post(MAIL + ":test", "").code()).isEqualTo("no_mail");
         assertThat(root.put(MAIL, settings("")).json().at("/mail/to/0").asString())
                 .isEqualTo("ops@example.org");
@@ -74,7 +74,7 @@ final class MailTest {
     }
 
     @Test
-    void whatWouldSendSecretsInTheOpenOrMoreHeadersIsRefused() {
+    void plaintextLoginsAndHeaderInjectionAreRefused() {
         String good = settings("");
         for (String bad : new String[] {
             good.replace("127.0.0.1", "mail.example.org"),
@@ -90,7 +90,7 @@ final class MailTest {
     }
 
     @Test
-    void aViewerSeesAndChangesNothing() {
+    void aViewerCannotChangeOrTestMailSettings() {
         String token = root.post("/v1/tokens", "{\"name\":\"ci\",\"role\":\"viewer\"}")
                 .json()
                 .path("token")

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 final class NamelessPeersTest {
 
     @Test
-    void anAddressIsNeverLookedUpButNamesAre() throws UnknownHostException {
+    void reverseLookupsAreDisabledButForwardLookupsWork() throws UnknownHostException {
         InetAddress loopback = InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
         assertThat(loopback.getHostName()).isEqualTo("127.0.0.1");
         assertThat(InetAddress.getByName("localhost").isLoopbackAddress()).isTrue();

@@ -29,7 +29,7 @@ final class ResourcesTest {
     }
 
     @Test
-    void aUserIsMadeChangedAndDeleted() {
+    void aUserIsCreatedUpdatedAndDeleted() {
         TestApiClient.Answer made = root.post(SELF + "/users", "{\"name\":\"ann\",\"dataLimitBytes\":1000}");
         assertThat(made.status()).isEqualTo(201);
         assertThat(made.json().path("number").asLong()).isEqualTo(1);
@@ -52,7 +52,7 @@ final class ResourcesTest {
     }
 
     @Test
-    void aNameIsTakenOnce() {
+    void aDuplicateNameIsRefused() {
         root.post(SELF + "/routes", "{\"name\":\"west\"}");
         TestApiClient.Answer again = root.post(SELF + "/routes", "{\"name\":\"west\"}");
         assertThat(again.status()).isEqualTo(409);
@@ -131,7 +131,7 @@ final class ResourcesTest {
     }
 
     @Test
-    void theLastMasterStays() {
+    void theLastMasterCannotBeRemoved() {
         TestApiClient.Answer refused = root.delete(SELF + "/nodes/master-1");
         assertThat(refused.status()).isEqualTo(409);
         assertThat(refused.code()).isEqualTo("last_master");
@@ -179,7 +179,7 @@ final class ResourcesTest {
     }
 
     @Test
-    void theClusterIsNamedAndKnownByIdUnderAnyName() {
+    void theClusterCanBeRenamedAndIsAddressedByItsId() {
         JsonNode changed = root.patch(SELF, "{\"name\":\"flock\",\"profileTitle\":\"My VPN\"}")
                 .json();
         assertThat(changed.path("name").asString()).isEqualTo("flock");
@@ -197,7 +197,7 @@ final class ResourcesTest {
     }
 
     @Test
-    void theSameRequestIdIsDoneOnce() {
+    void aRepeatedRequestIdIsAppliedOnce() {
         TestApiClient once = root.with("Request-Id", "r-1");
         JsonNode first = once.post(SELF + "/users", "{\"name\":\"ann\"}").json();
         JsonNode again = once.post(SELF + "/users", "{\"name\":\"ann\"}").json();
@@ -208,7 +208,7 @@ final class ResourcesTest {
     }
 
     @Test
-    void listsComeInPagesByName() {
+    void listsArePagedAndSortedByName() {
         for (String name : new String[] {"c", "a", "b"}) {
             root.post(SELF + "/users", "{\"name\":\"" + name + "\"}");
         }
@@ -238,7 +238,7 @@ final class ResourcesTest {
     }
 
     @Test
-    void aNodeIsReachedElsewhere() {
+    void aNodesLinksCanBeChanged() {
         String path = SELF + "/nodes/m1";
         JsonNode before = root.patch(path, "{\"publicAddress\":\"127.0.0.1\"}").json();
         TestApiClient.Answer moved = root.patch(path, """
@@ -269,7 +269,7 @@ final class ResourcesTest {
                 "[{\"number\":0,\"address\":\"h\"},{\"number\":0,\"address\":\"i\"}] | 400",
                 "[{\"number\":0,\"address\":\"w1.example\"}] | 409",
             })
-    void linksThatCannotBeAreRefused(String links, int status) {
+    void invalidLinksAreRefused(String links, int status) {
         new ResourceSeeder(fixture.store).node("w1", NodeRole.WORKER);
         JsonNode before = root.get(SELF + "/nodes/m1").json();
         TestApiClient.Answer answer = root.patch(SELF + "/nodes/m1", "{\"links\":" + links + "}");
@@ -278,7 +278,7 @@ final class ResourcesTest {
     }
 
     @Test
-    void aStandbyIsMadeTheActiveMaster() {
+    void makingTheActiveMasterActiveTransfersNothing() {
         assertThat(root.post(SELF + "/nodes/m1:makeMaster", "{}").status()).isEqualTo(200);
         assertThat(fixture.quorum.transfers).isEmpty();
         JsonNode masters = root.get(SELF + "/masters").json();
@@ -291,7 +291,7 @@ final class ResourcesTest {
     }
 
     @Test
-    void whoMeetsAChangeOfTheLeadIsToldToAskAgain() {
+    void makeMasterDuringALeaderChangeReturns503() {
         new ResourceSeeder(fixture.store).node("m2", NodeRole.MASTER);
         fixture.quorum.standby("m2").depose();
         TestApiClient.Answer answer = root.post(SELF + "/nodes/m2:makeMaster", "{}");
@@ -300,7 +300,7 @@ final class ResourcesTest {
     }
 
     @Test
-    void aWorkerBecomesAMasterOnlyWhileItIsThere() {
+    void aWorkerBecomesAMasterOnlyWhileItIsReady() {
         ResourceSeeder seed = new ResourceSeeder(fixture.store).node("w1", NodeRole.WORKER);
         String body = "{\"node\":\"w1\"}";
         assertThat(root.post(SELF + "/masters", body).code()).isEqualTo("node_not_ready");
@@ -316,7 +316,7 @@ final class ResourcesTest {
     }
 
     @Test
-    void aMasterGoesUnnoticedOnlyWhereTheClusterSurvivesAsMuchWithoutIt() {
+    void removingAMasterRequiresForceIfItLowersFaultTolerance() {
         ResourceSeeder seed = new ResourceSeeder(fixture.store);
         String last = SELF + "/masters/m1";
         assertThat(root.delete(last).code()).isEqualTo("last_voter");
@@ -337,7 +337,7 @@ final class ResourcesTest {
     }
 
     @Test
-    void anObserverIsAMasterThatIsToldApart() {
+    void anObserverIsListedAsSuchAndCanBePromoted() {
         TestApiClient.Answer made = root.post(SELF + "/join-strings", "{\"role\":\"observer\"}");
         assertThat(made.json().path("roles").toString()).contains("master", "observer");
         ResourceSeeder seed = new ResourceSeeder(fixture.store).node("m2", NodeRole.MASTER);

@@ -24,7 +24,7 @@ final class StreamTest {
     }
 
     @Test
-    void aListIsWatchedFromWhatIsThere() throws IOException {
+    void aWatchSendsExistingItemsAndThenChanges() throws IOException {
         root.post(SELF + "/users", "{\"name\":\"ann\"}");
         try (EventReader events = root.events(SELF + "/users?watch=true")) {
             EventReader.Event first = events.next();
@@ -46,7 +46,7 @@ final class StreamTest {
     }
 
     @Test
-    void aStreamGoesOnWhereItBroke() throws IOException {
+    void aStreamResumesFromTheLastEventId() throws IOException {
         String seen;
         try (EventReader events = root.events(SELF + "/routes?watch=true")) {
             seen = events.next(e -> e.name().equals("synced")).id();
@@ -118,7 +118,7 @@ final class StreamTest {
     }
 
     @Test
-    void aNewNameIsToldOfAllThatShowIt() throws IOException {
+    void aRenameUpdatesEveryResourceThatShowsTheName() throws IOException {
         root.post(SELF + "/routes", "{\"name\":\"west\"}");
         root.post(SELF + "/users", "{\"name\":\"ann\",\"routes\":[\"west\"]}");
         root.post(SELF + "/inbounds", "{\"name\":\"i\",\"node\":\"m1\",\"masquerade\":\"a.b\",\"route\":\"west\"}");
@@ -134,7 +134,7 @@ final class StreamTest {
     }
 
     @Test
-    void whoBecomesAVoterIsTold() throws IOException {
+    void aQuorumChangeSendsANodeEvent() throws IOException {
         try (EventReader events = root.events(SELF + "/watch?kinds=nodes")) {
             events.next(e -> e.name().equals("synced"));
             fixture.quorum.standby("m2");
@@ -144,7 +144,7 @@ final class StreamTest {
     }
 
     @Test
-    void whoAsksOnlyForTheHeadOfAStreamTakesNoRoom() throws IOException {
+    void aHeadRequestTakesNoStreamSlot() throws IOException {
         for (int i = 0; i < 1001; i++) {
             assertThat(root.send("HEAD", SELF + "/watch", Optional.empty()).status())
                     .isEqualTo(200);

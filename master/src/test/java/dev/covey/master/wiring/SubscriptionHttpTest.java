@@ -58,7 +58,7 @@ final class SubscriptionHttpTest {
     }
 
     @Test
-    void whatAnApplicationFetchesIsWhatTheAdministratorSees() {
+    void anAppFetchesTheSameLinksThatTheAdministratorSees() {
         JsonNode links = links();
         TestApiClient.Answer answer = nobody.get(path(links));
 
@@ -71,7 +71,7 @@ final class SubscriptionHttpTest {
     }
 
     @Test
-    void headTellsAllButTheBody() {
+    void headReturnsTheHeadersWithoutTheBody() {
         String path = path(links());
         TestApiClient.Answer get = nobody.get(path);
         TestApiClient.Answer head = nobody.send("HEAD", path, Optional.empty());
@@ -115,7 +115,7 @@ final class SubscriptionHttpTest {
     }
 
     @Test
-    void anExpiredUserIsTold() {
+    void anExpiredUserGetsANotice() {
         root.patch(SELF + "/users/ann", "{\"expiresAt\":\"2030-01-01T00:00:00Z\"}");
 
         assertThat(nobody.get(path(links()) + "?format=links").text()).contains("#Expired%20on%202030-01-01");

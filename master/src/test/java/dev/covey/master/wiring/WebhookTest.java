@@ -74,7 +74,7 @@ final class WebhookTest {
     }
 
     @Test
-    void aMessageIsSignedAsTheStandardSays() throws Exception {
+    void aMessageIsSignedAsStandardWebhooksSpecifies() throws Exception {
         assertThat(root.post(WEBHOOK + ":test", "").code()).isEqualTo("no_webhook");
         assertThat(root.put(WEBHOOK, settings()).json().at("/webhook/host").asString())
                 .isEqualTo("127.0.0.1");
@@ -114,7 +114,7 @@ final class WebhookTest {
     }
 
     @Test
-    void whoAnswersOtherwiseHasNotTakenIt() {
+    void aNon2xxResponseFailsTheDelivery() {
         root.put(WEBHOOK, settings());
         for (int status : new int[] {302, 410, 500}) {
             answer = status;

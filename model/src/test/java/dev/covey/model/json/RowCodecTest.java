@@ -55,7 +55,7 @@ final class RowCodecTest {
     }
 
     @Test
-    void wordsAreCamelCaseAndStatesHaveCapitals() {
+    void enumValuesAreCamelCaseAndStatesAreCapitalized() {
         String spec = new String(RowCodec.spec(META, node(), Optional.empty()), StandardCharsets.UTF_8);
         assertThat(spec).contains("\"availability\":\"active\"").contains("\"createdAt\":\"2030-");
         NodeStatus status = new NodeStatus(NodeStatus.State.READY, AT, "", "", List.of());
@@ -87,7 +87,7 @@ final class RowCodecTest {
     }
 
     @Test
-    void aStrangersJsonIsRefusedWithoutQuotingIt() {
+    void invalidJsonIsRefusedWithoutBeingQuoted() {
         for (String bad : List.of("", "{", "[]", "{\"algorithm\":\"topsecret\"}", "{\"x\":\"topsecret\"}")) {
             assertThatThrownBy(() -> Json.readStrict(Json.utf8(bad), RouteSpec.class))
                     .isInstanceOf(ProblemException.class)

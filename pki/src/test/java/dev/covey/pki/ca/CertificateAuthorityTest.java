@@ -42,7 +42,7 @@ class CertificateAuthorityTest {
     }
 
     @Test
-    void aNodesCertificateNamesItAndLivesADay() throws CertificateParsingException {
+    void aNodeCertificateNamesTheNodeAndIsValidForADay() throws CertificateParsingException {
         X509Certificate leaf = trust.node("n1", key, NOW).certificate();
         assertThat(leaf.getSubjectX500Principal().getName()).contains("CN=n1");
         assertThat(PeerName.of(leaf)).contains(PeerName.node("c1", "n1"));
@@ -65,7 +65,7 @@ class CertificateAuthorityTest {
     }
 
     @Test
-    void aCertificateEndsWithItsAuthorityAtTheLatest() {
+    void aCertificateNeverOutlivesItsAuthority() {
         var late = NOW.plus(CertificateAuthority.LIFE).minusSeconds(60);
         assertThat(trust.node("n1", key, late).certificate().getNotAfter())
                 .isEqualTo(authority.certificate().getNotAfter());
@@ -74,7 +74,7 @@ class CertificateAuthorityTest {
     }
 
     @Test
-    void ordersThatMakeNoSenseAreRefused() {
+    void invalidCertificateRequestsAreRefused() {
         assertThat(ProblemAssertions.code(() -> order(Set.of("a b"), Set.of(), Duration.ofHours(1))))
                 .isEqualTo("invalid");
         assertThat(ProblemAssertions.code(() -> order(Set.of(), Set.of("host"), Duration.ofHours(1))))
@@ -87,7 +87,7 @@ class CertificateAuthorityTest {
     }
 
     @Test
-    void itsKeyTravelsOnlyToTheNodeItIsWrappedFor() {
+    void onlyTheRecipientCanUnwrapTheAuthoritysKey() {
         byte[] box = authority.wrapFor(key.publicKey());
         CertificateAuthority opened = CertificateAuthority.unwrap(box, key, trust.authorities());
         assertThat(opened.certificate()).isEqualTo(authority.certificate());
@@ -103,7 +103,7 @@ class CertificateAuthorityTest {
     }
 
     @Test
-    void itIsRestoredFromABackup() {
+    void anAuthorityIsRestoredFromItsPem() {
         CertificateAuthority back = CertificateAuthority.restore(
                 authority.keyPem(), trust.authorities().pem());
         assertThat(back.certificate()).isEqualTo(authority.certificate());
@@ -116,7 +116,7 @@ class CertificateAuthorityTest {
     }
 
     @Test
-    void whoKnowsOnlyTheAuthoritiesOfBeforeBelievesTheirSuccessors() {
+    void anOldAuthorityValidatesItsSuccessorsThroughCrossCertificates() {
         CertificateAuthority second = succeeding(authority, List.of());
         CertificateAuthority third = succeeding(second, vouchers);
         List<X509Certificate> chain = third.withCrossCertificates(vouchers).issue(order(), NOW, RANDOM);
@@ -149,7 +149,7 @@ class CertificateAuthorityTest {
 
     /** The command line judges by the Java platform's own rules. */
     @Test
-    void theJavaPlatformBelievesASuccessorToo() throws Exception {
+    void theJdkTrustManagerAcceptsACrossSignedSuccessor() throws Exception {
         Instant now = Instant.now();
         CertificateAuthority first = CertificateAuthority.create("c1", now, RANDOM);
         CertificateAuthority next = CertificateAuthority.create("c1", now, RANDOM);

@@ -34,14 +34,14 @@ class IdentityDirectoryTest {
     }
 
     @Test
-    void aKeyIsMadeOnceAndStaysAfterARestart() {
+    void aKeyIsGeneratedOnceAndSurvivesARestart() {
         P256Key key = directory.key();
         assertThat(new IdentityDirectory(place).key().pin()).isEqualTo(key.pin());
         assertThat(directory.load()).isEmpty();
     }
 
     @Test
-    void theKeyOfTheServersPortIsAnotherOneAndStaysAsWell() throws IOException {
+    void theServerKeyIsSeparateAndSurvivesARestart() throws IOException {
         P256Key server = directory.serverKey();
         assertThat(server.pin()).isNotEqualTo(directory.key().pin());
         assertThat(new IdentityDirectory(place).serverKey().pin()).isEqualTo(server.pin());
@@ -93,7 +93,7 @@ class IdentityDirectoryTest {
     }
 
     @Test
-    void whatDoesNotFitTogetherIsRefused() throws IOException {
+    void mismatchedOrIncompleteFilesAreRefused() throws IOException {
         NodeIdentity stored = trust.node("n1", directory.key(), NOW);
         directory.store(stored);
         Path key = place.resolve("node.key");
@@ -134,7 +134,7 @@ class IdentityDirectoryTest {
     }
 
     @Test
-    void aNewKeyTakesItsPlaceWithItsCertificate() {
+    void aNewKeyBecomesCurrentWithItsCertificate() {
         directory.store(trust.node("n1", directory.key(), NOW));
         P256Key next = directory.nextKey();
         assertThat(new IdentityDirectory(place).nextKey().pin()).isEqualTo(next.pin());

@@ -24,7 +24,7 @@ class MasterKeyFilesTest {
     private final TrustBundle known = TrustBundle.of(keys.authority().certificate());
 
     @Test
-    void onlyTheNodeThatStoredThemOpensThem() {
+    void onlyTheNodeThatStoredTheKeysCanLoadThem() {
         MasterKeyFiles files = new MasterKeyFiles(directory);
         assertThat(files.load(node, known)).isEmpty();
         files.store(keys, node);
@@ -57,7 +57,7 @@ class MasterKeyFilesTest {
     }
 
     @Test
-    void theyTravelToAnotherMasterWrapped() {
+    void theKeysAreWrappedForAnotherMaster() {
         P256Key other = P256Key.generate();
         byte[] box = keys.wrapFor(other.publicKey());
         MasterKeys opened = MasterKeys.unwrap(box, other, known);
@@ -68,7 +68,7 @@ class MasterKeyFilesTest {
     }
 
     @Test
-    void theyOpenWithEitherKeyWhileTheNodesIsReplaced() {
+    void theKeysLoadWithEitherNodeKeyDuringARotation() {
         P256Key next = P256Key.generate();
         new MasterKeyFiles(directory).store(keys, next);
         assertThat(new MasterKeyFiles(directory).load(List.of(node, next), known))

@@ -18,7 +18,7 @@ class RenewalScheduleTest {
     private final TestTrust trust = TestTrust.cluster("c1");
 
     @Test
-    void theMomentLiesBetweenHalfAndFourFifthsOfTheLifeAndDiffersBetweenNodes() {
+    void renewalIsBetweenHalfAndFourFifthsOfTheLifetimeAndDiffersBetweenNodes() {
         Duration life = Duration.ofHours(24).plus(CertificateAuthority.BACK_DATING);
         Instant from = NOW.minus(CertificateAuthority.BACK_DATING);
         Set<Instant> moments = new HashSet<>();
@@ -34,7 +34,7 @@ class RenewalScheduleTest {
     }
 
     @Test
-    void itIsDueFromThatMomentOnAndForEverAfter() {
+    void renewalIsDueFromTheRenewalTimeOnAndBeforeTheValidityPeriod() {
         X509Certificate certificate = trust.node("n1").certificate();
         Instant at = RenewalSchedule.at(certificate);
         assertThat(RenewalSchedule.due(certificate, InstantSource.fixed(at.minusMillis(1))))
@@ -47,7 +47,7 @@ class RenewalScheduleTest {
     }
 
     @Test
-    void thePauseEndsAtTheMomentAndIsNeverShorterThanTheLeast() {
+    void thePauseEndsAtTheRenewalTimeAndHasAMinimum() {
         X509Certificate certificate = trust.node("n1").certificate();
         Instant at = RenewalSchedule.at(certificate);
         assertThat(RenewalSchedule.pause(certificate, InstantSource.fixed(NOW))).isEqualTo(Duration.ofHours(1));

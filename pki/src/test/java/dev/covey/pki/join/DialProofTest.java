@@ -33,13 +33,13 @@ class DialProofTest {
     }
 
     @Test
-    void whoHasTheNonceIsBelieved() throws IOException {
+    void aProofWithTheNonceIsAccepted() throws IOException {
         DialProof sent = DialProof.parse(proof.text());
         assertThat(believed(answerOf(sent, challenge))).isTrue();
     }
 
     @Test
-    void whoDoesNotHaveItIsNot() throws IOException {
+    void aProofWithoutTheNonceIsRejected() throws IOException {
         assertThat(believed(answerOf(DialProof.generate(RANDOM), challenge))).isFalse();
         assertThat(believed(answerOf(proof, RANDOM.bytes(DialProof.BYTES)))).isFalse();
         assertThat(believed(challenge)).as("an echo").isFalse();
@@ -50,7 +50,7 @@ class DialProofTest {
     }
 
     @Test
-    void whatIsNoChallengeGetsNoAnswer() throws IOException {
+    void aMalformedChallengeGetsNoResponse() throws IOException {
         assertThat(answerOf(proof, new byte[0])).isEmpty();
         assertThat(answerOf(proof, new byte[DialProof.BYTES - 1])).isEmpty();
         assertThat(proof).hasToString("•••");
@@ -64,7 +64,7 @@ class DialProofTest {
                 "AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA",
                 "!AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA"
             })
-    void anythingElseIsNoNonce(String text) {
+    void aMalformedNonceIsRefused(String text) {
         assertThatThrownBy(() -> DialProof.parse(text)).isInstanceOf(ProblemException.class);
     }
 }

@@ -25,14 +25,14 @@ class JoinAttemptTest {
             Set.of(NodeRole.WORKER, NodeRole.MASTER), secret.hash(), NOW.plusSeconds(60), 2, "192.0.2.0/24");
 
     @Test
-    void aMachineWithTheSecretIsLetIn() {
+    void aMachineWithTheSecretIsAdmitted() {
         attempt(secret, "192.0.2.9", NodeRole.WORKER).check(spec, UNUSED, NOW);
         attempt(JoinSecret.parse(secret.text()), "192.0.2.9", NodeRole.WORKER, NodeRole.MASTER)
                 .check(spec, JoinStringStatus.of(List.of("n1")), NOW);
     }
 
     @Test
-    void aWrongSecretLearnsNothingElse() {
+    void aWrongSecretRevealsNoOtherProblem() {
         var wrong = attempt(JoinSecret.generate(RANDOM), "203.0.113.1", NodeRole.WITNESS);
         assertThat(ProblemAssertions.of(() -> wrong.check(spec, UNUSED, NOW.plusSeconds(999))))
                 .isEqualTo(JoinAttempt.unknown().problem());
@@ -55,7 +55,7 @@ class JoinAttemptTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "x", "AAAAAAAAAAAAAAAAAAAAAAAAAA!", "AAAAAAAAAAAAAAAAAAAAAAAAAAAA"})
-    void whatIsNoSecretIsRefused(String text) {
+    void aMalformedSecretIsRefused(String text) {
         assertThat(ProblemAssertions.code(() -> JoinSecret.parse(text))).isEqualTo("bad_join_secret");
     }
 
@@ -72,14 +72,14 @@ class JoinAttemptTest {
         "::/0,192.0.2.1,false",
         "0.0.0.0/0,::ffff:192.0.2.1,true",
     })
-    void rangesHoldWhatIsInThem(String range, String address, boolean inside) {
+    void aCidrBlockContainsOnlyItsAddresses(String range, String address, boolean inside) {
         assertThat(CidrBlock.parse(range).contains(InetAddress.ofLiteral(address)))
                 .isEqualTo(inside);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "10.0.0.0/33", "::/129", "10.0.0.0/", "10.0.0.0/-1", "a/8", "/8", "10/8"})
-    void whatIsNoRangeIsRefused(String text) {
+    void aMalformedCidrBlockIsRefused(String text) {
         assertThat(ProblemAssertions.code(() -> CidrBlock.parse(text))).isEqualTo("invalid");
     }
 

@@ -33,7 +33,7 @@ class JoinStringTest {
     private final String text = value.text();
 
     @Test
-    void aLineOfTextCarriesEverything() {
+    void allFieldsSurviveARoundTripThroughText() {
         JoinString read = JoinString.parse(text);
         assertThat(read.masters()).isEqualTo(value.masters());
         assertThat(read.authorityDigest()).isEqualTo(value.authorityDigest());
@@ -51,7 +51,7 @@ class JoinStringTest {
     }
 
     @Test
-    void everySingleWrongCharacterIsSeen() {
+    void everySingleWrongCharacterIsDetected() {
         for (int i = "covey1-".length(); i < text.length(); i++) {
             for (char c : new char[] {'A', 'b', '7', '_', '-', '!', '=', 'é'}) {
                 if (text.charAt(i) != c) {
@@ -64,7 +64,7 @@ class JoinStringTest {
     }
 
     @Test
-    void aMissingOrDoubledPartIsSeen() {
+    void aMissingOrDoubledPartIsDetected() {
         for (int i = "covey1-".length(); i < text.length(); i++) {
             String cut = text.substring(0, i);
             assertThat(ProblemAssertions.code(() -> JoinString.parse(cut))).isEqualTo("join_string_damaged");
@@ -86,20 +86,20 @@ class JoinStringTest {
         "covey1-,join_string_damaged",
         "covey1-AAAA,join_string_damaged",
     })
-    void whatElseIsPastedIsToldApart(String pasted, String code) {
+    void otherPastedTextGetsASpecificError(String pasted, String code) {
         Problem problem = ProblemAssertions.of(() -> JoinString.parse(pasted));
         assertThat(problem.code()).isEqualTo(code);
         assertThat(problem.message()).startsWith("Expected ").contains("covey join-info");
     }
 
     @Test
-    void whatIsTooLongIsRefusedBeforeItIsRead() {
+    void anOverlongStringIsRefusedBeforeParsing() {
         assertThat(ProblemAssertions.code(() -> JoinString.parse("covey1-" + "A".repeat(100_000))))
                 .isEqualTo("join_string_too_long");
     }
 
     @Test
-    void chanceTextIsRefusedAndNothingOfItIsRepeated() {
+    void randomTextIsRefusedAndNotEchoed() {
         Random random = new Random(3);
         for (int i = 0; i < 3000; i++) {
             StringBuilder noise = new StringBuilder(i % 2 == 0 ? "covey1-" : "");
@@ -124,7 +124,7 @@ class JoinStringTest {
     }
 
     @Test
-    void itPrintsWithoutTheSecret() {
+    void toStringHidesTheSecret() {
         assertThat(value.toString()).doesNotContain(secret.text()).doesNotContain(text);
     }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RealityKeysTest {
 
     @Test
-    void thePublicHalfIsWhatAnotherImplementationComputes() {
+    void thePublicKeyMatchesAnotherImplementation() {
         for (int i = 0; i < 20; i++) {
             RealityKeys keys = RealityKeys.generate(RANDOM);
             byte[] expected = new byte[32];
@@ -34,20 +34,20 @@ class RealityKeysTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "abc", "AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA=="})
-    void whatIsNoKeyIsRefusedWithoutRepeatingIt(String text) {
+    void aMalformedKeyIsRefusedAndNotEchoed(String text) {
         var problem = ProblemAssertions.of(() -> RealityKeys.of(text));
         assertThat(problem.code()).isEqualTo("invalid");
         assertThat(problem.message()).doesNotContain("AAAA");
     }
 
     @Test
-    void keysPrintWithoutTheirPrivateHalf() {
+    void toStringHidesThePrivateKey() {
         RealityKeys keys = RealityKeys.generate(RANDOM);
         assertThat(keys.toString()).doesNotContain(keys.privateKey());
     }
 
     @Test
-    void idsHaveTheirForms() {
+    void shortIdsAndUuidsAreWellFormed() {
         assertThat(RealityKeys.shortId(RANDOM)).matches("[0-9a-f]{16}");
         UUID uuid = UUID.fromString(UuidGenerator.generate(RANDOM));
         assertThat(uuid.version()).isEqualTo(4);

@@ -44,7 +44,7 @@ class PassphraseTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 65_535, 65_536, 65_537, 200_000})
-    void whatIsWrittenIsRead(int length) throws IOException {
+    void contentSurvivesEncryptionAndDecryption(int length) throws IOException {
         byte[] content = content(length);
         byte[] file = written(content, true);
         assertThat(read(file, PHRASE)).isEqualTo(content);
@@ -60,7 +60,7 @@ class PassphraseTest {
     }
 
     @Test
-    void oneBitTurnedAnywhereIsNoticed() throws IOException {
+    void aFlippedBitIsDetected() throws IOException {
         byte[] file = written(content(70_000), true);
         Random random = new Random(7);
         for (int i = 0; i < 12; i++) {
@@ -72,7 +72,7 @@ class PassphraseTest {
 
     /** Also exactly between two chunks, where each that is left is sound. */
     @Test
-    void aMissingEndIsNoticed() throws IOException {
+    void truncationIsDetected() throws IOException {
         byte[] file = written(content(3 * PassphraseKey.CHUNK), true);
         int head = PassphraseKey.HEAD;
         for (int length : new int[] {0, head - 1, head, head + LOCKED, file.length - 1}) {
@@ -86,7 +86,7 @@ class PassphraseTest {
     }
 
     @Test
-    void chunksThatChangedPlacesAreNoticed() throws IOException {
+    void reorderedChunksAreDetected() throws IOException {
         byte[] file = written(content(3 * PassphraseKey.CHUNK), true);
         byte[] swapped = file.clone();
         int head = PassphraseKey.HEAD;
@@ -96,7 +96,7 @@ class PassphraseTest {
     }
 
     @Test
-    void aStrangersFileCannotAskForAllMemory() throws IOException {
+    void aForgedHeaderCannotDemandUnboundedMemory() throws IOException {
         byte[] file = written(content(1), true);
         file[0] = 0x7f;
         assertThatThrownBy(() -> read(file, PHRASE)).isInstanceOf(ProblemException.class);

@@ -17,7 +17,7 @@ class PasswordHasherTest {
     private final PasswordHasher passwords = new PasswordHasher(RANDOM);
 
     @Test
-    void aPasswordIsKnownByItsHashAndNoOther() {
+    void aHashVerifiesOnlyItsOwnPassword() {
         String stored = passwords.hash(GOOD);
         assertThat(stored).startsWith("$argon2id$v=19$m=19456,t=2,p=1$").doesNotContain(GOOD);
         assertThat(passwords.verify(GOOD, stored)).isTrue();
@@ -37,13 +37,13 @@ class PasswordHasherTest {
     }
 
     @Test
-    void lettersTypedOnAnotherKeyboardAreTheSame() {
+    void passwordsAreUnicodeNormalized() {
         String stored = passwords.hash("pässword-1234");
         assertThat(passwords.verify("pa\u0308ssword-1234", stored)).isTrue();
     }
 
     @Test
-    void nobodysPasswordIsNeverRight() {
+    void theDummyVerificationAlwaysFails() {
         assertThat(passwords.verifyDummy(GOOD)).isFalse();
     }
 
@@ -59,12 +59,12 @@ class PasswordHasherTest {
                 "$argon2id$v=19$m=4,t=2,p=1$AAAAAAAAAAA$AAAAAAAAAAAAAAAAAAAAAA",
                 "$argon2id$v=19$m=19456,t=2,p=1$AAAAAAAAAAAAA$AAAAAAAAAAAAAAAAAAAAAA",
             })
-    void aStoredTextThatIsNoBearableHashIsRefused(String stored) {
+    void aMalformedOrTooCostlyHashIsRefused(String stored) {
         assertThat(ProblemAssertions.code(() -> passwords.verify(GOOD, stored))).isEqualTo("password_hash_unreadable");
     }
 
     @Test
-    void anEndlessPasswordIsRefusedBeforeItIsHashed() {
+    void anOverlongPasswordIsRefusedBeforeItIsHashed() {
         assertThat(ProblemAssertions.code(() -> passwords.verifyDummy("x".repeat(1000))))
                 .isEqualTo("invalid");
     }
@@ -83,7 +83,7 @@ class PasswordHasherTest {
     }
 
     @Test
-    void aMadePasswordIsLongReadableAndTaken() {
+    void aGeneratedPasswordIsLongReadableAndValid() {
         String made = PasswordPolicy.generate(RANDOM);
         assertThat(made).matches("([a-hjkmnp-z2-9]{5}-){3}[a-hjkmnp-z2-9]{5}");
         assertThat(made).isNotEqualTo(PasswordPolicy.generate(RANDOM));

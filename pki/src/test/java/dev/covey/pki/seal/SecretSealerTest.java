@@ -18,7 +18,7 @@ class SecretSealerTest {
     private final SecretSealer sealer = new SecretSealer(keys, RANDOM);
 
     @Test
-    void aSealedSecretOpensInItsPlaceOnly() {
+    void aSealedSecretOpensOnlyInItsOwnContext() {
         SealedSecret box = sealer.seal(PLACE, "secret");
         assertThat(sealer.openText(PLACE, box)).isEqualTo("secret");
         assertThat(ProblemAssertions.code(() -> sealer.open("r/user/u2#credential", box)))
@@ -28,14 +28,14 @@ class SecretSealerTest {
     }
 
     @Test
-    void otherKeysDoNotOpenIt() {
+    void otherKeysDoNotOpenASealedSecret() {
         SealedSecret box = sealer.seal(PLACE, "secret");
         SecretSealer other = new SecretSealer(SealKeys.generate(RANDOM), RANDOM);
         assertThat(ProblemAssertions.code(() -> other.open(PLACE, box))).isEqualTo("seal_broken");
     }
 
     @Test
-    void aChangedBoxIsRefusedWhereverItWasChanged() {
+    void anyModifiedCiphertextIsRefused() {
         byte[] box = Base64.getUrlDecoder().decode(sealer.seal(PLACE, "secret").box());
         for (int i = 0; i < box.length; i++) {
             byte[] broken = box.clone();
@@ -50,7 +50,7 @@ class SecretSealerTest {
     }
 
     @Test
-    void keysRotateWhileOldBoxesStillOpen() {
+    void oldCiphertextsStillOpenAfterAKeyRotation() {
         SealedSecret old = sealer.seal(PLACE, "secret");
         SealKeys two = keys.rotated(RANDOM);
         SecretSealer next = new SecretSealer(two, RANDOM);
@@ -64,7 +64,7 @@ class SecretSealerTest {
     }
 
     @Test
-    void keysSurviveWritingAndPrintNothing() {
+    void keysSurviveARoundTripAndToStringHidesThem() {
         SealKeys two = keys.rotated(RANDOM);
         assertThat(SealKeys.parse("other text\n" + two.pem())).isEqualTo(two);
         String secret =
@@ -76,7 +76,7 @@ class SecretSealerTest {
     }
 
     @Test
-    void aSecretBeyondTheBoundIsAnErrorOfTheProgram() {
+    void anOversizedSecretIsAnIllegalArgument() {
         assertThatThrownBy(() -> sealer.seal(PLACE, new byte[SecretSealer.MAX_BYTES + 1]))
                 .isInstanceOf(IllegalArgumentException.class);
     }

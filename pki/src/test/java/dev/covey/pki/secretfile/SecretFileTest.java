@@ -17,7 +17,7 @@ class SecretFileTest {
     Path directory;
 
     @Test
-    void aFileIsReadableByItsOwnerOnlyAndReplacedAsAWhole() throws IOException {
+    void aFileIsReadableOnlyByItsOwnerAndReplacedAtomically() throws IOException {
         Path file = directory.resolve("key");
         SecretFile.write(file, "first and longer");
         SecretFile.write(file, "second");
@@ -36,7 +36,7 @@ class SecretFileTest {
     }
 
     @Test
-    void aFileThatOthersMayReadIsTakenFromThem() throws IOException {
+    void aFileThatOthersCanReadIsMadePrivate() throws IOException {
         Path file = Files.writeString(directory.resolve("key"), "x");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
         assertThat(SecretFile.readText(file, 100)).contains("x");
@@ -51,7 +51,7 @@ class SecretFileTest {
     }
 
     @Test
-    void aFileBeyondTheBoundIsRefused() {
+    void anOversizedFileIsRefused() {
         Path file = directory.resolve("big");
         SecretFile.write(file, new byte[11]);
         assertThat(ProblemAssertions.code(() -> SecretFile.read(file, 10))).isEqualTo("file_not_read");
@@ -66,7 +66,7 @@ class SecretFileTest {
     }
 
     @Test
-    void aDirectoryIsMadeOrTakenFromOthers() throws IOException {
+    void aDirectoryIsCreatedPrivateOrMadePrivate() throws IOException {
         Path made = directory.resolve("a/b");
         SecretFile.ensurePrivateDirectory(made);
         assertThat(modeOf(made)).isEqualTo("rwx------");
@@ -76,7 +76,7 @@ class SecretFileTest {
     }
 
     @Test
-    void manyWritersLeaveOneWholeContent() throws Exception {
+    void concurrentWritersLeaveOneCompleteVersion() throws Exception {
         Path file = directory.resolve("key");
         try (var tasks = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int i = 0; i < 50; i++) {

@@ -63,7 +63,7 @@ class GrpcTlsTest {
     @EnumSource(
             value = SslProvider.class,
             names = {"JDK", "OPENSSL"})
-    void membersAreJudgedAtEveryHandshake(SslProvider provider) throws Exception {
+    void membershipIsCheckedAtEveryHandshake(SslProvider provider) throws Exception {
         Server server = serve(provider);
         try {
             SslContext client = client(provider, worker);

@@ -23,7 +23,7 @@ final class MasterTrustManagerTest {
     private final TestTrust trust = TestTrust.cluster("c1");
 
     @Test
-    void aMasterIsBelievedWhateverItsClockAndOursSay() throws IOException {
+    void aMasterIsTrustedRegardlessOfCertificateDates() throws IOException {
         for (Instant issued : List.of(NOW.minus(AGES), NOW, NOW.plus(AGES))) {
             TlsCredentials shown = trust.holder(PeerName.Kind.SERVER, "m1", issued);
             assertThat(call(shown).getPeerCertificates()[0]).isEqualTo(shown.certificate());
@@ -31,7 +31,7 @@ final class MasterTrustManagerTest {
     }
 
     @Test
-    void whoIsNoMasterOrNoServerIsNotBelieved() {
+    void onlyAServerCertificateOfACurrentMasterIsTrusted() {
         refuses(trust.holder(PeerName.Kind.SERVER, "removed", NOW));
         refuses(trust.holder(PeerName.Kind.NODE, "m1", NOW));
         refuses(TestTrust.cluster("c2").holder(PeerName.Kind.SERVER, "m1", NOW));

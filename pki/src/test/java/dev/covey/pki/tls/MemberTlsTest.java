@@ -80,7 +80,7 @@ class MemberTlsTest {
     }
 
     @Test
-    void aRemovedAnUnknownAndAnotherKeysNodeAreRefused() {
+    void removedNodesUnknownNodesAndWrongKeysAreRefused() {
         members.set(new MemberList(
                 Map.of("m1", master.key().pin(), "w1", worker.key().pin()), Set.of("w1")));
         assertRefused(worker, "w1 was removed");
@@ -110,7 +110,7 @@ class MemberTlsTest {
     }
 
     @Test
-    void expiredAndFutureCertificatesAreLetInAndReported() throws IOException {
+    void expiredAndFutureCertificatesAreAcceptedAndReported() throws IOException {
         call(trust.node("w1", worker.key(), NOW.minus(Duration.ofDays(30))));
         assertThat(events).containsExactly("out of date w1");
         call(trust.node("w1", worker.key(), NOW.plus(Duration.ofDays(3000))));
@@ -130,7 +130,7 @@ class MemberTlsTest {
     }
 
     @Test
-    void anotherNodeThanWasDialledIsRefused() throws IOException {
+    void aNodeOtherThanTheDialledOneIsRefused() throws IOException {
         server.call(context(worker, ExpectedPeer.node("m1")), TlsContexts.memberClient());
         server.call(context(worker, ExpectedPeer.namedByHost()), TlsContexts.memberClient(), "m1");
         assertThatThrownBy(() -> server.call(context(worker, ExpectedPeer.node("m2")), TlsContexts.memberClient()))
@@ -172,7 +172,7 @@ class MemberTlsTest {
     }
 
     @Test
-    void noSessionIsResumedSoThatEveryHandshakeIsJudged() throws IOException {
+    void noSessionIsResumedSoThatEveryHandshakeIsChecked() throws IOException {
         SSLContext client = context(worker, ExpectedPeer.any());
         for (int i = 0; i < 3; i++) {
             assertThat(server.call(client, TlsContexts.memberClient(), "m1").isValid())
@@ -241,7 +241,7 @@ class MemberTlsTest {
     }
 
     @Test
-    void keysPrintNothingSecret() {
+    void toStringHidesThePrivateKey() {
         String hidden = worker.key().privateKey().getS().toString();
         assertThat(worker + " " + worker.credentials()).doesNotContain(hidden);
     }

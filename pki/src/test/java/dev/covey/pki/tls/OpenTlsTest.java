@@ -62,19 +62,19 @@ class OpenTlsTest {
     }
 
     @Test
-    void browsersComeWithoutACertificate() throws IOException {
+    void browsersConnectWithoutACertificate() throws IOException {
         call(null, NOW);
         assertThat(server.lastPeer()).isEmpty();
     }
 
     @Test
-    void aMasterIsKnownByItsCertificate() throws IOException {
+    void aMasterIsIdentifiedByItsCertificate() throws IOException {
         call(master.credentials(), NOW);
         assertThat(server.lastPeer().orElseThrow().name().id()).isEqualTo("m2");
     }
 
     @Test
-    void datesAreEnforcedHere() {
+    void expiredAndFutureCertificatesAreRefused() {
         var expired = trust.node("m2", master.key(), NOW.minus(LONG)).credentials();
         assertThatThrownBy(() -> call(expired, NOW)).isInstanceOf(IOException.class);
         var early = trust.node("m2", master.key(), NOW.plus(LONG)).credentials();
@@ -82,7 +82,7 @@ class OpenTlsTest {
     }
 
     @Test
-    void strangersAndNodesThatAreNoMembersAreRefused() {
+    void foreignNodesAndNonMembersAreRefused() {
         assertThatThrownBy(() -> call(foreign.node("m2").credentials(), NOW)).isInstanceOf(IOException.class);
         assertThatThrownBy(() -> call(trust.node("m2").credentials(), NOW)).isInstanceOf(IOException.class);
     }
@@ -102,7 +102,7 @@ class OpenTlsTest {
     }
 
     @Test
-    void aWorkerCannotPlayAMaster() throws IOException {
+    void aWorkerCannotImpersonateAMaster() throws IOException {
         served.swap(trust.node("w1").credentials());
         assertThatThrownBy(() -> call(null, NOW)).hasStackTraceContaining("not accepted");
         assertThatThrownBy(() -> join(digest, NOW)).hasStackTraceContaining("not a server certificate");
@@ -117,7 +117,7 @@ class OpenTlsTest {
     }
 
     @Test
-    void aJoinerTellsAnotherClusterFromAWrongClock() {
+    void aJoinerDistinguishesAnotherClusterFromAWrongClock() {
         String other = X509Fingerprint.of(foreign.authority().certificate());
         var stranger =
                 TlsContexts.problem(catchThrowable(() -> join(other, NOW))).orElseThrow();
@@ -129,7 +129,7 @@ class OpenTlsTest {
     }
 
     @Test
-    void presentingTheAuthorityWithoutItsSignatureHelpsNobody() {
+    void aChainThatIncludesTheCaWithoutItsSignatureIsRefused() {
         TlsCredentials other = foreign.holder(PeerName.Kind.SERVER, "m1", NOW);
         var chain = List.of(other.certificate(), trust.authority().certificate());
         served.swap(new TlsCredentials(other.key(), chain));
@@ -137,7 +137,7 @@ class OpenTlsTest {
     }
 
     @Test
-    void aCertificateFromElsewhereIsShownToThoseWhoDoNotAskForTheCluster() throws Exception {
+    void aCustomCertificateIsServedUnlessSniNamesTheCluster() throws Exception {
         KeyPair rsa = KeyPairGenerator.getInstance("RSA").generateKeyPair();
         X509Certificate bought = ExternalCertificates.certificate(rsa);
         var open = new ReloadableCredentials(new TlsCredentials(rsa.getPrivate(), List.of(bought)));

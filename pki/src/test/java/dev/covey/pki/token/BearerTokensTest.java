@@ -13,7 +13,7 @@ class BearerTokensTest {
     private final BearerTokens tokens = new BearerTokens(RANDOM);
 
     @Test
-    void anApiTokenIsKnownByItsFormAndChecksum() {
+    void anApiTokenIsRecognizedByItsFormatAndChecksum() {
         String token = tokens.api();
         assertThat(token).matches("covey_[0-9A-Za-z]{38}");
         assertThat(BearerTokens.isApi(token)).isTrue();
@@ -39,7 +39,7 @@ class BearerTokensTest {
     }
 
     @Test
-    void formsAreToldApart() {
+    void tokenTypesAreDistinguished() {
         assertThat(BearerTokens.isSession(tokens.session())).isTrue();
         assertThat(BearerTokens.isSubscription(tokens.subscription())).isTrue();
         assertThat(BearerTokens.isSession(tokens.subscription())).isFalse();
@@ -47,7 +47,7 @@ class BearerTokensTest {
     }
 
     @Test
-    void onlyAHashIsStored() {
+    void aTokensHashIsAStableHexDigest() {
         String token = tokens.api();
         assertThat(BearerTokens.hash(token)).matches("[0-9a-f]{64}").isEqualTo(BearerTokens.hash(token));
     }

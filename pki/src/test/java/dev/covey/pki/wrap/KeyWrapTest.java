@@ -16,7 +16,7 @@ class KeyWrapTest {
     private final P256Key node = P256Key.generate();
 
     @Test
-    void onlyTheRecipientOpensABox() {
+    void onlyTheRecipientCanUnwrapASecret() {
         byte[] box = KeyWrap.wrap(SECRET, node.publicKey(), "seal keys");
         assertThat(KeyWrap.unwrap(box, node, "seal keys")).isEqualTo(SECRET);
         assertThat(ProblemAssertions.code(() -> KeyWrap.unwrap(box, P256Key.generate(), "seal keys")))
@@ -26,13 +26,13 @@ class KeyWrapTest {
     }
 
     @Test
-    void twoBoxesOfOneSecretDiffer() {
+    void wrappingASecretTwiceGivesDifferentCiphertexts() {
         assertThat(KeyWrap.wrap(SECRET, node.publicKey(), "x"))
                 .isNotEqualTo(KeyWrap.wrap(SECRET, node.publicKey(), "x"));
     }
 
     @Test
-    void aChangedBoxIsRefusedWhereverItWasChanged() {
+    void anyModifiedCiphertextIsRefused() {
         byte[] box = KeyWrap.wrap(SECRET, node.publicKey(), "x");
         for (int i = 0; i < box.length; i++) {
             byte[] broken = box.clone();
@@ -48,7 +48,7 @@ class KeyWrapTest {
     }
 
     @Test
-    void chanceBytesAreRefused() {
+    void randomBytesAreRefused() {
         Random random = new Random(11);
         for (int i = 0; i < 500; i++) {
             byte[] noise = new byte[random.nextInt(300)];
@@ -59,7 +59,7 @@ class KeyWrapTest {
     }
 
     @Test
-    void aSecretBeyondTheBoundIsAnErrorOfTheProgram() {
+    void anOversizedSecretIsAnIllegalArgument() {
         byte[] large = new byte[KeyWrap.MAX_BYTES + 1];
         assertThatThrownBy(() -> KeyWrap.wrap(large, node.publicKey(), "x"))
                 .isInstanceOf(IllegalArgumentException.class);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class P256KeyTest {
 
     @Test
-    void aStoredKeyComesBackWithItsPublicHalf() {
+    void aStoredKeyLoadsWithItsPublicKey() {
         P256Key key = P256Key.generate();
         P256Key read = P256Key.readPem(key.pem());
         assertThat(read.publicKey()).isEqualTo(key.publicKey());
@@ -19,13 +19,13 @@ class P256KeyTest {
     }
 
     @Test
-    void aKeyPrintsWithoutItsPrivateHalf() {
+    void toStringHidesThePrivateKey() {
         P256Key key = P256Key.generate();
         assertThat(key.toString()).doesNotContain(key.privateKey().getS().toString());
     }
 
     @Test
-    void anythingElseIsRefused() throws GeneralSecurityException {
+    void malformedKeysAndOtherAlgorithmsAreRefused() throws GeneralSecurityException {
         byte[] rsa = KeyPairGenerator.getInstance("RSA")
                 .generateKeyPair()
                 .getPrivate()

@@ -23,7 +23,7 @@ class PemCodecTest {
     }
 
     @Test
-    void whatHoldsNoCertificateIsRefused() {
+    void textWithoutACertificateIsRefused() {
         for (String text : List.of(
                 "",
                 "-----BEGIN CERTIFICATE-----\n-----END CERTIFICATE-----",
@@ -43,7 +43,7 @@ class PemCodecTest {
     }
 
     @Test
-    void mutilatedCertificatesAreRefusedOrNotTrusted() throws CertificateEncodingException {
+    void corruptedCertificatesAreRefusedOrNotTrusted() throws CertificateEncodingException {
         var good = trust.node("n1").certificate();
         byte[] der = X509Fingerprint.der(good);
         Random random = new Random(7);

@@ -17,7 +17,7 @@ class TrustBundleTest {
     private final TrustBundle both = old.authorities().with(next.authority().certificate());
 
     @Test
-    void whileAuthoritiesChangeBothAreBelieved() {
+    void bothAuthoritiesAreTrustedDuringARotation() {
         assertThat(both.signerOf(old.node("n1").certificate()))
                 .contains(old.authority().certificate());
         assertThat(both.signerOf(next.node("n1").certificate()))
@@ -31,7 +31,7 @@ class TrustBundleTest {
     }
 
     @Test
-    void theyAreFoundByDigestAndSurviveWriting() {
+    void authoritiesAreFoundByDigestAndSurviveARoundTrip() {
         TrustBundle read = TrustBundle.parse(both.pem());
         assertThat(read).isEqualTo(both);
         var second = next.authority().certificate();
@@ -41,14 +41,14 @@ class TrustBundleTest {
     }
 
     @Test
-    void aNodesCertificateIsNoAuthority() {
+    void aNodeCertificateIsNotAnAuthority() {
         var leaf = old.node("n1").certificate();
         assertThat(ProblemAssertions.code(() -> TrustBundle.of(leaf))).isEqualTo("invalid");
         assertThat(ProblemAssertions.code(() -> new TrustBundle(List.of()))).isEqualTo("invalid");
     }
 
     @Test
-    void signedContentIsBoundToItsHeading() {
+    void aSignatureIsBoundToItsPurposeAndContent() {
         byte[] signature = next.authority().sign("masters", CONTENT);
         assertThat(both.verify("masters", CONTENT, signature)).isTrue();
         assertThat(both.verify("members", CONTENT, signature)).isFalse();

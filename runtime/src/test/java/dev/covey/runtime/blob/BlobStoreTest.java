@@ -30,7 +30,7 @@ final class BlobStoreTest {
     }
 
     @Test
-    void whatCameInPartsIsThereAsAWholeAlsoAfterARestart() throws Exception {
+    void aPartialUploadResumesAfterARestart() throws Exception {
         assertThat(new BlobStore(directory).append(digest(), LENGTH, 0, part(0, 5)))
                 .isEqualTo(5);
         BlobStore again = new BlobStore(directory);
@@ -46,7 +46,7 @@ final class BlobStoreTest {
     }
 
     @Test
-    void nothingIsTakenThatDoesNotFit() throws Exception {
+    void aWrongOffsetLengthOrDigestIsRefused() throws Exception {
         BlobStore blobs = new BlobStore(directory);
         assertThatThrownBy(() -> blobs.append(digest(), LENGTH, 3, part(3, 9))).isInstanceOf(IOException.class);
         assertThatThrownBy(() -> blobs.append(digest(), 4, 0, part(0, 5))).isInstanceOf(IOException.class);
@@ -57,7 +57,7 @@ final class BlobStoreTest {
     }
 
     @Test
-    void whatNobodyNeedsIsDeleted() throws Exception {
+    void unreferencedBlobsAreDeleted() throws Exception {
         BlobStore blobs = new BlobStore(directory);
         blobs.append(digest(), LENGTH, 0, part(0, LENGTH));
         blobs.append("0".repeat(64), LENGTH, 0, part(0, 3));

@@ -22,7 +22,7 @@ class ClusterTimeTest {
     }
 
     @Test
-    void alone_it_follows_the_wall_clock() {
+    void aSingleMasterFollowsTheWallClock() {
         time.begin(store.view(), false);
         clock.advance(Duration.ofMinutes(3));
 
@@ -31,7 +31,7 @@ class ClusterTimeTest {
     }
 
     @Test
-    void alone_a_step_of_a_day_is_shown_and_not_followed_until_confirmed() {
+    void aSingleMasterReportsAOneDayStepAndFollowsItOnlyOnceConfirmed() {
         time.begin(store.view(), false);
         time.now();
         clock.step(Duration.ofDays(1));
@@ -47,7 +47,7 @@ class ClusterTimeTest {
     }
 
     @Test
-    void a_clock_that_comes_back_ends_the_alarm() {
+    void aCorrectedClockEndsTheAlarm() {
         time.begin(store.view(), false);
         time.now();
         clock.step(Duration.ofDays(1));
@@ -60,7 +60,7 @@ class ClusterTimeTest {
     }
 
     @Test
-    void it_never_goes_backwards_and_waits_for_the_clock_at_half_speed() {
+    void clusterTimeNeverGoesBackwardsAndRunsAtHalfSpeedUntilTheClockCatchesUp() {
         time.begin(store.view(), false);
         Instant before = time.now();
         clock.step(Duration.ofMinutes(-10));
@@ -74,7 +74,7 @@ class ClusterTimeTest {
     }
 
     @Test
-    void among_masters_a_step_of_two_minutes_is_not_followed() {
+    void amongMastersAStepOfTwoMinutesIsNotFollowed() {
         time.begin(store.view(), true);
         time.recordPeerTime("m2", clock.instant());
         time.recordPeerTime("m3", clock.instant().plusSeconds(2));
@@ -86,7 +86,7 @@ class ClusterTimeTest {
     }
 
     @Test
-    void one_other_master_that_is_wrong_is_outvoted() {
+    void oneOtherMasterThatIsWrongIsOutvoted() {
         time.begin(store.view(), true);
         time.recordPeerTime("m2", Instant.EPOCH);
         time.recordPeerTime("m3", clock.instant());
@@ -96,7 +96,7 @@ class ClusterTimeTest {
     }
 
     @Test
-    void a_step_that_all_masters_made_is_followed() {
+    void aStepThatAllMastersMadeIsFollowed() {
         time.begin(store.view(), true);
         time.recordPeerTime("m2", clock.instant());
         time.now();
@@ -107,7 +107,7 @@ class ClusterTimeTest {
     }
 
     @Test
-    void a_new_leader_begins_no_earlier_than_what_was_recorded() {
+    void aNewLeaderBeginsNoEarlierThanWhatWasRecorded() {
         recorded(START.plus(Duration.ofDays(2)));
         time.begin(store.view(), false);
         clock.advance(Duration.ofSeconds(1));
@@ -119,7 +119,7 @@ class ClusterTimeTest {
     }
 
     @Test
-    void a_new_leader_whose_clock_is_a_day_ahead_waits_for_the_others_and_does_not_follow() {
+    void aNewLeaderWhoseClockIsADayAheadWaitsForTheOthersAndDoesNotFollow() {
         recorded(START.minus(Duration.ofDays(1)));
         time.begin(store.view(), true);
         assertThat(time.now()).isEqualTo(START.minus(Duration.ofDays(1)));
@@ -132,7 +132,7 @@ class ClusterTimeTest {
     }
 
     @Test
-    void a_standstill_is_no_alarm_before_the_other_masters_had_time_to_object() {
+    void downtimeRaisesNoAlarmWhileOtherMastersMayStillReport() {
         recorded(START.minus(Duration.ofMinutes(10)));
         time.begin(store.view(), true);
         assertThat(time.now()).isEqualTo(START.minus(Duration.ofMinutes(10)));
@@ -147,7 +147,7 @@ class ClusterTimeTest {
     }
 
     @Test
-    void a_clock_that_nobody_vouches_for_and_that_is_behind_is_an_alarm_after_a_while() {
+    void anUnconfirmedClockThatIsBehindRaisesAnAlarmAfterAWhile() {
         recorded(START.plus(Duration.ofDays(2)));
         time.begin(store.view(), true);
         time.now();
@@ -160,7 +160,7 @@ class ClusterTimeTest {
     }
 
     @Test
-    void after_a_month_of_standstill_the_clock_is_believed() {
+    void aMonthOfDowntimeIsAcceptedIfAnotherMasterAgrees() {
         recorded(START.minus(Duration.ofDays(30)));
         time.begin(store.view(), true);
         time.now();
@@ -170,7 +170,7 @@ class ClusterTimeTest {
     }
 
     @Test
-    void a_confirmed_clock_is_followed_though_the_others_differ() {
+    void aConfirmedClockIsFollowedThoughTheOthersDiffer() {
         time.begin(store.view(), true);
         time.recordPeerTime("m2", clock.instant());
         time.now();
@@ -188,13 +188,13 @@ class ClusterTimeTest {
     }
 
     @Test
-    void alone_a_short_downtime_is_believed_however_long_it_was_idle() {
+    void aSingleMasterAcceptsAShortDowntime() {
         restartAfter(Duration.ofMinutes(50));
         assertThat(time.now()).isEqualTo(START);
     }
 
     @Test
-    void alone_a_year_ahead_at_start_is_held_also_across_the_next_restart() {
+    void aSingleMasterIgnoresAClockAYearAheadEvenAfterAnotherRestart() {
         Instant right = START.minus(Duration.ofDays(365));
         restartAfter(Duration.ofDays(365));
         assertThat(time.now()).isEqualTo(right);
@@ -212,7 +212,7 @@ class ClusterTimeTest {
     }
 
     @Test
-    void alone_a_month_of_downtime_is_believed_once_a_worker_agrees() {
+    void aSingleMasterAcceptsAMonthOfDowntimeOnceAWorkerAgrees() {
         restartAfter(Duration.ofDays(30));
         time.recordWorkerTime("w1", Instant.EPOCH);
         assertThat(time.now()).isEqualTo(START.minus(Duration.ofDays(30)));
@@ -221,7 +221,7 @@ class ClusterTimeTest {
     }
 
     @Test
-    void alone_a_month_of_downtime_is_believed_if_ntp_keeps_the_clock() {
+    void aSingleMasterAcceptsAMonthOfDowntimeIfItsClockIsSynchronized() {
         ClusterTime kept = new ClusterTime(new Clock() {
             @Override
             public long nanos() {
@@ -245,7 +245,7 @@ class ClusterTimeTest {
     }
 
     @Test
-    void masters_that_agree_on_an_earlier_year_raise_an_alarm_until_the_time_is_set() {
+    void mastersThatAgreeOnAnEarlierYearRaiseAnAlarmUntilTheTimeIsSet() {
         recorded(START.plus(Duration.ofDays(365)));
         time.begin(store.view(), true);
         time.recordPeerTime("m2", clock.instant());
@@ -257,7 +257,7 @@ class ClusterTimeTest {
     }
 
     @Test
-    void a_master_that_missed_the_setting_does_not_bring_the_wrong_time_back() {
+    void aMasterThatMissedATimeResetDoesNotRestoreTheWrongTime() {
         recorded(START);
         store.put("t/set", "{\"millis\":" + START.toEpochMilli() + "}");
         time.resume(new ClusterTime.Mark(START.plus(Duration.ofDays(365)), 0));
@@ -266,7 +266,7 @@ class ClusterTimeTest {
     }
 
     @Test
-    void a_standby_goes_by_the_active_master_and_the_active_master_by_nobody() {
+    void onlyAStandbyFollowsTheActiveMastersTime() {
         Instant active = START.minus(Duration.ofMinutes(30));
         time.follow(active, store.view());
         clock.advance(Duration.ofSeconds(5));

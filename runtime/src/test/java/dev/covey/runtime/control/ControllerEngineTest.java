@@ -100,7 +100,7 @@ class ControllerEngineTest {
     }
 
     @Test
-    void what_is_there_at_the_start_is_looked_at() {
+    void existingRowsAreReconciledAtStart() {
         store.put("in/a", "1");
 
         settle(engine(ControllerEngineTest::copy));
@@ -110,7 +110,7 @@ class ControllerEngineTest {
     }
 
     @Test
-    void a_change_wakes_its_key_and_only_what_differs_is_written() {
+    void aChangeWakesItsKeyAndOnlyWhatDiffersIsWritten() {
         ControllerEngine engine = engine(ControllerEngineTest::copy);
         settle(engine);
         store.put("in/a", "1");
@@ -124,7 +124,7 @@ class ControllerEngineTest {
     }
 
     @Test
-    void each_transaction_carries_the_epoch_and_asserts_what_was_read() {
+    void eachTransactionCarriesTheEpochAndAssertsWhatWasRead() {
         store.put("in/a", "1");
 
         settle(engine(ControllerEngineTest::copy));
@@ -136,7 +136,7 @@ class ControllerEngineTest {
     }
 
     @Test
-    void a_conflict_is_planned_again_on_what_is_there_now() {
+    void aConflictIsReplannedOnAFreshView() {
         ControllerEngine engine = engine(ControllerEngineTest::copy);
         store.fate(Fate.HELD);
         store.put("in/a", "1");
@@ -150,7 +150,7 @@ class ControllerEngineTest {
     }
 
     @Test
-    void a_plan_of_unknown_outcome_is_not_applied_twice() {
+    void aPlanOfUnknownOutcomeIsNotAppliedTwice() {
         store.put("in/a", "1");
         store.fate(Fate.APPLIED_BUT_UNKNOWN);
         settle(engine(ControllerEngineTest::copy));
@@ -160,7 +160,7 @@ class ControllerEngineTest {
     }
 
     @Test
-    void a_lost_plan_of_unknown_outcome_is_made_again() {
+    void aLostPlanOfUnknownOutcomeIsRetried() {
         store.put("in/a", "1");
         store.fate(Fate.LOST_AND_UNKNOWN, Fate.LOST_AND_UNKNOWN);
         settle(engine(ControllerEngineTest::copy));
@@ -170,7 +170,7 @@ class ControllerEngineTest {
     }
 
     @Test
-    void it_stops_for_good_when_another_leads() {
+    void theEngineStopsPermanentlyWhenAnotherMemberLeads() {
         ControllerEngine engine = engine(ControllerEngineTest::copy);
         settle(engine);
         store.claim(new Epoch(1, 4));
@@ -186,7 +186,7 @@ class ControllerEngineTest {
     }
 
     @Test
-    void it_stops_for_good_when_this_member_does_not_lead() {
+    void theEngineStopsPermanentlyWhenThisMemberDoesNotLead() {
         store.put("in/a", "1");
         store.fate(Fate.NOT_LEADER);
         ControllerEngine engine = engine(ControllerEngineTest::copy);
@@ -197,7 +197,7 @@ class ControllerEngineTest {
     }
 
     @Test
-    void a_key_is_looked_at_again_when_it_asked_for_it() {
+    void aKeyIsRequeuedAfterTheRequestedDelay() {
         store.put("in/a", "1");
         List<Long> looks = new ArrayList<>();
         ControllerEngine engine = engine((key, context) -> {
@@ -213,7 +213,7 @@ class ControllerEngineTest {
     }
 
     @Test
-    void a_controller_that_throws_does_not_stop_the_others_keys() {
+    void anExceptionForOneKeyDoesNotBlockOtherKeys() {
         store.put("in/a", "1");
         store.put("in/b", "1");
         settle(engine((key, context) -> {
@@ -227,7 +227,7 @@ class ControllerEngineTest {
     }
 
     @Test
-    void after_the_watch_was_cut_off_everything_is_looked_at_again() {
+    void allKeysAreReconciledAfterTheWatchIsCutOff() {
         ControllerEngine engine = engine(ControllerEngineTest::copy);
         settle(engine);
         store.tellWatchers(new WatchBatch.CutOff(1));
@@ -238,7 +238,7 @@ class ControllerEngineTest {
     }
 
     @Test
-    void an_effect_starts_once_and_only_after_its_row_is_committed() {
+    void anEffectStartsOnceAndOnlyAfterItsRowIsCommitted() {
         store.put("in/a", "1");
         store.fate(Fate.HELD);
         ControllerEngine engine = engine(ControllerEngineTest::copyAndCall);
@@ -268,7 +268,7 @@ class ControllerEngineTest {
     }
 
     @Test
-    void the_end_of_an_effect_comes_back_until_it_is_dealt_with() {
+    void anEffectsResultIsRedeliveredUntilItIsHandled() {
         store.put("in/a", "1");
         ControllerEngine engine = engine(ControllerEngineTest::reading);
         settle(engine);
@@ -290,7 +290,7 @@ class ControllerEngineTest {
     }
 
     @Test
-    void an_effect_whose_row_is_from_an_earlier_reign_does_not_start() {
+    void anEffectWhoseRowIsFromAnEarlierTermDoesNotStart() {
         store.put("in/a", "1");
         store.put("out/a", "1");
         settle(engine((key, context) -> ReconcilePlan.NOTHING.with(new Call("call " + key, "out/" + key))));
@@ -299,7 +299,7 @@ class ControllerEngineTest {
     }
 
     @Test
-    void an_effect_under_way_cannot_confirm_once_the_reign_is_over() {
+    void aRunningEffectCannotConfirmLeadershipAfterItsTermEnds() {
         store.put("in/a", "1");
         ControllerEngine engine = engine(ControllerEngineTest::copyAndCall);
         settle(engine);
@@ -315,7 +315,7 @@ class ControllerEngineTest {
     }
 
     @Test
-    void a_plan_that_writes_what_is_anothers_is_not_committed() {
+    void aPlanThatWritesRowsItDoesNotOwnIsNotCommitted() {
         store.put("in/a", "1");
         settle(engine((key, context) -> {
             context.view().get("r/node/x");
@@ -326,7 +326,7 @@ class ControllerEngineTest {
     }
 
     @Test
-    void a_plan_that_asserts_nothing_it_changes_is_not_committed() {
+    void aPlanWithoutConditionsOnItsChangesIsNotCommitted() {
         store.put("in/a", "1");
         settle(engine(
                 (key, context) -> ReconcilePlan.of(context.newTransaction().put("out/x", new byte[0]), "blind")));
@@ -335,7 +335,7 @@ class ControllerEngineTest {
     }
 
     @Test
-    void a_second_writer_is_refused_at_registration() {
+    void aSecondWriterIsRefusedAtRegistration() {
         Copier one = new Copier("one", ControllerEngineTest::copy);
         Copier two = new Copier("two", ControllerEngineTest::copy);
 

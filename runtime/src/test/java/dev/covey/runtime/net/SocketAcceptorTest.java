@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class SocketAcceptorTest {
 
     @Test
-    void aConversationEndsWithItsLifetime() throws IOException {
+    void aConnectionIsClosedAtItsMaximumLifetime() throws IOException {
         InetAddress loopback = InetAddress.getLoopbackAddress();
         try (TaskRunner tasks = new TaskRunner("acceptor");
                 ServerSocket listener = new ServerSocket(0, 1, loopback);

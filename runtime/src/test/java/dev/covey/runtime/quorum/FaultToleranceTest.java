@@ -17,7 +17,7 @@ class FaultToleranceTest {
             .toList();
 
     @Test
-    void whatItSaysIsWhatHappens() {
+    void theComputedToleranceHoldsForEverySmallGroup() {
         List<List<Vote>> groups = List.of(List.of());
         for (int size = 1; size <= LARGEST; size++) {
             groups = groups.stream().flatMap(FaultToleranceTest::oneMore).toList();

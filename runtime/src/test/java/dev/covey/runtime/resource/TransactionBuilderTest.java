@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class TransactionBuilderTest {
     @Test
-    void what_is_deleted_takes_a_status_along_that_came_after_it_was_read() {
+    void aDeletionAlsoRemovesAStatusWrittenAfterTheRead() {
         MemoryCluster cluster = MemoryCluster.of("m1", "m2", "m3");
         cluster.elect("m1");
         MemoryStore store = cluster.store("m1");

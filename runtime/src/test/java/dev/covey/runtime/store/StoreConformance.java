@@ -53,7 +53,7 @@ public abstract class StoreConformance {
     }
 
     @Test
-    void aViewStaysAsItIs() {
+    void aViewIsImmutable() {
         done(store(), put("a", "1"));
         StoreView before = store().view();
         done(store(), put("a", "2"), put("b", "1"));
@@ -65,7 +65,7 @@ public abstract class StoreConformance {
     }
 
     @Test
-    void aPrefixIsReadPieceByPiece() {
+    void aPrefixIsListedInPages() {
         done(store(), put("a/1", "1"), put("a/2", "1"), put("a/3", "1"), put("b", "1"));
         done(store(), delete("a/2"), put("a/11", "1"));
         StoreView view = store().view();
@@ -140,7 +140,7 @@ public abstract class StoreConformance {
     }
 
     @Test
-    void aRequestIdIsRefusedForAnythingElse() {
+    void aRequestIdCannotBeReusedForAnotherRequest() {
         long position = store().view().revision();
         RequestId id = RequestId.of("test", requestId, StoreTestDsl.bytes(3), position);
         RequestId other = RequestId.of("test", requestId, StoreTestDsl.bytes(4), position);
@@ -153,7 +153,7 @@ public abstract class StoreConformance {
     }
 
     @Test
-    void aRefusedTransactionMayBeBuiltAnewUnderTheSameId() {
+    void aRefusedTransactionMayBeRebuiltUnderTheSameId() {
         RequestId id = RequestId.of(
                 "test", requestId, StoreTestDsl.bytes(3), store().view().revision());
         CommitCondition absent = new CommitCondition.RowAt("a", 0);
@@ -183,7 +183,7 @@ public abstract class StoreConformance {
     }
 
     @Test
-    void limitsHoldAtTheirEdge() {
+    void limitsAreEnforcedAtTheirBoundaries() {
         done(store(), puts(StoreTransaction.MAX_CHANGES));
         assertThat(refused(store(), change(puts(StoreTransaction.MAX_CHANGES + 1))))
                 .isEqualTo(new StoreRefusal.TooMany(StoreTransaction.MAX_CHANGES + 1));
@@ -231,7 +231,7 @@ public abstract class StoreConformance {
     }
 
     @Test
-    void anyMemberConfirmsAViewThatHoldsEveryAnsweredWrite() {
+    void aConfirmedViewOnAnyMemberHasEveryAcknowledgedWrite() {
         for (int i = 0; i < 20; i++) {
             String value = Integer.toString(i);
             long revision = done(store(), put("a", value));
@@ -251,7 +251,7 @@ public abstract class StoreConformance {
     }
 
     @Test
-    void aMemberThatDoesNotLeadSaysWhoDoes() {
+    void aFollowerRefusesWritesAndNamesTheLeader() {
         Optional<String> leader = store().leadership().leadershipState().leader();
         for (Store other : others()) {
             assertThat(get(other.commit(change(put("a", "1"))))).isEqualTo(new CommitOutcome.NotLeader(leader));

@@ -25,7 +25,7 @@ final class StoreIncarnationTest {
     }
 
     @Test
-    void aWrongClockNeitherLowersItNorOverflowsAJsonNumber() {
+    void aWrongClockNeitherLowersTheIncarnationNorOverflowsAJsonNumber() {
         KeySpace before = restore(backup, NOW);
         for (Instant wrong : List.of(Instant.EPOCH, Instant.parse("2200-01-01T00:00:00Z"))) {
             KeySpace after = restore(before, wrong);

@@ -42,7 +42,7 @@ public abstract class WatchConformance {
     }
 
     @Test
-    void everyMemberTellsEveryRevisionOnceAndInOrder() {
+    void everyMemberDeliversEveryRevisionOnceAndInOrder() {
         List<RecordingWatcher> recorders = new ArrayList<>();
         for (Store member : members()) {
             RecordingWatcher each = new RecordingWatcher();
@@ -60,7 +60,7 @@ public abstract class WatchConformance {
     }
 
     @Test
-    void theChangesOfATransactionAreToldTogether() {
+    void theChangesOfATransactionAreDeliveredTogether() {
         store().watch(start, "w/", watcher);
         done(store(), put("w/a", "1"));
         long last = done(store(), put("w/b", "1"), delete("w/a"), put("x", "1"));
@@ -76,7 +76,7 @@ public abstract class WatchConformance {
     }
 
     @Test
-    void onlyWhatIsWatchedIsTold() {
+    void onlyChangesUnderTheWatchedPrefixAreDelivered() {
         store().watch(start, "w/", watcher);
 
         done(store(), put("v/a", "1"));
@@ -89,7 +89,7 @@ public abstract class WatchConformance {
     }
 
     @Test
-    void aWatchGoesOnFromAnyRevision() {
+    void aWatchResumesFromAnyRevision() {
         List<Long> revisions = new ArrayList<>();
         for (int i = 0; i < 20; i++) {
             revisions.add(done(store(), put("a", Integer.toString(i))));
@@ -123,7 +123,7 @@ public abstract class WatchConformance {
     }
 
     @Test
-    void whatIsCompactedIsSaidToBe() {
+    void aWatchFromACompactedRevisionReportsTheCompaction() {
         for (int i = 0; i <= KeySpace.MAX_HISTORY_BYTES >> 20; i++) {
             done(store(), new RowMutation.Put("a", StoreTestDsl.bytes(1 << 20)));
         }
@@ -139,7 +139,7 @@ public abstract class WatchConformance {
     }
 
     @Test
-    void aClosedWatchIsSilent() {
+    void aClosedWatchDeliversNothing() {
         StoreWatch watch = store().watch(start, "", watcher);
         watcher.awaitRevision(done(store(), put("a", "1")));
         watch.close();
@@ -151,7 +151,7 @@ public abstract class WatchConformance {
     }
 
     @Test
-    void concurrentWritersAreToldWithoutGapsAndRepeats() throws InterruptedException {
+    void concurrentWritesAreDeliveredWithoutGapsOrDuplicates() throws InterruptedException {
         store().watch(start, "", watcher);
         List<Thread> writers = new ArrayList<>();
         for (int i = 0; i < 8; i++) {

@@ -52,7 +52,7 @@ class WatchRegistryTest {
     }
 
     @Test
-    void aWatchEndsWhenTheMirrorIsLoadedAnew() {
+    void aWatchEndsWhenTheMirrorIsReloaded() {
         watch(0);
         keys = KeySpace.of(9, List.of());
         registry.advancedFrom(1);
@@ -61,7 +61,7 @@ class WatchRegistryTest {
     }
 
     @Test
-    void whatTouchesNothingWatchedWakesNobodyAndCountsAsDelivered() {
+    void unwatchedChangesWakeNoWatcherAndCountAsDelivered() {
         watch(0);
         apply("b", 2000);
         assertThat(tasks).isEmpty();
@@ -71,7 +71,7 @@ class WatchRegistryTest {
     }
 
     @Test
-    void aWatchBehindAnUnseenRevisionWaitsForIt() {
+    void aWatchFromAFutureRevisionWaitsForIt() {
         apply("a", 3);
         watch(6);
         apply("a", 2);

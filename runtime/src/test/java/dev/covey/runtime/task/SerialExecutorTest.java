@@ -24,7 +24,7 @@ class SerialExecutorTest {
     }
 
     @Test
-    void takesOneThreadForAllThatWaits() {
+    void queuedTasksShareOneThread() {
         executor.execute(() -> ran.add("1"));
         executor.execute(() -> ran.add("2"));
         assertThat(given).hasSize(1);
@@ -35,7 +35,7 @@ class SerialExecutorTest {
     }
 
     @Test
-    void whatATaskGivesComesAfterWhatWaits() {
+    void aTaskSubmittedByATaskRunsAfterQueuedOnes() {
         executor.execute(() -> executor.execute(() -> ran.add("last")));
         executor.execute(() -> ran.add("first"));
         work();
@@ -43,7 +43,7 @@ class SerialExecutorTest {
     }
 
     @Test
-    void oneThatFailsKeepsNobodyFromRunning() {
+    void aFailingTaskDoesNotBlockOthers() {
         executor.execute(() -> {
             throw new IllegalStateException("on purpose");
         });
@@ -53,7 +53,7 @@ class SerialExecutorTest {
     }
 
     @Test
-    void manyThreadsNeverMeetInIt() throws InterruptedException {
+    void tasksNeverRunConcurrently() throws InterruptedException {
         int threads = 8;
         int each = 2000;
         CountDownLatch done = new CountDownLatch(threads * each);

@@ -48,7 +48,7 @@ final class StepLoopTest {
     }
 
     @Test
-    void loopsWithMuchToDoKeepNoRequestWaiting() throws InterruptedException {
+    void busyLoopsDoNotStarveVirtualThreads() throws InterruptedException {
         CountDownLatch served = new CountDownLatch(1);
         StepLoop.Step busy = now -> {
             while (served.getCount() > 0) {

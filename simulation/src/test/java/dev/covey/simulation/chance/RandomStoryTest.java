@@ -25,7 +25,7 @@ final class RandomStoryTest {
     private static final int TAIL = 60;
 
     @Test
-    void whateverHappensThePromisesHold() {
+    void invariantsHoldInRandomStories() {
         Optional.ofNullable(Long.getLong("covey.seed"))
                 .map(LongStream::of)
                 .orElseGet(() -> LongStream.rangeClosed(1, FEW))
@@ -34,18 +34,18 @@ final class RandomStoryTest {
 
     @Test
     @Tag("long")
-    void whateverHappensThousandsOfTimesThePromisesHold() {
+    void invariantsHoldInThousandsOfRandomStories() {
         LongStream.rangeClosed(FEW + 1, MANY).forEach(RandomStoryTest::holds);
     }
 
     @Test
-    void theSameSeedTellsTheSameStory() {
+    void theSameSeedProducesTheSameStory() {
         assertThat(RandomStory.play(7, InjectedBug.NONE)).isEqualTo(RandomStory.play(7, InjectedBug.NONE));
     }
 
     /** Each JVM has its own order of {@code Map.of} and {@code Set.of}; no decision may depend on it. */
     @Test
-    void anotherJvmTellsTheSameStory(@TempDir Path directory) throws Exception {
+    void anotherJvmProducesTheSameStory(@TempDir Path directory) throws Exception {
         Path told = directory.resolve("story");
         Path log = directory.resolve("log");
         Process other = new ProcessBuilder(
@@ -81,7 +81,7 @@ final class RandomStoryTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-    void aPlantedFlawIsFound(InjectedBug bug) {
+    void anInjectedBugIsFound(InjectedBug bug) {
         Optional<RandomStory.Course> found = LongStream.rangeClosed(1, TO_FIND_A_FLAW)
                 .mapToObj(seed -> RandomStory.play(seed, bug))
                 .filter(course -> !course.breaches().isEmpty())

@@ -36,12 +36,12 @@ final class StoryAssertionsTest {
                 "answer R1 is refused not_found",
                 "lost is nobody"
             })
-    void whatIsSoIsNotTold(String expectation) {
+    void aTrueExpectationReportsNothing(String expectation) {
         assertThat(broken(expectation)).isEmpty();
     }
 
     @Test
-    void whatIsNotSoBreaksTheStory() {
+    void aFalseExpectationBreaksTheStory() {
         assertThat(broken("node w1 state is lost"))
                 .containsExactly("BROKEN: expect node w1 state is lost, but it is READY");
     }

@@ -127,7 +127,7 @@ final class MultipathClientTest {
     }
 
     @Test
-    void theBestLinkCarriesAndALinkThatFallsSilentCostsNothing() throws Exception {
+    void theBestLinkIsUsedAndALinkFailureLosesNoData() throws Exception {
         until(() -> carries(BEST));
         assertNothingIsLost(() -> links.silence(BEST));
         assertThat(carries(OTHER)).isTrue();
@@ -138,7 +138,7 @@ final class MultipathClientTest {
     }
 
     @Test
-    void linksMayComeAndGo() throws Exception {
+    void addingAndRemovingLinksLosesNoData() throws Exception {
         until(() -> carries(BEST));
         assertNothingIsLost(() -> {
             client.setAddresses(List.of(OTHER));
@@ -148,7 +148,7 @@ final class MultipathClientTest {
     }
 
     @Test
-    void whoIsStartedAnewBreaksWhatStoodBefore() throws Exception {
+    void aRestartedPeerClosesExistingConnections() throws Exception {
         until(() -> carries(BEST));
         try (Socket socket = dial(ForwardedService.AGENTS)) {
             socket.getOutputStream().write(1);
@@ -161,7 +161,7 @@ final class MultipathClientTest {
     }
 
     @Test
-    void aDoorThatIsNotThereEndsTheConnection() throws Exception {
+    void anUnavailableServiceEndsTheConnection() throws Exception {
         until(() -> carries(BEST));
         try (Socket socket = dial(ForwardedService.GROUP)) {
             socket.getOutputStream().write(1);

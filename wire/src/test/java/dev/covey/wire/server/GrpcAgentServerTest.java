@@ -163,7 +163,7 @@ class GrpcAgentServerTest {
     }
 
     @Test
-    void an_agent_is_known_by_its_certificate_and_both_sides_talk() {
+    void anAgentIsIdentifiedByItsCertificateAndMessagesFlowBothWays() {
         dial("m1").send(beat(1));
         await().atMost(LONG).until(() -> hall.heard.size() == 1);
         AgentStream stream = hall.lines.getFirst();
@@ -176,7 +176,7 @@ class GrpcAgentServerTest {
     }
 
     @Test
-    void unfinished_handshakes_displace_each_other_but_no_agent() throws IOException {
+    void unfinishedHandshakesDisplaceEachOtherButNoAgent() throws IOException {
         dial("m1").send(beat(1));
         await().atMost(LONG).until(() -> hall.heard.size() == 1);
         List<Socket> strangers = new ArrayList<>();
@@ -199,7 +199,7 @@ class GrpcAgentServerTest {
     }
 
     @Test
-    void no_more_is_heard_than_was_asked_for() {
+    void messagesAreDeliveredOnlyOnDemand() {
         var agent = dial("m1");
         agent.send(beat(1));
         agent.send(beat(2));
@@ -215,7 +215,7 @@ class GrpcAgentServerTest {
     }
 
     @Test
-    void either_side_may_end_it_and_the_other_hears_of_it_once() {
+    void eitherSideMayCloseTheStreamAndTheOtherIsNotifiedOnce() {
         dial("m1").send(beat(1));
         await().atMost(LONG).until(() -> hall.heard.size() == 1);
         hall.lines.getFirst().send(seen(7));
@@ -235,7 +235,7 @@ class GrpcAgentServerTest {
     }
 
     @Test
-    void an_errand_is_answered_beside_the_session() throws InterruptedException {
+    void aNodeRequestIsAnsweredOnItsOwnStream() throws InterruptedException {
         BlockingBidiStream<NodeRequestInput, NodeReply> node = dial("m1").openReply();
         assertThat(node.send(NodeReply.newBuilder().setErrand("e1").build())).isTrue();
         BlockingBidiStream<NodeReply, NodeRequestInput> here = exchanges.poll(LONG.toSeconds(), TimeUnit.SECONDS);
@@ -252,7 +252,7 @@ class GrpcAgentServerTest {
     }
 
     @Test
-    void who_does_not_listen_holds_the_other_up() throws InterruptedException {
+    void aSlowReaderAppliesBackpressure() throws InterruptedException {
         BlockingBidiStream<NodeRequestInput, NodeReply> node = dial("m1").openReply();
         NodeReply much = NodeReply.newBuilder()
                 .setOutput(ByteString.copyFrom(new byte[64 << 10]))
@@ -280,7 +280,7 @@ class GrpcAgentServerTest {
     }
 
     @Test
-    void an_overlong_message_ends_the_session() {
+    void anOverlongMessageEndsTheSession() {
         dial("m1")
                 .send(FromAgent.newBuilder()
                         .setRenewal(Renewal.newBuilder().setSigningRequest(ByteString.copyFrom(new byte[3 << 20])))
@@ -292,7 +292,7 @@ class GrpcAgentServerTest {
     }
 
     @Test
-    void a_master_that_is_not_the_one_dialled_is_not_spoken_to() {
+    void nothingIsSentToAMasterOtherThanTheDialledOne() {
         dial("m2").send(beat(1));
 
         await().atMost(LONG).until(() -> ends.size() == 1);
@@ -300,7 +300,7 @@ class GrpcAgentServerTest {
     }
 
     @Test
-    void a_connection_that_never_shakes_hands_is_ended() throws IOException {
+    void aConnectionWithoutAHandshakeIsClosed() throws IOException {
         try (Socket mute = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
             mute.setSoTimeout((int) LONG.toMillis());
             InputStream in = mute.getInputStream();
@@ -311,7 +311,7 @@ class GrpcAgentServerTest {
     }
 
     @Test
-    void who_was_removed_is_told_first_and_then_sent_away() {
+    void aRemovedNodeIsNotifiedBeforeItIsDisconnected() {
         dial("m1").send(beat(1));
         await().atMost(LONG).until(() -> hall.heard.size() == 1);
 

@@ -133,7 +133,7 @@ final class HaproxyDriverTest {
     }
 
     @Test
-    void membersComeAndGoWithoutALostRequest() throws Exception {
+    void membersAreAddedAndRemovedWithoutLosingARequest() throws Exception {
         MemberItem.Builder one = member("one");
         BalancerItem first = balancer(one);
         until(first, "one", MemberStatus.newBuilder().setUp(true));
@@ -158,7 +158,7 @@ final class HaproxyDriverTest {
     }
 
     @Test
-    void anotherShapeTakesOverWithoutALostRequest() throws Exception {
+    void aConfigurationReloadLosesNoRequest() throws Exception {
         MemberItem.Builder one = member("one");
         until(balancer(one), "one", MemberStatus.newBuilder().setUp(true));
         Future<String> slowOne = threads.submit(() -> get("/slow"));
@@ -181,7 +181,7 @@ final class HaproxyDriverTest {
     }
 
     @Test
-    void eachNameIsShownItsCertificate() throws Exception {
+    void eachHostNameGetsItsOwnCertificate() throws Exception {
         BalancerItem.Builder secure = balancer(member("one")).toBuilder()
                 .setTlsPort(freePort())
                 .setOnlyTls(true)
@@ -208,7 +208,7 @@ final class HaproxyDriverTest {
     }
 
     @Test
-    void whoAskedAnInstanceThatVanishesIsAnsweredByAnother() throws Exception {
+    void requestsToAVanishedMemberAreRetriedOnAnother() throws Exception {
         try (UnresponsiveBackend backend = new UnresponsiveBackend()) {
             MemberItem.Builder gone = MemberItem.newBuilder()
                     .setInstance("gone")
@@ -256,7 +256,7 @@ final class HaproxyDriverTest {
     }
 
     @Test
-    void whatDoesNotAnswerIsDown() throws Exception {
+    void aStoppedMemberIsMarkedDown() throws Exception {
         MemberItem.Builder one = member("one");
         MemberItem.Builder two = member("two");
         until(balancer(one, two), "two", MemberStatus.newBuilder().setUp(true));
@@ -277,7 +277,7 @@ final class HaproxyDriverTest {
     }
 
     @Test
-    void membersAreReachedByLongAddressesToo() throws Exception {
+    void membersAreReachableOverIpv6() throws Exception {
         MemberItem.Builder one = member("one", "::1");
         until(balancer(one), "one", MemberStatus.newBuilder().setUp(true));
         until(balancer(one), "one", MemberStatus.newBuilder().setUp(true));
@@ -287,7 +287,7 @@ final class HaproxyDriverTest {
     }
 
     @Test
-    void oneThatAKilledAgentLeftEndsIfNobodyWantsItAnyMore(@TempDir Path directory) throws Exception {
+    void aProcessLeftByAKilledAgentIsStoppedIfUnassigned(@TempDir Path directory) throws Exception {
         HaproxyDriver killed = new HaproxyDriver(directory, System.getenv(), Clock.system());
         assertThat(killed.serve(balancer(member("one")))).hasSize(1);
         new HaproxyDriver(directory, System.getenv(), Clock.system()).keepOnly(Set.of());

@@ -135,7 +135,7 @@ final class HaproxyTrafficTest {
     }
 
     @Test
-    void itCanBeResumedInTheMiddleOfADrain() throws Exception {
+    void aBalancerCanBeResumedInTheMiddleOfADrain() throws Exception {
         awaitMembers();
         Future<String> slow = startSlowRequest();
         assertThat(haproxy.drain("b")).isFalse();
@@ -147,7 +147,7 @@ final class HaproxyTrafficTest {
     }
 
     @Test
-    void aNewAgentAdoptsItEvenIfItsDiskIsEmptyOrBehind() throws Exception {
+    void aNewAgentAdoptsTheProcessEvenIfItsStateIsEmptyOrStale() throws Exception {
         awaitMembers();
         Future<String> slow = startSlowRequest();
         ManagedDaemon daemon = new ManagedDaemon("haproxy", directory.resolve("b"));

@@ -27,7 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class CoreLifeTest extends XrayFixture {
 
     @Test
-    void aKilledCoreIsStartedAgainUnderANewName() throws Exception {
+    void aKilledCoreIsRestartedWithANewId() throws Exception {
         String first = driver.ensureRunning();
         InboundConfig inbound = inbound("a", RealCore.freePort());
         driver.open(inbound, Map.of(1L, ONE));
@@ -73,7 +73,7 @@ final class CoreLifeTest extends XrayFixture {
     }
 
     @Test
-    void aPortThatIsTakenIsRefusedAndFreeAgainLater() throws Exception {
+    void aPortInUseIsRefusedUntilItIsFree() throws Exception {
         driver.ensureRunning();
         InboundConfig inbound = inbound("a", RealCore.freePort());
         try (ServerSocket taken = new ServerSocket(inbound.port())) {
@@ -85,7 +85,7 @@ final class CoreLifeTest extends XrayFixture {
     }
 
     @Test
-    void usersInMillionsOfBytesAreAdmittedAtOnceAndListedAgain() throws Exception {
+    void thirtyThousandUsersAreAddedAtOnceAndListed() throws Exception {
         driver.ensureRunning();
         InboundConfig inbound = inbound("a", RealCore.freePort());
         Map<Long, String> many = new HashMap<>();
@@ -102,7 +102,7 @@ final class CoreLifeTest extends XrayFixture {
     }
 
     @Test
-    void whatLiesOnTheDiskIsForTheOwnerAndHoldsNoSecret() throws Exception {
+    void theCoreDirectoryIsPrivateAndHoldsNoSecret() throws Exception {
         driver.ensureRunning();
         InboundConfig inbound = inbound("a", RealCore.freePort());
         driver.open(inbound, Map.of(1L, ONE));
@@ -119,7 +119,7 @@ final class CoreLifeTest extends XrayFixture {
     }
 
     @Test
-    void withoutACoreThereIsARemedy() {
+    void aMissingCoreIsReportedWithInstallAdvice() {
         VpnDriver bare = new XrayDriver(
                 new XraySettings(directory.resolve("missing"), directory.resolve("bare")),
                 Clock.system(),

@@ -75,7 +75,7 @@ final class InboundProberTest extends XrayFixture {
     }
 
     @Test
-    void theProbeCredentialGetsNoFurtherThanTheCore() throws Exception {
+    void theProbeCredentialCannotReachOtherHosts() throws Exception {
         try (VpnClient client = client(open(), ONE);
                 Socket socket = client.connect(lab.echo().port())) {
             socket.getOutputStream().write(new byte[12]);

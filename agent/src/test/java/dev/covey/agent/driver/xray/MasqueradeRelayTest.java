@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** What strangers get from an inbound. The site accepts any server name, as a CDN does. */
 final class MasqueradeRelayTest extends XrayFixture {
     @Test
-    void aStrangerSeesOnlyTheConfiguredSiteAndOnlySlowly() throws Exception {
+    void anUnauthenticatedClientReachesOnlyTheMasqueradeSiteAndIsThrottled() throws Exception {
         int port = open().port();
         assertThat(passes(dial(port), "other.example.com")).isFalse();
 
@@ -37,7 +37,7 @@ final class MasqueradeRelayTest extends XrayFixture {
     }
 
     @Test
-    void aLateHelloAdmitsAUserButNoStranger() throws Exception {
+    void aDelayedClientHelloPassesOnlyForAUser() throws Exception {
         InboundConfig inbound = open();
         assumeTrue(driver.warnings().isEmpty(), "needs the kernel filter");
         try (ServerSocket slowLink = new ServerSocket(0);

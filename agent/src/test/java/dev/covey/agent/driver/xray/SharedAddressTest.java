@@ -34,7 +34,7 @@ final class SharedAddressTest {
     Path directory;
 
     @Test
-    void ofTwoMachinesBehindOneAddressOneIsCutAndTheOthersDownloadGoesOn() throws Exception {
+    void removingAUserBehindANatSparesAnotherUsersDownload() throws Exception {
         Path xray = RealCore.xray();
         TestRealityKeys keys = TestRealityKeys.make();
         TaskRunner tasks = new TaskRunner("test");

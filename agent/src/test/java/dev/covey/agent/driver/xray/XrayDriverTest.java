@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 final class XrayDriverTest extends XrayFixture {
 
     @Test
-    void aUserIsLetInCountedToTheByteAndCutOff() throws Exception {
+    void aUserIsAdmittedCountedExactlyAndDisconnectedOnRemoval() throws Exception {
         driver.ensureRunning();
         InboundConfig inbound = inbound("a", RealCore.freePort());
         driver.open(inbound, Map.of());
@@ -44,7 +44,7 @@ final class XrayDriverTest extends XrayFixture {
     }
 
     @Test
-    void ofTwoUsersBehindOneAddressOnlyTheExpelledOneIsCut() throws Exception {
+    void ofTwoUsersBehindOneAddressOnlyTheRemovedOneIsDisconnected() throws Exception {
         driver.ensureRunning();
         InboundConfig inbound = inbound("a", RealCore.freePort());
         driver.open(inbound, Map.of(1L, ONE, 2L, TWO));
@@ -78,7 +78,7 @@ final class XrayDriverTest extends XrayFixture {
     }
 
     @Test
-    void anInboundIsReplacedWhileConnectionsLiveOnAndTheCoreGoesOn() throws Exception {
+    void replacingAnInboundKeepsConnectionsAndDoesNotRestartTheCore() throws Exception {
         String core = driver.ensureRunning();
         int port = RealCore.freePort();
         InboundConfig before = inbound("a", port);
@@ -130,7 +130,7 @@ final class XrayDriverTest extends XrayFixture {
     }
 
     @Test
-    void torrentsAreBlockedWhereTheInboundSaysSo() throws Exception {
+    void torrentsAreBlockedOnlyOnInboundsThatBlockThem() throws Exception {
         driver.ensureRunning();
         InboundConfig open = inbound("a", RealCore.freePort());
         InboundConfig blocking = new InboundConfig(
@@ -167,7 +167,7 @@ final class XrayDriverTest extends XrayFixture {
     }
 
     @Test
-    void aSiteMayBeNamedByItsAddress() throws Exception {
+    void aMasqueradeSiteMayBeAnIpAddress() throws Exception {
         driver.ensureRunning();
         InboundConfig named = inbound("a", RealCore.freePort());
         InboundConfig inbound = new InboundConfig(

@@ -31,13 +31,13 @@ final class DockerClientWarmupTest {
     }
 
     @Test
-    void aClientAsksWithoutAnyEngineAndLeavesNothing() {
+    void theWarmupSendsARequestWithoutAnEngineAndLeavesNoFile() {
         assertThat(rehearsed(directory.resolve("rehearsal.sock"))).isEqualTo(1);
         assertThat(directory).isEmptyDirectory();
     }
 
     @Test
-    void whereNobodyCanListenNothingBreaks() {
+    void theWarmupIsSkippedIfItsSocketCannotBeCreated() {
         assertThat(rehearsed(directory.resolve("none/rehearsal.sock"))).isZero();
     }
 }

@@ -32,7 +32,7 @@ final class AutoscalerTest {
     }
 
     @RepeatedTest(200)
-    void atConstantLoadTheNumberComesToRestAndNeverTurns(RepetitionInfo info) {
+    void atConstantLoadTheSizeConvergesWithoutOscillating(RepetitionInfo info) {
         Random random = new Random(info.getCurrentRepetition());
         double grow = 0.05 + random.nextDouble() * 0.95;
         int least = 1 + random.nextInt(10);
@@ -54,7 +54,7 @@ final class AutoscalerTest {
     }
 
     @RepeatedTest(50)
-    void moreWorkNeverMeansFewerInstances(RepetitionInfo info) {
+    void moreLoadNeverMeansFewerInstances(RepetitionInfo info) {
         Random random = new Random(info.getCurrentRepetition());
         int size = 1 + random.nextInt(10);
         double work = random.nextDouble() * size;
@@ -64,12 +64,12 @@ final class AutoscalerTest {
     }
 
     @Test
-    void itGrowsToWhatTheWorkNeeds() {
+    void aScaleOutReachesTheSizeThatTheLoadNeeds() {
         assertThat(decide(USUAL, 2, steady(1.8, 2))).isEqualTo(4);
     }
 
     @Test
-    void halfAMinuteOfWorkIsEnoughToGrow() {
+    void thirtySecondsOfHighLoadTriggerAScaleOut() {
         List<LoadSample> rising = steady(0.2, 2).subList(0, 28);
         rising.add(new LoadSample(Duration.ofSeconds(20), 1.9, 2, 0));
         rising.add(new LoadSample(Duration.ofSeconds(10), 1.9, 2, 0));
@@ -78,7 +78,7 @@ final class AutoscalerTest {
     }
 
     @Test
-    void nobodyWaitsForAMeanInARush() {
+    void saturationTriggersAnImmediateScaleOut() {
         List<LoadSample> rush = steady(0.2, 2).subList(0, 30);
         rush.add(new LoadSample(Duration.ZERO, 2, 2, 0));
         assertThat(decide(USUAL, 2, rush)).isEqualTo(4);
@@ -94,7 +94,7 @@ final class AutoscalerTest {
     }
 
     @Test
-    void whoIsSilentMakesNothingSmaller() {
+    void instancesWithoutMetricsNeverTriggerAScaleIn() {
         List<LoadSample> history = steady(0.1, 4).stream()
                 .map(l -> new LoadSample(l.ago(), l.work(), 2, 2))
                 .toList();
@@ -103,7 +103,7 @@ final class AutoscalerTest {
     }
 
     @Test
-    void itShrinksByLittleAndNotTwiceAMinute() {
+    void aScaleInIsGradualAndHappensAtMostOnceAMinute() {
         Autoscaler autoscaler = new Autoscaler(USUAL);
         assertThat(autoscaler.decide(10, steady(0.5, 10), LONG_AGO).size()).isEqualTo(8);
         assertThat(autoscaler.decide(8, steady(0.5, 8), Duration.ofSeconds(50)).size())
@@ -111,7 +111,7 @@ final class AutoscalerTest {
     }
 
     @Test
-    void otherBoundsCountAtOnce() {
+    void changedBoundsApplyAtOnce() {
         assertThat(decide(new ScalingPolicy(5, 9, 0.7, 0.2), 2, List.of())).isEqualTo(5);
         assertThat(decide(new ScalingPolicy(1, 1, 0.7, 0.2), 2, List.of())).isEqualTo(1);
     }

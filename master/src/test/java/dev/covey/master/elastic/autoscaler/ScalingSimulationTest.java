@@ -22,7 +22,7 @@ final class ScalingSimulationTest {
     }
 
     @Test
-    void itGrowsWithTheLoadAndShrinksBehindIt() {
+    void theSizeGrowsWithTheLoadAndShrinksAfterADelay() {
         List<ScalingSimulation.Change> changes = play("cpu", 0.3, 3, 0.3);
         assertThat(changes.getFirst().at()).isBetween(Duration.ofMinutes(10), Duration.ofMinutes(11));
         assertThat(changes)
@@ -33,7 +33,7 @@ final class ScalingSimulationTest {
     }
 
     @Test
-    void whatIsMeasuredOtherwiseIsKnownAtOnce() {
+    void requestAndConnectionMetricsDetermineTheSize() {
         assertThat(play("requests:100", 400))
                 .extracting(ScalingSimulation.Change::size)
                 .startsWith(5, 8);

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class FirewallConfigTest {
     @Test
-    void aClusterFileOfProxmoxIsRead() {
+    void aProxmoxClusterFileIsParsed() {
         FirewallConfig config = FirewallConfig.parse("""
                         [OPTIONS]
                         enable: 1

@@ -30,7 +30,7 @@ final class SchedulerTest {
     }
 
     @Test
-    void theyAreSpreadAndNoMemoryIsPromisedTwice() {
+    void instancesAreSpreadAndMemoryIsNotOvercommitted() {
         Scheduler scheduler = new Scheduler(List.of(host("b", ""), host("a", ""), host("c", "")));
         ResourceRequirements requirements = need(1, Placement.NONE);
         Map<String, Integer> count = new TreeMap<>();
@@ -44,7 +44,7 @@ final class SchedulerTest {
     }
 
     @Test
-    void roomIsWhatCanBePlaced() {
+    void countingFittingInstancesReservesTheirCapacity() {
         Scheduler scheduler = new Scheduler(List.of(host("b", ""), host("a", "")));
         assertThat(scheduler.countFitting(need(3, Placement.NONE), 3)).isEqualTo(3);
         assertThat(scheduler.countFitting(need(3, Placement.NONE), 3)).isEqualTo(1);
@@ -52,7 +52,7 @@ final class SchedulerTest {
     }
 
     @Test
-    void wishesArePromises() {
+    void placementConstraintsAreEnforced() {
         Scheduler scheduler = new Scheduler(List.of(host("a", "x"), host("b", "y")));
         assertThat(placed(scheduler, need(1, new Placement("", "y", "", "")))).contains("b");
         assertThat(placed(scheduler, need(1, new Placement("b", "", "", "")))).contains("b");
@@ -66,7 +66,7 @@ final class SchedulerTest {
     }
 
     @Test
-    void whoBelongTogetherShareAWorkerAndMoveTogether() {
+    void instancesWithAffinityShareAWorkerAndMoveTogether() {
         ResourceRequirements together = need(3, new Placement("", "", "", "shop"));
         Scheduler scheduler = new Scheduler(List.of(host("a", ""), host("b", "")));
         assertThat(placed(scheduler, together)).contains("a");
@@ -83,7 +83,7 @@ final class SchedulerTest {
     }
 
     @Test
-    void aPortOfAWorkerIsGivenOnce() {
+    void aHostPortIsAllocatedOnce() {
         Scheduler scheduler = new Scheduler(List.of(host("a", "")));
         assertThat(placed(scheduler, need(1, Placement.NONE, 80, 443))).contains("a");
         assertThat(placed(scheduler, need(1, Placement.NONE, 443))).isEmpty();
@@ -91,7 +91,7 @@ final class SchedulerTest {
     }
 
     @Test
-    void whoTakesNoneSaysWhy() {
+    void anUnschedulableInstanceGetsAReason() {
         CandidateNode drained = new CandidateNode("a", "", Optional.of("drained"), ROOM);
         Scheduler scheduler = new Scheduler(List.of(drained));
         assertThat(scheduler.place(need(1, Placement.NONE))).isEmpty();
@@ -100,7 +100,7 @@ final class SchedulerTest {
     }
 
     @Test
-    void theSameSituationGivesTheSameChoice() {
+    void placementDoesNotDependOnTheOrderOfNodes() {
         List<CandidateNode> hosts =
                 IntStream.range(0, 20).mapToObj(i -> host("n" + i, "")).toList();
         List<CandidateNode> others =

@@ -87,7 +87,7 @@ final class DialBackProberTest {
     }
 
     @Test
-    void theMachineThatAskedIsKnownAndNoOtherIs() throws IOException {
+    void onlyTheRequestingMachinePassesTheDialBack() throws IOException {
         int mine = own(proof);
         int another = own(DialProof.generate(IdGenerator.secure()::secret));
         int mute = door(
@@ -116,14 +116,14 @@ final class DialBackProberTest {
                 "ff02::1",
                 "localhost"
             })
-    void aStrangerCannotHaveAMasterDialItselfOrItsNeighbourhood(String address) throws IOException {
+    void aMasterRefusesToDialItselfOrLinkLocalAddresses(String address) throws IOException {
         int port = own(proof);
         assertThat(dial(ELSEWHERE, address, port)).containsExactly(DialBackResult.BARRED);
         assertThat(visits).hasValue(0);
     }
 
     @Test
-    void aNameThatNobodyHasIsSilence() {
+    void anUnresolvableNameIsReportedAsSilent() {
         assertThat(dial(ELSEWHERE, "no-such-host.invalid", 1)).containsExactly(DialBackResult.SILENT);
     }
 
@@ -142,7 +142,7 @@ final class DialBackProberTest {
     }
 
     @Test
-    void oneJoinStringMayAskOnlySoOftenAndIsForgiven() {
+    void dialBacksAreRateLimitedPerJoinString() {
         FakeClock clock = new FakeClock();
         DialBackRateLimiter limiter = new DialBackRateLimiter(clock);
         for (int i = 0; i < DialBackRateLimiter.A_MINUTE; i++) {

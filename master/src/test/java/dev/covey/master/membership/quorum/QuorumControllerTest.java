@@ -125,7 +125,7 @@ class QuorumControllerTest {
     }
 
     @Test
-    void a_single_master_is_left_alone_and_nothing_is_written() {
+    void aSingleMasterIsLeftAloneAndNothingIsWritten() {
         long before = bench.store.view().revision();
         bench.pass(Duration.ofMinutes(20));
 
@@ -134,7 +134,7 @@ class QuorumControllerTest {
     }
 
     @Test
-    void a_second_master_gets_its_vote_together_with_a_witness() {
+    void aSecondMasterGetsItsVoteTogetherWithAWitness() {
         learner("a-witness", NodeRole.WITNESS);
         assertThat(asked()).doesNotContain("promote a-witness");
         learner("m2");
@@ -156,7 +156,7 @@ class QuorumControllerTest {
     }
 
     @Test
-    void an_observer_never_gets_a_vote() {
+    void anObserverNeverGetsAVote() {
         learner("an-observer");
         bench.seed.change(Type.NODE, "an-observer", spec -> spec.withRoles(Set.of(NodeRole.MASTER, NodeRole.OBSERVER)));
         learner("m2");
@@ -168,7 +168,7 @@ class QuorumControllerTest {
     }
 
     @Test
-    void masters_get_their_votes_before_a_witness() {
+    void mastersGetTheirVotesBeforeAWitness() {
         learner("a-witness", NodeRole.WITNESS);
         node("m2", NodeRole.MASTER);
         node("m3", NodeRole.MASTER);
@@ -180,7 +180,7 @@ class QuorumControllerTest {
     }
 
     @Test
-    void a_second_master_comes_in_as_a_learner_and_does_not_vote() {
+    void aSecondMasterComesInAsALearnerAndDoesNotVote() {
         master("m2");
         assertThat(asked()).containsExactly("admit m2");
 
@@ -194,7 +194,7 @@ class QuorumControllerTest {
     }
 
     @Test
-    void a_node_that_is_not_ready_is_not_asked_in() {
+    void aNodeThatIsNotReadyIsNotAdmitted() {
         bench.seed.node("m2", NodeRole.MASTER);
         bench.pass(Duration.ofSeconds(30));
 
@@ -202,7 +202,7 @@ class QuorumControllerTest {
     }
 
     @Test
-    void the_third_master_makes_both_vote_in_one_step_once_both_have_caught_up() {
+    void twoLearnersArePromotedTogetherOnceBothHaveCaughtUp() {
         learner("m2");
         learner("m3");
         group.caughtUp.remove("m3");
@@ -216,7 +216,7 @@ class QuorumControllerTest {
     }
 
     @Test
-    void a_fourth_master_stands_by_until_a_fifth_is_there() {
+    void aFourthMasterStandsByUntilAFifthIsThere() {
         for (String id : List.of("m2", "m3")) {
             learner(id);
             group.set(id, VotingRole.VOTER, at(id));
@@ -231,7 +231,7 @@ class QuorumControllerTest {
     }
 
     @Test
-    void who_takes_the_place_of_the_active_master_votes_beside_it() {
+    void theSuccessorInASwapIsPromotedBesideTheActiveMaster() {
         learner("m2");
         bench.pass(Duration.ofSeconds(5));
         assertThat(bench.started).hasSize(1);
@@ -244,7 +244,7 @@ class QuorumControllerTest {
     }
 
     @Test
-    void a_master_that_was_removed_goes_out_of_the_group() {
+    void aRemovedMasterLeavesTheRaftGroup() {
         learner("m2");
         learner("m3");
         int before = bench.started.size();
@@ -255,7 +255,7 @@ class QuorumControllerTest {
     }
 
     @Test
-    void an_active_master_that_is_none_any_longer_hands_over() {
+    void anActiveMasterThatLosesItsRoleTransfersLeadership() {
         for (String id : List.of("m2", "m3")) {
             learner(id);
             group.set(id, VotingRole.VOTER, at(id));
@@ -267,7 +267,7 @@ class QuorumControllerTest {
     }
 
     @Test
-    void a_refused_change_is_tried_again_later_and_told_once() {
+    void aRefusedChangeIsRetriedAndReportedOnce() {
         master("m2");
         for (int i = 0; i < 3; i++) {
             bench.started
@@ -285,7 +285,7 @@ class QuorumControllerTest {
     }
 
     @Test
-    void the_next_leader_asks_anew_for_what_was_under_way() {
+    void theNextLeaderRepeatsAPendingChange() {
         master("m2");
         bench.reign();
 
@@ -294,7 +294,7 @@ class QuorumControllerTest {
     }
 
     @Test
-    void of_two_voters_one_remains_unless_a_third_is_on_its_way() {
+    void oneOfTwoVotersIsRemovedUnlessAThirdIsJoining() {
         learner("m2");
         master("m3");
         group.set("m2", VotingRole.VOTER, at("m2"));

@@ -114,7 +114,7 @@ final class SshConnectorTest {
     }
 
     @Test
-    void outputWithoutEndIsCutOff() {
+    void commandOutputIsBounded() {
         try (SshSession session = ssh.login(server(), ssh.hostKey(server()), new SshCredentials.Password("right"))) {
             String output = session.run("head -c 5000000 /dev/zero", "", BOUND).output();
             assertThat(output.getBytes(StandardCharsets.UTF_8)).hasSize(64 * 1024);
@@ -122,7 +122,7 @@ final class SshConnectorTest {
     }
 
     @Test
-    void quotingKeepsOneWordOneWord() throws IOException, InterruptedException {
+    void quotingSurvivesNestedShells() throws IOException, InterruptedException {
         String hostile = "a'b $(id) \"c\" ; rm";
         String command = "sh -c " + RootShell.quote("printf %s " + RootShell.quote(hostile));
         Process process = new ProcessBuilder("sh", "-c", command).start();

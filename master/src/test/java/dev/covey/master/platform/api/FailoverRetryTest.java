@@ -37,12 +37,12 @@ final class FailoverRetryTest {
     }
 
     @Test
-    void aLostAnswerIsFetchedFromTheNextMaster() {
+    void aRequestWithALostResponseIsRetriedOnTheNextMaster() {
         assertThat(run(true, 201).map(ApiResponse::status)).contains(201);
     }
 
     @Test
-    void aRefusalAfterALostAnswerLeavesTheOutcomeUnknown() {
+    void aRefusalAfterALostResponseLeavesTheOutcomeUnknown() {
         assertThatThrownBy(() -> run(true, 404)).isInstanceOf(ProblemException.class);
     }
 
@@ -53,7 +53,7 @@ final class FailoverRetryTest {
     }
 
     @Test
-    void whatRunsInAnInstanceIsNeverRepeated() {
+    void commandsConsolesAndRestartsAreNeverRetried() {
         assertThat(Stream.of("/commands", "/commands/7", "/console", ":restart", "/snapshots", "")
                         .filter(FailoverRetryTest::isRepeatable))
                 .containsExactly("/snapshots", "");

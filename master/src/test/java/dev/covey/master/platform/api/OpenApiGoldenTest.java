@@ -32,7 +32,7 @@ final class OpenApiGoldenTest {
     }
 
     @Test
-    void theDocumentIsTheGoldenOne() throws IOException {
+    void theDocumentMatchesTheGoldenFile() throws IOException {
         String text = document.toPrettyString().replace("\r\n", "\n") + "\n";
         if (Boolean.getBoolean("rewrite")) {
             Files.writeString(GOLDEN, text);
@@ -58,7 +58,7 @@ final class OpenApiGoldenTest {
     }
 
     @Test
-    void everyReferenceLeadsToASchemaAndEverySchemaIsUsed() {
+    void everyReferenceResolvesAndEverySchemaIsUsed() {
         JsonNode schemas = document.path("components").path("schemas");
         Set<String> used = new TreeSet<>();
         Matcher references = Pattern.compile("#/components/schemas/([A-Za-z]+)").matcher(Json.text(document));

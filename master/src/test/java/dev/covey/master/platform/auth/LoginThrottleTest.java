@@ -39,7 +39,7 @@ class LoginThrottleTest {
     }
 
     @Test
-    void anAccountComesFirstWhereItHasLoggedInBefore() {
+    void aLoginFromAKnownNetworkGetsPriority() {
         throttle.succeeded("anna", HOME);
         throttle.failed("ben", HOME);
         assertThat(throttle.rank("anna", HOME)).isEqualTo(PasswordHashingPool.FIRST);

@@ -20,7 +20,7 @@ class PasswordHashingPoolTest {
     }
 
     @Test
-    void aFloodTakesOneThreadAndIsDroppedForOthers() {
+    void aFloodUsesOneThreadAndIsShedInFavourOfOtherLogins() {
         List<Future<Boolean>> jobs = new ArrayList<>();
         for (int i = 0; i < 98; i++) {
             jobs.add(submit("flood", 0));

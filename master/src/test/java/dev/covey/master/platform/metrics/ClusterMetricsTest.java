@@ -36,7 +36,7 @@ class ClusterMetricsTest {
     }
 
     @Test
-    void the_latest_figures_replace_those_before() {
+    void newMetricsReplaceOlderOnes() {
         metrics.update(beat("a", 0, "i1", 1L));
         metrics.update(beat("a", 1, "i2", 2L, 3L));
 
@@ -46,7 +46,7 @@ class ClusterMetricsTest {
     }
 
     @Test
-    void a_user_on_two_nodes_is_online_once() {
+    void aUserOnTwoNodesCountsAsOnlineOnce() {
         metrics.update(beat("a", 0, "i1", 1L, 2L));
         metrics.update(beat("b", 0, "i2", 2L, 3L));
 
@@ -54,7 +54,7 @@ class ClusterMetricsTest {
     }
 
     @Test
-    void the_history_has_a_point_every_five_seconds_and_a_bound() {
+    void theHistoryIsBoundedAndHasAPointEveryFiveSeconds() {
         for (int second = 0; second < 2000; second++) {
             metrics.update(beat("a", second, "i1"));
         }
@@ -64,7 +64,7 @@ class ClusterMetricsTest {
     }
 
     @Test
-    void a_node_that_is_gone_has_no_figures() {
+    void aRemovedNodeHasNoMetrics() {
         metrics.update(beat("a", 0, "i1", 1L));
         metrics.remove("a");
 

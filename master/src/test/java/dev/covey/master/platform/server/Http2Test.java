@@ -174,7 +174,7 @@ final class Http2Test {
     }
 
     @Test
-    void aStreamThatIsAnsweredAlreadyIsCancelledForNothing() throws IOException {
+    void cancellingAFinishedStreamDoesNotEndTheConnection() throws IOException {
         get(1, "/held");
         for (int stream = 3; stream < 100; stream += 4) {
             get(stream, stream % 8 == 3 ? "/empty" : "/quick");
@@ -189,7 +189,7 @@ final class Http2Test {
     }
 
     @Test
-    void aStreamThatIsBeingAnsweredEndsWithAllThatItCosts() throws IOException {
+    void cancellingAnActiveStreamReleasesItsResources() throws IOException {
         get(1, "/events");
         while (next().type() != DATA) {}
         cancel(1);
@@ -227,7 +227,7 @@ final class Http2Test {
     }
 
     @Test
-    void aStrangerCannotPileUpSmallDataFrames() throws IOException {
+    void anAnonymousClientCannotPileUpSmallDataFrames() throws IOException {
         for (int stream = 1; stream < 41; stream += 2) {
             get(stream, "/quick?anonymous");
             awaitEnd(stream);
@@ -252,7 +252,7 @@ final class Http2Test {
     }
 
     @Test
-    void aStreamThatNeverWasEndsTheConnection() throws IOException {
+    void cancellingAnUnopenedStreamEndsTheConnection() throws IOException {
         get(1, "/quick");
         awaitEnd(1);
         cancel(5);

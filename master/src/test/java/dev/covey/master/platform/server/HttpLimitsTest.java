@@ -130,7 +130,7 @@ final class HttpLimitsTest {
     }
 
     @Test
-    void whoSaysNothingGivesWayToWhoSpeaks() throws IOException {
+    void idleConnectionsAreEvictedBeforeActiveOnes() throws IOException {
         Socket served = visitor(1);
         assertThat(ask(served, "/begin")).contains("begun");
         Socket first = silent(1);
@@ -183,7 +183,7 @@ final class HttpLimitsTest {
     }
 
     @Test
-    void aStrangerMaySendLessThanAnAdministrator() throws IOException {
+    void anonymousRequestsHaveASmallerBodyLimit() throws IOException {
         assertThat(post(visitor(1), "/?login", 40_000)).startsWith("HTTP/1.1 200");
         assertThat(post(visitor(1), "/", 40_000)).startsWith("HTTP/1.1 413");
         assertThatThrownBy(() -> post(visitor(1), "/", 30 << 20)).isInstanceOf(IOException.class);

@@ -57,14 +57,14 @@ class UserLimitControllerTest {
     }
 
     @Test
-    void a_user_without_limits_is_active() {
+    void aUserWithoutLimitsIsActive() {
         user(0, Optional.empty());
 
         assertThat(state()).isEqualTo(State.ACTIVE);
     }
 
     @Test
-    void a_user_is_limited_at_the_limit_and_back_after_a_top_up_or_reset() {
+    void aUserIsLimitedAtTheLimitAndActiveAfterATopUpOrReset() {
         user(1000, Optional.empty());
         counted(999);
         assertThat(state()).isEqualTo(State.ACTIVE);
@@ -81,7 +81,7 @@ class UserLimitControllerTest {
     }
 
     @Test
-    void a_user_expires_at_the_instant_by_cluster_time() {
+    void aUserExpiresOnTimeByClusterTime() {
         Instant at = bench.clock.instant().plusSeconds(3600);
         user(0, Optional.of(at));
         bench.pass(Duration.ofSeconds(3598));
@@ -97,7 +97,7 @@ class UserLimitControllerTest {
     }
 
     @Test
-    void a_clock_that_steps_a_day_expires_nobody() {
+    void aClockThatStepsADayExpiresNobody() {
         user(0, Optional.of(bench.clock.instant().plusSeconds(7200)));
         bench.clock.step(Duration.ofDays(1));
         bench.pass(Duration.ofMinutes(10));
@@ -112,7 +112,7 @@ class UserLimitControllerTest {
     }
 
     @Test
-    void a_disabled_user_is_disabled_whatever_else() {
+    void disabledTakesPrecedenceOverLimited() {
         user(1000, Optional.empty());
         counted(5000);
         change(false, 1000, 0, Optional.empty());
@@ -121,7 +121,7 @@ class UserLimitControllerTest {
     }
 
     @Test
-    void limits_and_expiries_are_told() {
+    void reachingALimitRaisesAnEvent() {
         user(10, Optional.empty());
         counted(10);
 

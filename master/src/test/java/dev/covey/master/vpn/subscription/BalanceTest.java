@@ -63,7 +63,7 @@ class BalanceTest {
     }
 
     @Test
-    void aBusyServerIsGivenToNobodyUntilItCalmsDown() {
+    void aBusyServerGetsNoUsersUntilItsLoadDrops() {
         Map<Long, String> before = servers();
         carry(50, 1, 1);
         Map<Long, String> relieved = servers();
@@ -89,7 +89,7 @@ class BalanceTest {
     }
 
     @Test
-    void aHeavyNodeCountsMore() {
+    void aNodesWeightMultipliesItsLoad() {
         fixture.seed.change(Type.NODE, "w2", BalanceTest::thrice);
         carry(10, 10, 10);
 
@@ -109,7 +109,7 @@ class BalanceTest {
     }
 
     @Test
-    void aBusyServerIsBetterThanNone() {
+    void aBusyServerIsUsedIfNoOtherIsLive() {
         carry(50, 1, 1);
         fixture.inbound("i2", InboundStatus.State.FAILED).inbound("i3", InboundStatus.State.FAILED);
 
@@ -117,7 +117,7 @@ class BalanceTest {
     }
 
     @Test
-    void withoutFiguresUsersHaveTheServerThatIsTheirs() {
+    void withoutMetricsUsersKeepTheirDefaultServer() {
         carry(10, 10, 10);
         Map<Long, String> before = servers();
         fixture.telemetry.clear();

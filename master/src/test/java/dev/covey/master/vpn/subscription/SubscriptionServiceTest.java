@@ -85,7 +85,7 @@ class SubscriptionServiceTest {
     }
 
     @Test
-    void aDeadInboundIsLeftOutUntilItLives() {
+    void anInactiveInboundIsLeftOutUntilItIsActive() {
         twoRoutes().user(1);
         for (InboundStatus.State dead :
                 Set.of(InboundStatus.State.PENDING, InboundStatus.State.FAILED, InboundStatus.State.UNAVAILABLE)) {
@@ -124,7 +124,7 @@ class SubscriptionServiceTest {
     }
 
     @Test
-    void anInboundThatMovesToAnotherRouteMovesWithItsLine() {
+    void anInboundMovedToAnotherRouteLeavesItsOldRoutesUsers() {
         twoRoutes().user(1, "b");
 
         fixture.seed.change(Type.INBOUND, "i2", (InboundSpec i) -> i.inRoute("a"));
@@ -133,7 +133,7 @@ class SubscriptionServiceTest {
     }
 
     @Test
-    void aLineNeverTakesANameThatFormatsUseThemselves() {
+    void anEntryNeverTakesANameThatAFormatReserves() {
         fixture.worker("w1").user(1);
         fixture.seed.route("a").route("b");
         fixture.inbound("i1", "direct", "w1", "a").inbound("i2", "Fastest", "w1", "b");
@@ -148,7 +148,7 @@ class SubscriptionServiceTest {
         "limited, Data used up: 1 kB",
         "lost, No server is available now"
     })
-    void whoGetsNoServerIsToldWhy(String state, String notice) {
+    void aUserWithoutServersGetsANoticeWithTheReason(String state, String notice) {
         twoRoutes();
         boolean expires = state.equals("expired");
         fixture.user(1, 1000, Optional.of(fixture.clock.instant().plus(Duration.ofHours(expires ? 1 : 99))));
@@ -188,7 +188,7 @@ class SubscriptionServiceTest {
     }
 
     @Test
-    void applicationsAreToldHowTheAccountStands() {
+    void headersReportUsageExpiryAndProfile() {
         twoRoutes().user(1, 10_000, Optional.of(fixture.clock.instant().plusSeconds(60)));
         fixture.counted(1, 100, 300, 800);
 
@@ -206,7 +206,7 @@ class SubscriptionServiceTest {
     }
 
     @Test
-    void allFourKeysAreThereEvenWhereNothingIsLimited() {
+    void theUserinfoHeaderHasAllFourKeysWithoutLimits() {
         twoRoutes().user(1);
 
         assertThat(fixture.get(1).headers())
@@ -214,7 +214,7 @@ class SubscriptionServiceTest {
     }
 
     @Test
-    void headersAreAsciiWhateverNamesAreLike() {
+    void headersAreAlwaysAscii() {
         fixture.seed.delete(Type.CLUSTER, "village");
 
         twoRoutes().user(1);
@@ -258,7 +258,7 @@ class SubscriptionServiceTest {
     }
 
     @Test
-    void whoeverHasNoTokenLearnsNothing() {
+    void anInvalidTokenGetsAPlain404() {
         twoRoutes().user(1);
         hostile().forEach(token -> {
             SubscriptionResponse response = fixture.subscriptions.answer(new SubscriptionRequest(
@@ -269,7 +269,7 @@ class SubscriptionServiceTest {
     }
 
     @Test
-    void aTokenThatWasRevokedOpensNothingEvenIfItsRowIsLeftBehind() {
+    void aRevokedTokenIsRefusedEvenIfItsRowRemains() {
         twoRoutes().user(1);
         fixture.change(1, spec -> withHash(spec, "0".repeat(64)));
 
@@ -277,7 +277,7 @@ class SubscriptionServiceTest {
     }
 
     @Test
-    void theTokenOfADeletedUserOpensNothing() {
+    void theTokenOfADeletedUserIsRefused() {
         twoRoutes().user(1);
         fixture.seed.commit(new TransactionBuilder(fixture.store.view()).delete(fixture.found(1)));
 
@@ -299,7 +299,7 @@ class SubscriptionServiceTest {
     }
 
     @Test
-    void aFormatThatThereIsNotIsRefusedWithThoseThereAre() {
+    void anUnknownFormatIsRefusedWithTheValidOnes() {
         twoRoutes().user(1);
 
         SubscriptionResponse response = fixture.get(1, "<script>");
@@ -312,7 +312,7 @@ class SubscriptionServiceTest {
 
     @ParameterizedTest
     @MethodSource("agents")
-    void hostileApplicationsGetLinks(String agent) {
+    void malformedRequestHeadersGetTheDefaultFormat(String agent) {
         twoRoutes().user(1);
 
         SubscriptionResponse response = fixture.subscriptions.answer(new SubscriptionRequest(
@@ -346,7 +346,7 @@ class SubscriptionServiceTest {
     }
 
     @Test
-    void nothingThatIsPrintedOpensAnything() {
+    void toStringHidesTheTokenAndTheCredential() {
         twoRoutes().user(1);
         UserLinks links = fixture.subscriptions.links(fixture.found(1));
 

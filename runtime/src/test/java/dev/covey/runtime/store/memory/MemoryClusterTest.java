@@ -86,7 +86,7 @@ class MemoryClusterTest {
     }
 
     @Test
-    void aMemberThatBeginsAnewKnowsNoLeaderUntilItHearsFromTheOthers() {
+    void aRestartedMemberKnowsNoLeaderUntilItHearsFromTheOthers() {
         cluster.elect("a");
         cluster.cut("a");
         cluster.restart("a");
@@ -103,7 +103,7 @@ class MemoryClusterTest {
     }
 
     @Test
-    void whatAReachableLeaderHadUnderWaySurvivesItsSuccessor() {
+    void aReachableLeadersPendingWriteSurvivesALeaderChange() {
         cluster.elect("a");
         Epoch old = a.leadership().leadershipState().epoch().orElseThrow();
         cluster.hold();
@@ -115,7 +115,7 @@ class MemoryClusterTest {
     }
 
     @Test
-    void anAnswerThatWasLostIsFoundUnderItsRequestId() {
+    void aLostResponseIsFoundByItsRequestId() {
         cluster.elect("a");
         RequestId id = RequestId.of("test", "1", StoreTestDsl.bytes(1), a.view().revision());
         StoreTransaction increment = change(put("k", "1")).withId(id);
@@ -130,7 +130,7 @@ class MemoryClusterTest {
     }
 
     @Test
-    void whatWasDroppedIsUnknownAndCanBeSentAgainUnderTheSameId() {
+    void aDroppedWriteHasAnUnknownOutcomeAndCanBeResentUnderTheSameId() {
         cluster.elect("a");
         RequestId id = RequestId.of("test", "1", StoreTestDsl.bytes(1), a.view().revision());
         StoreTransaction transaction = change(put("k", "1")).withId(id);
@@ -170,7 +170,7 @@ class MemoryClusterTest {
     }
 
     @Test
-    void watchesGoOnThroughCuts() {
+    void watchesSurvivePartitions() {
         cluster.elect("a");
         RecordingWatcher watcher = new RecordingWatcher();
         c.watch(0, "", watcher);
@@ -186,7 +186,7 @@ class MemoryClusterTest {
     }
 
     @Test
-    void whoListensIsToldOfEachStanding() {
+    void listenersAreNotifiedOfEachRoleChange() {
         List<LeadershipState.Role> roles = new ArrayList<>();
         var registration = a.leadership().onChange(state -> roles.add(state.role()));
         cluster.elect("a");
@@ -204,7 +204,7 @@ class MemoryClusterTest {
     }
 
     @Test
-    void aWatcherMayWriteAndIsNotNested() {
+    void aWatcherMayWriteAndIsNotReentered() {
         cluster.elect("a");
         List<Long> seen = new ArrayList<>();
         a.watch(0, "", batch -> {

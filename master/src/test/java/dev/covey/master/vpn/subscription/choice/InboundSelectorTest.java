@@ -84,7 +84,7 @@ class InboundSelectorTest {
 
     @ParameterizedTest
     @EnumSource(Algorithm.class)
-    void nothingDeadIsGiven(Algorithm algorithm) {
+    void onlyLiveInboundsAreSelected(Algorithm algorithm) {
         RoutePool pool = pool(algorithm, 3, 5);
 
         assertThat(spread(pool, Set.of()).keySet())
@@ -101,7 +101,7 @@ class InboundSelectorTest {
 
     @ParameterizedTest
     @EnumSource(Algorithm.class)
-    void onlyTheUsersOfADyingInboundMoveAndTheySpread(Algorithm algorithm) {
+    void onlyTheUsersOfAFailedInboundMoveAndTheySpreadEvenly(Algorithm algorithm) {
         RoutePool before = pool(algorithm, 5, 0);
         InboundCandidate victim = before.candidates().get(2);
         RoutePool after = with(before, dead(victim));
@@ -135,7 +135,7 @@ class InboundSelectorTest {
     }
 
     @Test
-    void whereAllAreBusyUsersKeepTheirs() {
+    void usersKeepTheirInboundIfAllAreBusy() {
         RoutePool pool = pool(Algorithm.LEAST_LOADED, 3, 0);
         Set<String> all =
                 Set.copyOf(pool.live().stream().map(InboundCandidate::inbound).toList());
@@ -145,7 +145,7 @@ class InboundSelectorTest {
     }
 
     @Test
-    void roundRobinGivesNeighboursDifferentInbounds() {
+    void roundRobinGivesConsecutiveUsersDifferentInbounds() {
         RoutePool pool = pool(Algorithm.ROUND_ROBIN, 3, 0);
 
         assertThat(LongStream.rangeClosed(1, 3).mapToObj(u -> given(pool, u, Set.of())))

@@ -39,21 +39,21 @@ class OverloadDetectorTest {
     }
 
     @Test
-    void whatCarriesMuchMoreThanTheOthersIsBusy() {
+    void anInboundWithMuchMoreTrafficThanTheOthersIsBusy() {
         assertThat(busy(Set.of(), 10, 1, 1)).containsExactly("i0");
         assertThat(busy(Set.of(), 10, 10, 1)).containsExactlyInAnyOrder("i0", "i1");
         assertThat(busy(Set.of(), 10, 9, 8)).isEmpty();
     }
 
     @Test
-    void whatWasBusyStaysSoUntilItIsClearlyBelow() {
+    void aBusyInboundStaysBusyUntilItsLoadIsClearlyLower() {
         assertThat(busy(Set.of(), 6, 4)).isEmpty();
         assertThat(busy(Set.of("i0"), 6, 4)).containsExactly("i0");
         assertThat(busy(Set.of("i0"), 5.2, 4.8)).isEmpty();
     }
 
     @Test
-    void whereHardlyAnythingIsCarriedNothingIsBusy() {
+    void noInboundIsBusyAtVeryLowTraffic() {
         assertThat(busy(Set.of(), 0.1, 0)).isEmpty();
         assertThat(busy(Set.of("i0"), 0, 0)).isEmpty();
     }
@@ -69,7 +69,7 @@ class OverloadDetectorTest {
     }
 
     @Test
-    void neverAreAllBusy() {
+    void atLeastOneInboundIsNotBusy() {
         Random random = new Random(3);
         for (int round = 0; round < 10_000; round++) {
             int size = 2 + random.nextInt(8);

@@ -29,7 +29,7 @@ class ClientsTest {
 
     @ParameterizedTest
     @MethodSource("entries")
-    void singBoxTakesBothOfItsConfigurations(List<ProfileEntry> entries) throws Exception {
+    void singBoxAcceptsBothOfItsConfigurations(List<ProfileEntry> entries) throws Exception {
         Path singBox = TestPrograms.need("COVEY_SING_BOX", "sing-box");
         for (SubscriptionFormat format : List.of(SubscriptionFormat.SING_BOX, SubscriptionFormat.SING_BOX_TUN)) {
             Path file = folder.resolve(format.word() + ".json");
@@ -43,7 +43,7 @@ class ClientsTest {
 
     @ParameterizedTest
     @MethodSource("entries")
-    void xrayTakesEachOfItsConfigurations(List<ProfileEntry> entries) throws Exception {
+    void xrayAcceptsEachOfItsConfigurations(List<ProfileEntry> entries) throws Exception {
         Path xray = TestPrograms.need("COVEY_XRAY", "xray");
         JsonNode all = SubscriptionFormatTest.tree(SubscriptionFormatTest.text(SubscriptionFormat.XRAY, entries));
         assertThat(all).hasSameSizeAs(entries);

@@ -40,13 +40,13 @@ class SubscriptionFormatTest {
 
     @ParameterizedTest
     @EnumSource(SubscriptionFormat.class)
-    void serversAreWrittenAsEver(SubscriptionFormat format) {
+    void serversMatchTheGoldenFile(SubscriptionFormat format) {
         GoldenFiles.assertSame("servers." + format.word(), readable(text(format, SERVERS)));
     }
 
     @ParameterizedTest
     @EnumSource(SubscriptionFormat.class)
-    void aNoticeIsWrittenAsEver(SubscriptionFormat format) {
+    void aNoticeMatchesTheGoldenFile(SubscriptionFormat format) {
         GoldenFiles.assertSame("notice." + format.word(), readable(text(format, NOTICE)));
     }
 
@@ -60,7 +60,7 @@ class SubscriptionFormatTest {
 
     @ParameterizedTest
     @EnumSource(SubscriptionFormat.class)
-    void everyNameIsThere(SubscriptionFormat format) {
+    void everyServerNameAppearsInTheOutput(SubscriptionFormat format) {
         String text = text(format, SERVERS);
         String decoded = format == SubscriptionFormat.BASE64
                 ? new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8)
@@ -91,7 +91,7 @@ class SubscriptionFormatTest {
                 "mihomo/1.19.0                          | mihomo",
                 "Stash/2.7.1                            | mihomo"
             })
-    void anApplicationGetsWhatItUnderstands(String agent, String format) {
+    void theUserAgentSelectsTheFormat(String agent, String format) {
         assertThat(RequestedFormat.of(Optional.empty(), Optional.of("*/*"), Optional.of(agent)))
                 .contains(new RequestedFormat.File(SubscriptionFormat.of(format).orElseThrow()));
     }
@@ -103,7 +103,7 @@ class SubscriptionFormatTest {
         ",         'text/html,application/xhtml+xml;q=0.9', SFA/1, html",
         ",         */*,       SFA/1, sing-box-tun"
     })
-    void theParameterWinsOverWhatIsAcceptedAndThatOverTheAgent(
+    void theParameterOverridesAcceptAndAcceptOverridesTheUserAgent(
             String format, String accept, String agent, String expected) {
         RequestedFormat requestedFormat = RequestedFormat.of(
                         Optional.ofNullable(format), Optional.of(accept), Optional.of(agent))

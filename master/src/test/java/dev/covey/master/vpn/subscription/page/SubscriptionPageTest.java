@@ -45,7 +45,7 @@ class SubscriptionPageTest {
     }
 
     @Test
-    void thePageIsAsEver() {
+    void thePageMatchesTheGoldenFile() {
         SubscriptionProfile profile = profile("Village VPN", "mailto:help@example.com", server("🇩🇪 Berlin"));
         String html = SubscriptionPage.html(profile);
 
@@ -53,14 +53,14 @@ class SubscriptionPageTest {
     }
 
     @Test
-    void thePageOfAUserWithoutServersIsAsEver() {
+    void thePageOfAUserWithoutServersMatchesTheGoldenFile() {
         SubscriptionProfile profile = profile("Village VPN", "", new ProfileEntry.Notice("Expired on 2030-01-31"));
 
         GoldenFiles.assertSame("page-notice.html", SubscriptionPage.html(profile));
     }
 
     @Test
-    void noTextBecomesATag() {
+    void htmlInTextIsEscaped() {
         String html = SubscriptionPage.html(profile(EVIL, EVIL, server(EVIL)));
 
         assertThat(html).doesNotContain("<img").doesNotContain("onerror=\"");
@@ -69,7 +69,7 @@ class SubscriptionPageTest {
     }
 
     @Test
-    void onlyAddressesOfPagesAndLettersBecomeLinks() {
+    void onlySafeUrlSchemesBecomeLinks() {
         assertThat(SubscriptionPage.html(profile("t", "javascript:alert(1)", server("s"))))
                 .contains("Help: javascript:alert(1)")
                 .doesNotContain("href=\"javascript");

@@ -35,13 +35,13 @@ class QrSvgTest {
     }
 
     @Test
-    void whatIsTooLongHasNoCode() {
+    void textThatIsTooLongGetsNoQrCode() {
         assertThat(QrSvg.of("x".repeat(2953))).isPresent();
         assertThat(QrSvg.of("x".repeat(2954))).isEmpty();
     }
 
     @Test
-    void anImageSaysNothingButItsModules() {
+    void theSvgDoesNotContainTheEncodedText() {
         assertThat(QrSvg.of("<script>").orElseThrow()).doesNotContain("script");
     }
 }

@@ -105,7 +105,7 @@ final class SubscriptionRelayTest {
     }
 
     @Test
-    void copiesOfRevokedDeletedAndDisabledUsersGoWithoutARequest() {
+    void copiesOfRevokedDeletedAndDisabledUsersAreDroppedWithoutARequest() {
         assertThat(statuses(1, 2, 3, 4)).containsOnly(200);
         fixture.change(1, user -> user.withSecrets(user.credential(), user.subscription(), "other"));
         fixture.seed.commit(new TransactionBuilder(fixture.store.view()).delete(fixture.found(2)));
@@ -152,7 +152,7 @@ final class SubscriptionRelayTest {
     }
 
     @Test
-    void linksNameTheStableAddressAndOnlyThatMovesApps() {
+    void linksAndRedirectHeadersUseOnlyANamedStableAddress() {
         assertThat(get(1, Optional.empty()).headers()).doesNotContainKey("New-Url");
         StableAddress virtualIp = StableAddress.NONE.withVirtualIp(Optional.of(new VirtualIp("192.0.2.9", "eth0")));
         fixture.seed.change(Type.OWN_CLUSTER, "village", cluster -> cluster.with(virtualIp));
