@@ -66,7 +66,7 @@ test("machines that ask to join pass axe in both themes", async ({ page, enter }
   await checkThemes(page, "join strings");
 });
 
-test("open panels and menus have nothing that axe objects to", async ({ page, enter }) => {
+test("open panels and menus pass axe", async ({ page, enter }) => {
   await enter("/clusters/self");
   await page.getByRole("button", { name: "waw-1", exact: true }).click();
   await expect(page.getByRole("complementary")).toBeVisible();
@@ -98,7 +98,7 @@ test.describe("a phone", () => {
   });
 });
 
-test("the keyboard alone walks from the log-in to a changed user", async ({ page }) => {
+test("a user can be edited with the keyboard alone, starting at the login", async ({ page }) => {
   await page.goto("/clusters/self/users?q=amelie");
   await page.getByLabel("Password").fill("partridge-42");
   await page.keyboard.press("Enter");

@@ -33,8 +33,8 @@ function disableTransitions(): void {
 
 /** Runs in the page. */
 async function violations(runOnly: string[] | undefined): Promise<string[]> {
-  // The guards keep the focus inside of open popups; they take it for a moment only.
-  // Menus stand at the end of the document, outside of its landmarks, while they are open.
+  // Focus guards hold the focus only briefly, to keep it inside a popup. Open menus are at the end
+  // of the document, outside its landmarks.
   const exclude = ["[data-base-ui-focus-guard]", "[role=menu]"];
   const found = await axe.run({ exclude }, { runOnly, resultTypes: ["violations"] });
   return found.violations.map((v) => `${v.id}: ${v.nodes.map((n) => n.target).join(", ")}`);

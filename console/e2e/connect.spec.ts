@@ -8,7 +8,7 @@ async function fill(page: Page): Promise<void> {
   await page.getByRole("button", { name: "Connect", exact: true }).click();
 }
 
-test("a server is connected: its host key first, then the stages live", async ({ page, enter }) => {
+test("connecting a server shows its host key and then the live stages", async ({ page, enter }) => {
   await enter("/clusters/self");
   await fill(page);
   await expect(page.getByRole("heading", { name: "Is this your server?" })).toBeVisible();
@@ -39,7 +39,7 @@ test("a running operation survives a reload of the page and can be cancelled", a
   await expect(dialogOf(page).getByText("Cancelled").first()).toBeVisible();
 });
 
-test("a join command is made and who comes with it appears", async ({ page, enter, bend }) => {
+test("a join command is created and the joining node appears", async ({ page, enter, bend }) => {
   await bend({ paused: true });
   await enter("/clusters/self?dialog=join");
   await page.getByRole("button", { name: "Create command" }).click();

@@ -1,8 +1,11 @@
 import { dialogOf, expect, test } from "./test";
 
-test("an elastic cluster is made, gets another image, and is deleted", async ({ page, enter }) => {
+test("an elastic cluster is created, gets another image, and is deleted", async ({
+  page,
+  enter,
+}) => {
   await enter("/");
-  // The form takes its default image from what has arrived when it opens.
+  // The form picks its default image from the data that is loaded when it opens.
   await expect(page.getByText(/^\d+ clusters$/)).toBeVisible();
   const web = page.getByRole("article").filter({ hasText: "web" });
   await page.getByRole("button", { name: "New elastic cluster" }).click();
@@ -27,7 +30,7 @@ test("an elastic cluster is made, gets another image, and is deleted", async ({ 
   await expect(web).toHaveCount(0);
 });
 
-test("a card says why there are as many instances as there are", async ({ page, enter }) => {
+test("an elastic cluster's card explains its scaling decisions", async ({ page, enter }) => {
   await enter("/");
   const shop = page.getByRole("article").filter({ hasText: "shop" });
   const latest = shop.getByRole("button", { name: /^From 3 to 4, \d+ min ago: / });

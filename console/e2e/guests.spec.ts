@@ -5,7 +5,7 @@ import { dialogOf, expect, test } from "./test";
 
 test.use({ world: "guests" });
 
-test("a virtual machine leads to its volume, and both are accessible", async ({ page, enter }) => {
+test("a virtual machine links to its volume, and both pass axe", async ({ page, enter }) => {
   await enter("/clusters/self/instances");
   await expect(page.getByText("Restart needed: CPU, firmware")).toBeVisible();
   await checkThemes(page, "instances");

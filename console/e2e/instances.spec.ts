@@ -1,6 +1,6 @@
 import { dialogOf, expect, expectToast, test } from "./test";
 
-test("an instance is made, stopped and deleted", async ({ page, enter }) => {
+test("an instance is created, stopped and deleted", async ({ page, enter }) => {
   await enter("/clusters/self/instances");
   const blog = page.getByRole("row", { name: "blog" });
   await expect(page.getByText("No instance yet")).toBeVisible();

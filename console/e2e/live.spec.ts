@@ -1,8 +1,8 @@
 import { expect, row, test } from "./test";
 
-test("after a break the page goes on where it was", async ({ page, enter, bend }) => {
+test("the event stream resumes after a disconnect", async ({ page, enter, bend }) => {
   await enter("/");
-  // They are counted once all is there; before that there is nothing to go on from.
+  // The count appears after the first sync. Before that, the stream has no position to resume from.
   await expect(page.getByText(/^\d+ clusters$/)).toBeVisible();
   await page.getByRole("link", { name: /^Routes/ }).click();
   const resumed = page.waitForRequest(

@@ -12,7 +12,7 @@ test("a wrong password is refused in place, the right one opens the fleet", asyn
   await expect(page.getByRole("link", { name: "aurora" }).first()).toBeVisible();
 });
 
-test("the look is kept over a reload", async ({ page, enter }) => {
+test("the theme survives a reload", async ({ page, enter }) => {
   await enter("/");
   await page.getByRole("button", { name: /admin/ }).click();
   await page.getByRole("menuitem", { name: "Dark" }).click();

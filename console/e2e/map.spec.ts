@@ -4,7 +4,7 @@ import { type Page, expect, expectToast, test } from "./test";
 const route = (page: Page, name: string) =>
   page.locator(".react-flow__node-route").filter({ hasText: name });
 
-test("shows masters, workers with inbounds, and routes, and follows what happens", async ({
+test("shows masters, workers with inbounds, and routes, and updates them live", async ({
   page,
   enter,
   bend,
@@ -21,7 +21,7 @@ test("shows masters, workers with inbounds, and routes, and follows what happens
   await expect(route(page, "United Kingdom")).toContainText("0 of 1 inbound live");
 });
 
-test("an inbound is dragged from one route to another, and out of any", async ({ page, enter }) => {
+test("an inbound is dragged to another route, and out of all routes", async ({ page, enter }) => {
   await enter("/clusters/self");
   await expect(route(page, "Europe")).toContainText("3 of 4 inbounds live");
   await drag(page, "Frankfurt 1", ".react-flow__node-route:has-text('Streaming')");
@@ -32,7 +32,7 @@ test("an inbound is dragged from one route to another, and out of any", async ({
   await expect(page.getByText("2 in no route")).toBeVisible();
 });
 
-test("the keyboard does what dragging does", async ({ page, enter }) => {
+test("an inbound can be moved with the keyboard", async ({ page, enter }) => {
   await enter("/clusters/self");
   await page.getByRole("button", { name: "Actions for Paris" }).focus();
   await page.keyboard.press("Enter");
@@ -42,7 +42,7 @@ test("the keyboard does what dragging does", async ({ page, enter }) => {
   await expectToast(page, "Paris now serves Streaming");
 });
 
-test("a refused move goes back to where it was and says why", async ({ page, enter, bend }) => {
+test("a refused move is reverted and shows the reason", async ({ page, enter, bend }) => {
   await enter("/clusters/self");
   await bend({
     fault: {
@@ -59,7 +59,7 @@ test("a refused move goes back to where it was and says why", async ({ page, ent
   await expect(route(page, "United Kingdom")).toContainText("1 inbound");
 });
 
-test("the inspector is in the address line and acts on the server", async ({ page, enter }) => {
+test("the inspector is kept in the URL and its actions work", async ({ page, enter }) => {
   await enter("/clusters/self");
   await page.getByRole("button", { name: "fra-2", exact: true }).click();
   const panel = page.getByRole("complementary", { name: "Server" });
@@ -75,7 +75,7 @@ test("the inspector is in the address line and acts on the server", async ({ pag
   await expect(panel).toBeHidden();
 });
 
-test("what cannot be done is disabled and says why", async ({ page, enter }) => {
+test("an unavailable action is disabled with a reason", async ({ page, enter }) => {
   await enter("/clusters/self");
   await page.getByRole("button", { name: "fra-1", exact: true }).first().click();
   const button = page.getByRole("button", { name: "Make this the master…" });
@@ -88,8 +88,8 @@ test("what cannot be done is disabled and says why", async ({ page, enter }) => 
 test.describe("a hundred workers", () => {
   test.use({ world: "large" });
 
-  test("are all on the map, drawn as far as they are seen", async ({ page, enter, bend }) => {
-    // A slow machine needs more than a second to draw the figures of each second.
+  test("are all on the map after zooming in and out", async ({ page, enter, bend }) => {
+    // A slow machine cannot render the metrics as fast as they arrive.
     await bend({ frozen: true });
     await enter("/clusters/self");
     await expect(page.getByText("106 ready")).toBeVisible();

@@ -1,6 +1,6 @@
 import type { Page } from "@playwright/test";
 
-/** The open dialog; a toast calls itself one too. */
+/** The open dialog; a toast has the same role. */
 export function dialogOf(page: Page) {
   return page.getByRole("dialog").and(page.locator("[data-open]"));
 }
@@ -14,7 +14,7 @@ export async function choose(page: Page, label: string, option: string | RegExp)
   await page.getByRole("option", { name: option }).click();
 }
 
-/** Where an inbound is dragged by on the map. */
+/** The drag handle of an inbound on the map. */
 export function grip(page: Page, inbound: string) {
   return page
     .locator(".react-flow__node-worker li")
@@ -22,7 +22,7 @@ export function grip(page: Page, inbound: string) {
     .locator(".react-flow__handle");
 }
 
-/** Drags an inbound of the map onto what the selector names. */
+/** Drags an inbound on the map onto the element that matches `target`. */
 export async function drag(page: Page, inbound: string, target: string): Promise<void> {
   // Hovering waits until the map stands still; on a busy machine it may only pause.
   for (let tries = 0; tries < 5; tries += 1) {
@@ -45,7 +45,7 @@ export async function drag(page: Page, inbound: string, target: string): Promise
   throw new Error(`The map never let ${inbound} be taken.`);
 }
 
-/** By how many pixels the page scrolls sideways; runs in the page. */
+/** The page's horizontal overflow in pixels. Runs in the page. */
 export function sideways(): number {
   const main = document.querySelector("main");
   return Math.max(

@@ -7,9 +7,9 @@ export { expectToast } from "./toasts";
 export type { Page };
 
 interface Fixtures {
-  /** Which mock world: the word decides what is in it, the rest makes it the test's own. */
+  /** The mock world's name: its prefix selects the seed data, the rest is unique to the test. */
   world: string;
-  /** Bends the world: see mock/control.ts. */
+  /** Injects a fault or a change into the mock: see mock/control.ts. */
   bend(body: Record<string, unknown>): Promise<void>;
   /** Opens a page of the console as a signed-in administrator. */
   enter(path: string): Promise<void>;
@@ -18,7 +18,7 @@ interface Fixtures {
 let count = 0;
 const account = { name: "admin", password: "partridge-42" };
 
-/** Each test has a world of its own and ends without an error in the browser's console. */
+/** Each test gets its own mock world and fails if the browser logs an error. */
 export const test = base.extend<Fixtures>({
   world: ["usual", { option: true }],
 

@@ -28,7 +28,7 @@ test("a user is created and gets a link and a QR code", async ({ page, enter }) 
   await expect(row(page, "zoe")).toContainText("50 GB");
 });
 
-test("searching, filtering and sorting are in the address line", async ({ page, enter }) => {
+test("search, filter and sort order are kept in the URL", async ({ page, enter }) => {
   await enter(PAGE);
   await page.getByLabel("Search users").fill("chen");
   await expect(page.getByRole("row")).toHaveCount(2);

@@ -10,7 +10,7 @@ const now = () => new Date("2026-05-04T12:00:00Z");
 
 describe("the mock", () => {
   it.each(["usual", "empty", "first", "viewer", "large", "guests"])(
-    "shows the world '%s' as the API's document says",
+    "serves the world '%s' as the OpenAPI document specifies",
     (name) => {
       const world = seed(name, now);
       for (const kind of world.kinds.keys()) {
@@ -129,7 +129,7 @@ describe("the console's paths", () => {
   });
 });
 
-describe("the check of shapes", () => {
+describe("schema validation", () => {
   const named = { Name: { type: "string" } };
   const schema = {
     type: "object",
@@ -143,12 +143,12 @@ describe("the check of shapes", () => {
     additionalProperties: false,
   };
 
-  it("takes what fits", () => {
+  it("accepts a valid value", () => {
     const value = { name: "x", state: "a", until: null, list: [1, 2] };
     expect(misfits(schema, value, named)).toEqual([]);
   });
 
-  it("names what is missing, too much, or of another type", () => {
+  it("reports missing, unknown and mistyped fields", () => {
     expect(misfits(schema, { state: "c", more: 1, list: [1.5] }, named)).toEqual([
       "it.name to be there",
       "it.state to be one of a, b",

@@ -1,16 +1,16 @@
 import { told } from "./told";
 
-/** What the test that started the cluster tells about it, by environment. */
+/** The cluster's details, from environment variables set by the Java test that started it. */
 export const cluster = {
-  /** Where a master serves the console. */
+  /** The console's URL. */
   url: told("COVEY_URL"),
-  /** The password that `covey up` made. */
+  /** The password that `covey up` generated. */
   password: told("COVEY_PASSWORD"),
   /** The cluster's first node, master and worker. */
   master: told("COVEY_MASTER"),
   /** A TLS 1.3 site for inbounds. */
   site: told("COVEY_SITE"),
-  /** A bare machine that takes a log-in over SSH. */
+  /** A machine without Covey that accepts SSH logins. */
   server: {
     host: told("COVEY_SSH_HOST"),
     port: told("COVEY_SSH_PORT"),

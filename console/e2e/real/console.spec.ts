@@ -5,7 +5,7 @@ import { choose, dialogOf, drag, row, sideways } from "../page";
 import { expectToast, recordToasts } from "../toasts";
 import { cluster } from "./cluster";
 
-// One story: each chapter goes on with what the one before has left in the cluster.
+// The tests run in order: each builds on the cluster state that the previous one left.
 test.describe.configure({ mode: "serial" });
 
 const VIEWER = { name: "vera", own: "chosen-by-vera-2" };
@@ -16,7 +16,7 @@ let page: Page;
 
 test.beforeAll(async ({ browser }) => {
   context = await browser.newContext();
-  // Cookies know no ports: whatever else runs on the host has set its own.
+  // Cookies are not scoped by port, so other servers on the host may have set their own.
   await context.addCookies([{ name: "another", value: "server", url: cluster.url }]);
   page = await context.newPage();
   await recordToasts(page);
@@ -39,7 +39,7 @@ const following = () => page.getByTitle("Changes are shown as they happen.");
 const card = (kind: "master" | "worker" | "route", name: string) =>
   page.locator(`.react-flow__node-${kind}`).filter({ hasText: name });
 
-/** What a route's card says when all of its inbounds are live. */
+/** The text on a route's card when all of its inbounds are live. */
 const live = (route: string, count: number) =>
   card("route", route).getByText(count === 1 ? "1 inbound" : `${count} inbounds`, { exact: true });
 
@@ -60,7 +60,7 @@ async function logOut(name: RegExp): Promise<void> {
   await expect(page.getByRole("heading", { name: "Log in" })).toBeVisible();
 }
 
-test("a wrong password is refused clearly, the first one opens the console", async () => {
+test("a wrong password is refused, the initial one opens the console", async () => {
   await page.goto("/");
   await logIn("admin", "not-the-password");
   await expect(page.getByRole("alert")).toContainText(/password/i);
@@ -77,7 +77,7 @@ test("the map shows the first server, its inbound and the route", async () => {
   await expect(live("default", 1)).toBeVisible();
 });
 
-test("a server is connected over SSH: its host key first, then the stages live", async () => {
+test("connecting a server over SSH shows its host key and then the live stages", async () => {
   const { host, port, user, password, hostKey } = cluster.server;
   await page.getByRole("button", { name: "Connect a server" }).click();
   await page.getByLabel("Address").fill(host);
@@ -94,11 +94,11 @@ test("a server is connected over SSH: its host key first, then the stages live",
   for (const stage of ["Connect", "Check", "Upload", "Install", "Join", "Verify"]) {
     await expect(dialog.getByText(stage, { exact: true })).toBeVisible();
   }
-  // Before that the program is packed, with what other work leaves of the processors.
+  // The master builds the package first, which is slow on a busy machine.
   await expect(dialog.getByRole("log")).toContainText(`logged in as ${user}@${host}`, {
     timeout: 240_000,
   });
-  // In the heading: each stage says "Succeeded" too, to screen readers.
+  // Check the heading: each stage also has a "Succeeded" label for screen readers.
   await expect(dialog.getByRole("heading")).toContainText("Succeeded", { timeout: 240_000 });
   await dialog.getByRole("button", { name: "Done" }).click();
   await expect(card("worker", WORKER)).toContainText("No inbound yet");
@@ -130,7 +130,7 @@ test("an inbound dragged to another route stays there", async () => {
   await expect(live("default", 1)).toBeVisible();
 });
 
-test("a user is created, and its link is what its app needs", async () => {
+test("a user is created and gets a valid subscription link", async () => {
   await open("/clusters/self/users");
   await page.getByRole("button", { name: "New user" }).click();
   await page.getByLabel("Name").fill("zoe");
@@ -247,7 +247,7 @@ test("no page scrolls sideways on a phone", async () => {
   await page.setViewportSize(WIDE);
 });
 
-test("a viewer sees everything, changes nothing, and is told why", async () => {
+test("a viewer sees everything, and write actions are disabled with a reason", async () => {
   await open("/settings/administrators");
   await page.getByRole("button", { name: "New administrator" }).click();
   const dialog = dialogOf(page);
@@ -281,7 +281,7 @@ test("a viewer sees everything, changes nothing, and is told why", async () => {
   expect(refused.status()).toBe(403);
 });
 
-test("who has logged out is out", async () => {
+test("logging out ends access to pages and the API", async () => {
   await logOut(new RegExp(VIEWER.name, "i"));
   await page.goto("/clusters/self/users");
   await expect(page.getByRole("heading", { name: "Log in" })).toBeVisible();

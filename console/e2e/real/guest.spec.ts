@@ -35,7 +35,7 @@ test("a virtual machine is created and used through both consoles", async ({ pag
     await check(page, "serial console");
   });
 
-  await test.step("a second viewer takes it over, and the first takes it back", async () => {
+  await test.step("a second viewer takes over, and the first reconnects", async () => {
     const other = await context.newPage();
     await other.goto(page.url());
     await expect(status(page)).toContainText("Another viewer has taken over");
@@ -44,7 +44,7 @@ test("a virtual machine is created and used through both consoles", async ({ pag
     await other.close();
   });
 
-  await test.step("the display shows a shell that gets the keys", async () => {
+  await test.step("the display shows a shell that receives keystrokes", async () => {
     await awaitShell(page, "second");
     await run(page, "setsid sh -c 'exec sh -l </dev/tty1 >/dev/tty1 2>&1' & echo star''ted");
     await expect(terminal(page)).toContainText("started");
@@ -71,7 +71,7 @@ test("a virtual machine is created and used through both consoles", async ({ pag
     await expect(page.getByRole("definition").filter({ hasText: "256 MiB" })).toBeVisible();
   });
 
-  await test.step("Ctrl+Alt+Del reboots it", async () => {
+  await test.step("Ctrl+Alt+Del reboots the machine", async () => {
     const before = await litPixels(page);
     await page.getByRole("button", { name: "Send Ctrl+Alt+Del" }).click();
     await expect.poll(() => litPixels(page)).toBeLessThan(before / 2);

@@ -3,7 +3,7 @@ import { choose, dialogOf, drag } from "../page";
 import { expectToast, recordToasts } from "../toasts";
 import { told } from "./told";
 
-// Two stories: each chapter goes on with what the one before has left. See MastersInBrowserTest.
+// Two scenarios whose tests run in order and share state. See MastersInBrowserTest.
 const [OFFICE, BRANCH] = [told("COVEY_URL"), told("COVEY_BRANCH_URL")];
 const [A, B] = [told("COVEY_SERVER_A"), told("COVEY_SERVER_B")];
 const INSTALLED = { timeout: 240_000 };
@@ -48,7 +48,7 @@ async function connect(host: string, name: string, submit: string): Promise<void
   await press("They match, connect");
 }
 
-/** Waits until the operation in the dialog has ended well. */
+/** Waits until the operation in the dialog has succeeded. */
 async function finish(result: string | RegExp): Promise<void> {
   await expect(button("Done")).toBeVisible(INSTALLED);
   await expect(dialogOf(page).getByRole("heading")).toContainText("Succeeded");
@@ -85,7 +85,7 @@ async function requestSwap(to: string): Promise<void> {
 }
 
 test.describe.serial("a linked cluster", () => {
-  test("a new cluster is created over SSH, and has a card meanwhile", async () => {
+  test("a new cluster is created over SSH and shows a provisioning card", async () => {
     await press("New cluster");
     await connect(A, "oslo", "Create cluster");
     await press("Continue in background");
@@ -96,7 +96,7 @@ test.describe.serial("a linked cluster", () => {
     await fleetCard().getByRole("link", { name: "oslo" }).click();
   });
 
-  test("it gets a second node, and mail", async () => {
+  test("it gets a second node and mail settings", async () => {
     await press("Connect a server");
     await connect(B, "b", "Connect");
     await finish("b is Ready.");
@@ -133,7 +133,7 @@ test.describe.serial("a linked cluster", () => {
     await expectToast(page, "Door now serves South");
   });
 
-  test("its master is swapped by a mailed code, and the dialog shows the end", async () => {
+  test("its master is swapped with a mailed code, and the dialog shows the result", async () => {
     await requestSwap("b");
     await press("Continue in background");
     for (const name of ["New route", "New inbound", "Add a node", "Remove…"]) {
@@ -191,7 +191,7 @@ test.describe.serial("a linked cluster", () => {
     await expect(page.getByRole("row", { name: "disk" }).first()).toContainText("Ready");
   });
 
-  test("it is deleted without a command", async () => {
+  test("it is deleted from the console alone", async () => {
     await page.getByRole("link", { name: "Cluster", exact: true }).click();
     await press("Delete cluster…");
     await press("Set up backups…");
@@ -211,7 +211,7 @@ test.describe.serial("a linked cluster", () => {
 });
 
 test.describe.serial("the console's own cluster", () => {
-  test("the console moves with its own master, and shows the end there", async () => {
+  test("the console follows a master swap and shows the result there", async () => {
     await page.goto(`${OFFICE}/clusters/self`);
     await requestSwap("branch");
     await enterMailedCode();
@@ -223,9 +223,7 @@ test.describe.serial("the console's own cluster", () => {
     await finish("The master has moved from office to branch.");
   });
 
-  test("the former master redirects an administrator, and tells a stranger nothing", async ({
-    request,
-  }) => {
+  test("the former master redirects only logged-in administrators", async ({ request }) => {
     const path = "/clusters/self/users?q=x";
     await expect(async () => {
       await page.goto(OFFICE + path);

@@ -4,7 +4,7 @@ import { told } from "./told";
 
 const target = process.env["COVEY_TEST_RESULTS"] ?? "../../target/real";
 
-// The console that a running cluster serves. Each file has a Java test in dist that starts both.
+// Tests against a running cluster. Each file has a Java test in dist that starts both.
 export default defineConfig({
   testDir: ".",
   outputDir: `${target}/traces`,
@@ -17,7 +17,7 @@ export default defineConfig({
     actionTimeout: 60_000,
     viewport: WIDE,
     reducedMotion: "reduce",
-    // The cluster's certificates are its own.
+    // The cluster's certificates come from its own CA.
     ignoreHTTPSErrors: true,
     // Tracing costs processor time in every run; `--trace on` turns it on.
     screenshot: "only-on-failure",

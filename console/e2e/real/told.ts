@@ -1,4 +1,4 @@
-/** A value that the Java test which started the cluster has put into the environment. */
+/** Reads an environment variable set by the Java test that started the cluster. */
 export function told(name: string): string {
   const value = process.env[name];
   if (value === undefined || value === "") {

@@ -8,13 +8,13 @@ const live = { phase: "live", staleSeconds: undefined } as const;
 const lost = { phase: "lost", since: 1000, nextAt: 2000, problem: unreachable() } as const;
 
 describe("the banner", () => {
-  it("keeps quiet while all is well and for the blink of an eye", () => {
+  it("is hidden while connected and during short interruptions", () => {
     expect(bannerOf(live, undefined, 0)).toBeNull();
     expect(bannerOf({ phase: "connecting" }, undefined, 0)).toBeNull();
     expect(bannerOf(lost, undefined, 3000)).toBeNull();
   });
 
-  it("says since when the connection is lost", () => {
+  it("shows when the connection was lost", () => {
     expect(bannerOf(lost, undefined, 9000)).toEqual({
       kind: "lost",
       since: 1000,
@@ -22,7 +22,7 @@ describe("the banner", () => {
     });
   });
 
-  it("speaks of the quorum only while a master does", () => {
+  it("reports a lost quorum only if a master does", () => {
     expect(bannerOf(live, 30, 9000)).toEqual({ kind: "quorum", seconds: 30 });
     expect(bannerOf(lost, 30, 9000)?.kind).toBe("lost");
     const refused = { ...lost, problem: new ApiProblem(503, "unavailable", "") };

@@ -2,7 +2,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { expect, it } from "vitest";
 import { PLACES, commandsIn } from "./places";
 
-it("knows where the console does each command that the API recommends", () => {
+it("maps every command that the API recommends to a page", () => {
   const sources = ["../master/src/main", "../model/src/main"].flatMap((root) =>
     readdirSync(root, { recursive: true, encoding: "utf8" })
       .filter((file) => file.endsWith(".java"))

@@ -23,7 +23,7 @@ async function revokeAll(api: Fetch): Promise<void> {
   }
 }
 
-test("a machine waits, is compared by its key, approved, and arrives", async ({ page, enter }) => {
+test("a machine waits, shows its key, is approved, and joins", async ({ page, enter }) => {
   await enter("/clusters/self?dialog=join");
   await page.getByLabel("Allowed source network").fill("192.0.2.0/24");
   await make(page, "1 machine");
@@ -45,7 +45,7 @@ test("a machine waits, is compared by its key, approved, and arrives", async ({ 
   await expect(page.getByRole("heading", { name: "node-9" })).toBeVisible();
 });
 
-test("a witness is offered with what it is for, and comes as one", async ({ page, enter }) => {
+test("the witness role is explained, and a machine joins with it", async ({ page, enter }) => {
   await enter("/clusters/self?dialog=join");
   await page.getByRole("combobox", { name: "Role" }).click();
   await expect(page.getByRole("option", { name: /^Witness/ })).toContainText("Only votes");
@@ -58,7 +58,7 @@ test("a witness is offered with what it is for, and comes as one", async ({ page
   await expect(come).toContainText("Ready");
 });
 
-test("of two machines one is rejected and does not arrive", async ({ page, enter }) => {
+test("of two machines, the rejected one does not join", async ({ page, enter }) => {
   await enter("/clusters/self?dialog=join");
   await make(page, "Up to 5 machines");
   const dialog = dialogOf(page);
@@ -71,7 +71,10 @@ test("of two machines one is rejected and does not arrive", async ({ page, enter
   await expect(nameless.getByRole("button")).toHaveCount(0);
 });
 
-test("who waits is seen on the fleet page and decided in the settings", async ({ page, enter }) => {
+test("a waiting machine appears on the fleet page and is decided in the settings", async ({
+  page,
+  enter,
+}) => {
   await enter("/settings/join-strings");
   await page.getByRole("button", { name: "Add a node" }).click();
   await make(page, "Up to 5 machines");
@@ -90,7 +93,7 @@ test("who waits is seen on the fleet page and decided in the settings", async ({
   await expect(row).toContainText("1 of 5");
 });
 
-test("a network that is none is refused beside its field", async ({ page, enter }) => {
+test("an invalid network is refused beside its field", async ({ page, enter }) => {
   await enter("/clusters/self?dialog=join");
   const network = page.getByLabel("Allowed source network");
   await network.fill("the office");
@@ -101,7 +104,7 @@ test("a network that is none is refused beside its field", async ({ page, enter 
   await expect(dialogOf(page)).toContainText("From 10.77.0.0/24 only.");
 });
 
-test("a refused decision is told beside its machine", async ({ page, enter, bend }) => {
+test("a refused decision shows its error beside the machine", async ({ page, enter, bend }) => {
   await enter("/clusters/self?dialog=join");
   await make(page, "1 machine");
   await bend({
@@ -122,7 +125,7 @@ test("a refused decision is told beside its machine", async ({ page, enter, bend
   await expect(dialogOf(page).getByRole("link", { name: "node-9" })).toBeVisible();
 });
 
-test("a line is revoked in the settings", async ({ page, enter }) => {
+test("a join string is revoked in the settings", async ({ page, enter }) => {
   await enter("/clusters/self?dialog=join");
   await make(page, "1 machine");
   await expect(asking(page, "node-9")).toBeVisible();
@@ -131,7 +134,7 @@ test("a line is revoked in the settings", async ({ page, enter }) => {
   await expect(page.getByText("None is open: nobody can join now.")).toBeVisible();
 });
 
-test("a line that is revoked meanwhile says so", async ({ page, enter, network }) => {
+test("the dialog shows that its join string was revoked", async ({ page, enter, network }) => {
   await enter("/clusters/self?dialog=join");
   await make(page, "1 machine");
   await expect(asking(page, "node-9")).toBeVisible();
@@ -139,7 +142,7 @@ test("a line that is revoked meanwhile says so", async ({ page, enter, network }
   await expect(dialogOf(page)).toContainText("This command is revoked");
 });
 
-test("what is revoked while the page is cut off is told when it is back", async ({
+test("a revocation during a disconnect is shown after reconnecting", async ({
   page,
   network,
   enter,
@@ -154,11 +157,7 @@ test("what is revoked while the page is cut off is told when it is back", async 
   await expect(dialogOf(page)).toContainText("This command is revoked");
 });
 
-test("without quorum nothing is decided, and the button says why", async ({
-  page,
-  enter,
-  bend,
-}) => {
+test("without quorum, approving is disabled with a reason", async ({ page, enter, bend }) => {
   await enter("/clusters/self?dialog=join");
   await make(page, "1 machine");
   const approve = dialogOf(page).getByRole("button", { name: "Approve node-9" });

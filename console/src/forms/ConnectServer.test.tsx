@@ -8,7 +8,7 @@ async function fill(page: Page, host: string, password = "secret"): Promise<void
   await page.getByRole("button", { name: "Connect", exact: true }).click();
 }
 
-test("a failed stage says why, and is tried again with another password", async ({
+test("a failed stage shows its reason and is retried with another password", async ({
   page,
   enter,
 }) => {
@@ -23,7 +23,7 @@ test("a failed stage says why, and is tried again with another password", async 
   await expect(dialog.getByText("mad-1 is Ready.")).toBeVisible();
 });
 
-test("what is missing is said beside its field", async ({ page, enter }) => {
+test("missing values are reported beside their fields", async ({ page, enter }) => {
   await enter("/clusters/self?dialog=connect");
   await expect(page.getByLabel("Address")).toBeFocused();
   await page.getByRole("button", { name: "Connect", exact: true }).click();

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { startOf, variablesOf } from "./StartFields";
 
-it("takes one variable a line, whatever its value has", () => {
+it("parses one variable per line, whatever its value contains", () => {
   expect(variablesOf(" A=1\n\nURL=http://x/?a=b \nLONE")).toEqual({
     A: "1",
     URL: "http://x/?a=b",
@@ -9,6 +9,6 @@ it("takes one variable a line, whatever its value has", () => {
   });
 });
 
-it("gives servers of a cloud no environment", () => {
+it("sends no environment for servers in a cloud", () => {
   expect(startOf({ environment: "A=1", userData: "x" }, "north")).toEqual({ userData: "x" });
 });

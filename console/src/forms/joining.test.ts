@@ -4,8 +4,8 @@ import { approvalOf, askedWith, cameWith, outcomeOf, titleOf, waiting } from "./
 
 const now = Date.parse("2026-05-04T12:00:00Z");
 
-describe("who has asked to be let in", () => {
-  it("is told over all join strings, those that wait first, then by who asked first", () => {
+describe("a join request", () => {
+  it("is listed across join strings, undecided first, then oldest first", () => {
     const strings = [
       joinString("a", {
         requests: [
@@ -24,17 +24,17 @@ describe("who has asked to be let in", () => {
     expect(waiting(asked)).toBe(2);
   });
 
-  it("leaves out who has waited too long", () => {
+  it("is left out once it has expired", () => {
     const over = joinRequest("old", { expiresAt: "2026-05-04T12:00:00Z" });
     expect(askedWith([joinString("a", { requests: [over] })], now)).toEqual([]);
   });
 
-  it("is called by its address where it has no name", () => {
+  it("is titled by its address if it has no name", () => {
     expect(titleOf(joinRequest(""))).toBe("Machine at 192.0.2.9");
     expect(titleOf(joinRequest("par-9"))).toBe("par-9");
   });
 
-  it("says what comes of a decision, and nothing before there is one", () => {
+  it("has an outcome text only once it is decided", () => {
     expect(outcomeOf(joinRequest("x"))).toBeUndefined();
     const by = { decidedBy: "anna" };
     expect(outcomeOf(joinRequest("x", { ...by, decision: "approved" }))).toMatch(
@@ -56,7 +56,7 @@ describe("a join string", () => {
     expect(approvalOf(some("x", "y"), now)).toBe("2 machines wait");
   });
 
-  it("knows its nodes in the order in which they came, and not those that are gone", () => {
+  it("lists its nodes in joining order, without removed ones", () => {
     const string = joinString("a", { usedBy: ["c", "gone", "b"] });
     const nodes = [node("a"), node("b"), node("c")];
     expect(cameWith(string, nodes).map((n) => n.id)).toEqual(["c", "b"]);

@@ -1,7 +1,7 @@
 import { describe } from "vitest";
 import { dialogOf, expect, row, test } from "~/test/harness";
 
-test("a broken connection is told, and made good by itself", async ({
+test("a lost connection is shown and recovers automatically", async ({
   page,
   network,
   enter,
@@ -25,7 +25,7 @@ test("a broken connection is told, and made good by itself", async ({
   await expect(page.getByTitle("Changes are shown as they happen.")).toBeVisible();
 });
 
-test("without quorum the page says so, shows what it has, and changes nothing", async ({
+test("without quorum the page warns, shows stale data, and disables writes", async ({
   page,
   enter,
   bend,
@@ -44,7 +44,7 @@ test("without quorum the page says so, shows what it has, and changes nothing", 
   await expect(create).not.toHaveAttribute("aria-disabled", "true");
 });
 
-test("masters that do not answer disable the buttons, and no recovery is advised", async ({
+test("unreachable masters disable the buttons, and no recovery is advised", async ({
   page,
   enter,
   bend,
@@ -65,7 +65,7 @@ test("a short loss of the quorum advises no recovery", async ({ page, enter, ben
   await expect(page.getByText("covey quorum recover")).toBeHidden();
 });
 
-test("an unknown outcome is asked for again under the same id and applied once", async ({
+test("a write with an unknown outcome is retried with the same id and applied once", async ({
   page,
   network,
   enter,
@@ -92,7 +92,7 @@ test("an unknown outcome is asked for again under the same id and applied once",
   expect(ids).toEqual([expect.any(String), ids[0]]);
 });
 
-test("events ring the bell as they happen", async ({ page, enter, bend }) => {
+test("new events are counted on the notifications button", async ({ page, enter, bend }) => {
   await enter("/");
   await page.getByRole("button", { name: /^Notifications/ }).click();
   await expect(dialogOf(page)).toContainText("Inbound Warsaw does not answer");
@@ -106,7 +106,7 @@ test("events ring the bell as they happen", async ({ page, enter, bend }) => {
 describe("a viewer", () => {
   test.override({ world: "viewer" });
 
-  test("sees everything and is told why nothing can be changed", async ({ page, enter }) => {
+  test("sees everything, and write actions are disabled with a reason", async ({ page, enter }) => {
     await enter("/clusters/self/users");
     await expect(row(page, "chen.wei")).toBeVisible();
     const create = page.getByRole("button", { name: "New user" });

@@ -12,7 +12,7 @@ it("keeps the newest samples only", () => {
   expect(history?.latest.at).toBe(`t${SAMPLES + 19}`);
 });
 
-it("takes a repeated sample once", () => {
+it("ignores a repeated sample", () => {
   const once = extend(undefined, sample("n", "t"));
   expect(extend(once, sample("n", "t"))).toBe(once);
 });

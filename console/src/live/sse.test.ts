@@ -7,7 +7,7 @@ describe("the parser of event streams", () => {
     expect(messages).toEqual([{ id: "7", event: "nodes.put", data: '{"a":1}' }]);
   });
 
-  it("gives the same messages however the text is cut", () => {
+  it("gives the same messages however the text is chunked", () => {
     const text = "id: 1\r\nevent: a\r\ndata: x\r\n\r\n: silence\n\ndata: y\ndata: z\n\n";
     const whole = new SseParser().feed(text);
     for (let size = 1; size <= text.length; size += 1) {
@@ -21,7 +21,7 @@ describe("the parser of event streams", () => {
     expect(whole.map((m) => m.data)).toEqual(["x", "y\nz"]);
   });
 
-  it("keeps the last id for messages that bring none", () => {
+  it("keeps the last id for messages without one", () => {
     const parser = new SseParser();
     const [, second] = parser.feed("id: 5\ndata: a\n\ndata: b\n\n");
     expect(second?.id).toBe("5");
@@ -33,7 +33,7 @@ describe("the parser of event streams", () => {
     ]);
   });
 
-  it("refuses an event without end", () => {
+  it("refuses an oversized event", () => {
     const parser = new SseParser();
     expect(() => parser.feed("data: ".padEnd(5_000_000, "x"))).toThrow(RangeError);
   });

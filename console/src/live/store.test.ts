@@ -16,7 +16,7 @@ const message = (event: string, data: unknown, id?: number): SseMessage => ({
 });
 
 describe("the live store", () => {
-  it("tells each kind's listeners once for many events", () => {
+  it("notifies each kind's listeners once per batch of events", () => {
     const { store, flush } = storeWithFlush();
     let told = 0;
     store.subscribe("nodes", () => (told += 1));
@@ -28,7 +28,7 @@ describe("the live store", () => {
     expect(store.list("nodes").items.size).toBe(100);
   });
 
-  it("guards by the event's revision, which rises with status changes too", () => {
+  it("orders by the event's revision, which also rises with status changes", () => {
     const { store, flush } = storeWithFlush();
     store.take(message("inbounds.put", inbound("a", "n", "new"), 20), ["inbounds"]);
     store.put("inbounds", { ...inbound("a", "n", "old"), revision: 12 });
@@ -44,7 +44,7 @@ describe("the live store", () => {
     expect(store.list("users").synced).toBe(false);
   });
 
-  it("asks for a new start when the server says resync", () => {
+  it("requests a restart on a resync event", () => {
     const { store } = storeWithFlush();
     expect(store.take(message("resync", {}), ["nodes"])).toBe(false);
     expect(store.take(message("bookmark", {}, 9), ["nodes"])).toBe(true);
@@ -58,7 +58,7 @@ describe("the live store", () => {
     expect(store.history("n")?.traffic).toEqual([1, 2]);
   });
 
-  it("lets unknown kinds pass", () => {
+  it("ignores unknown kinds", () => {
     const { store } = storeWithFlush();
     expect(store.take(message("images.put", { id: "x" }, 1), ["nodes"])).toBe(true);
   });

@@ -49,7 +49,7 @@ describe("an event stream", () => {
     stream.stop();
   });
 
-  it("starts from nothing after a restart", async () => {
+  it("sends no last event id after a restart", async () => {
     const { asked, stream } = open([() => body("id: 41\nevent: a\ndata: 1\n\n")]);
     await vi.advanceTimersByTimeAsync(1);
     stream.restart();
@@ -58,7 +58,7 @@ describe("an event stream", () => {
     stream.stop();
   });
 
-  it("says since when it is lost, through several tries", async () => {
+  it("keeps the time of the first failure across retries", async () => {
     const gone = () => Promise.reject(new TypeError("refused"));
     const { states, stream } = open([gone, gone, gone]);
     await vi.advanceTimersByTimeAsync(4000);
@@ -76,7 +76,7 @@ describe("an event stream", () => {
     expect(states.at(-1)?.phase).toBe("ended");
   });
 
-  it("takes a silent connection for dead", async () => {
+  it("treats a silent connection as lost", async () => {
     const silent = () => new Response(new ReadableStream({ start: () => {} }));
     const { states, stream } = open([silent]);
     await vi.advanceTimersByTimeAsync(20_500);

@@ -62,17 +62,17 @@ class Network {
 }
 
 interface Fixtures {
-  /** Which mock world: see mock/seed. */
+  /** The mock world's name: see mock/seed. */
   world: string;
   network: Network;
   page: Page;
-  /** Changes the world: see mock/control.ts. */
+  /** Injects a fault or a change into the mock: see mock/control.ts. */
   bend(body: Record<string, unknown>): Promise<void>;
   /** Opens a page of the console as a signed-in administrator. */
   enter(path: string): Promise<void>;
 }
 
-/** Each test has its own world, logs no error, and keeps to the API's document. */
+/** Each test gets its own world, and fails on a logged error or an OpenAPI violation. */
 export const test = base.extend<Fixtures>({
   world: "usual",
 

@@ -138,7 +138,7 @@ export function isDisabled(element: HTMLElement): boolean {
   return element.closest("[disabled], [aria-disabled=true]") !== null;
 }
 
-/** What a failure says about the result of a query. */
+/** Summarizes a query's result for a failure message. */
 export function summaryOf(found: HTMLElement[]): string {
   return found.length === 0
     ? `none. The page ends with: ${document.body.textContent.slice(-1000)}`

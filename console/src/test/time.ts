@@ -1,7 +1,7 @@
 import { setImmediate } from "node:timers/promises";
 import { vi } from "vitest";
 
-/** Shorter than every state that a timer of the console or of the mock ends. */
+/** Shorter than any timer of the console or the mock, so that no state is skipped. */
 const STEP_MILLIS = 100;
 const BOUND_MILLIS = 15_000;
 

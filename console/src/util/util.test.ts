@@ -22,7 +22,7 @@ describe("amounts", () => {
     expect(percent(1.7)).toBe("100 %");
   });
 
-  it("are read as people write them", () => {
+  it("are parsed from human-readable text", () => {
     expect(["50", "50 GB", "1.5TB", "1,5 tb", "200MB"].map(parseBytes)).toEqual([
       50e9, 50e9, 1.5e12, 1.5e12, 200e6,
     ]);
@@ -35,14 +35,14 @@ describe("amounts", () => {
 describe("times", () => {
   const now = Date.parse("2026-05-04T12:00:00Z");
 
-  it("are told in one unit", () => {
+  it("are formatted in one unit", () => {
     expect(relative("2026-05-04T11:59:57Z", now)).toBe("just now");
     expect(relative("2026-05-04T11:56:00Z", now)).toBe("4 min ago");
     expect(relative("2026-05-07T13:00:00Z", now)).toBe("in 3 days");
     expect([45, 3600, 100_000, 200_000].map(span)).toEqual(["45 s", "1 h", "27 h", "2 days"]);
   });
 
-  it("go through a date field and back to the same day", () => {
+  it("survive a round trip through a date field", () => {
     const end = fromDateField("2026-05-09");
     expect(toDateField(end)).toBe("2026-05-09");
     expect([fromDateField(""), fromDateField("9 May")]).toEqual([undefined, undefined]);
@@ -50,7 +50,7 @@ describe("times", () => {
   });
 });
 
-it("words of the API become words for people, known or not", () => {
+it("API values are formatted for display, including unknown ones", () => {
   expect(["leastLoaded", "AwaitingCode", "Ready", "somethingNew"].map(sentence)).toEqual([
     "Least loaded",
     "Awaiting code",

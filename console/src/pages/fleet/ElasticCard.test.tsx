@@ -1,6 +1,6 @@
 import { type Page, choose, dialogOf, expect, test } from "~/test/harness";
 
-test("an elastic cluster has a network, a bastion and a measure of its own", async ({
+test("an elastic cluster is created with a network, a bastion and a scaling metric", async ({
   page,
   enter,
 }) => {
@@ -42,7 +42,7 @@ test("rebalancing can be turned off", async ({ page, enter }) => {
   await expect(rebalance).toHaveAttribute("aria-checked", "false");
 });
 
-test("an elastic cluster has as many instances as it is told to", async ({ page, enter }) => {
+test("an elastic cluster's size settings are validated and applied", async ({ page, enter }) => {
   await enter("/");
   const shop = page.getByRole("article").filter({ hasText: "shop" });
   await open(page, "Scaling…");
@@ -63,7 +63,7 @@ test("an elastic cluster has as many instances as it is told to", async ({ page,
   await expect(shop).toContainText("7Fixed");
 });
 
-test("one sees what a load would do before anything is changed", async ({ page, enter }) => {
+test("a load can be simulated before saving", async ({ page, enter }) => {
   await enter("/");
   await open(page, "Scaling…");
   await dialogOf(page).getByText("Try a load", { exact: true }).click();
@@ -97,7 +97,7 @@ test("the settings of a load balancer are saved", async ({ page, enter }) => {
   await expect(page.getByLabel("Trusted proxies")).toHaveValue("192.0.2.0/24\n2001:db8::/32");
 });
 
-test("an elastic cluster is reached under a domain", async ({ page, enter }) => {
+test("an elastic cluster's domains are removed and added", async ({ page, enter }) => {
   await enter("/");
   await open(page, "Domains…");
   const add = page.getByRole("button", { name: "Add domain" });

@@ -1,6 +1,6 @@
 import { dialogOf, expect, test } from "~/test/harness";
 
-test("a held clock offers to set cluster time, and says what that does", async ({
+test("a held clock offers to set cluster time and shows the effect", async ({
   page,
   enter,
   bend,

@@ -25,7 +25,7 @@ function operation(id: string, state: Operation["status"]["state"], createdAt: s
 }
 
 describe("what needs attention", () => {
-  it("is nothing while all is well", () => {
+  it("is empty for a healthy cluster", () => {
     const voters = ["a", "b", "c"].map((n) => node(n, { voter: true }));
     const well = { ...route("r"), status: { inbounds: 1, live: 1 } };
     expect(concernsOf({ ...none, nodes: voters, routes: [well] }, now)).toEqual([]);
@@ -60,7 +60,7 @@ describe("what needs attention", () => {
     expect(titles([operation("3", "Failed", "2026-05-01T11:00:00Z")])).toEqual([]);
   });
 
-  it("names a machine that waits to be let in, until somebody has decided", () => {
+  it("lists a machine that waits for approval until it is decided", () => {
     const asked = (decision: "waiting" | "approved" | "rejected") =>
       concernsOf(
         { ...none, strings: [joinString("j", { requests: [joinRequest("par-9", { decision })] })] },
@@ -78,7 +78,7 @@ describe("what needs attention", () => {
     expect([...asked("approved"), ...asked("rejected")]).toEqual([]);
   });
 
-  it("says that fewer than three masters survive nothing", () => {
+  it("warns about a cluster with a single master", () => {
     const [only] = concernsOf({ ...none, nodes: [node("m", { voter: true })] }, now);
     expect(only?.title).toBe("There is one master");
   });

@@ -16,7 +16,7 @@ it("the number of instances is drawn from the oldest decision to now", () => {
   expect(area).toBe(`${line}V100H0Z`);
 });
 
-it("a decision of this moment is within the frame", () => {
+it("a decision newer than the browser's clock stays inside the chart", () => {
   const { points } = stepsOf([decision(-1, 1, 2)], now, 2);
   expect(points[0]?.x).toBe(100);
 });

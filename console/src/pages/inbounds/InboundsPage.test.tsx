@@ -9,12 +9,15 @@ test("a taken port is refused beside its field", async ({ page, enter }) => {
   await expect(page.getByLabel("Port")).toHaveAccessibleDescription(/Choose another port/);
 });
 
-test("an inbound that fails its probes says so", async ({ page, enter }) => {
+test("an inbound that fails its probes is shown as unreachable", async ({ page, enter }) => {
   await enter("/clusters/self/inbounds");
   await expect(row(page, "Warsaw")).toContainText("Unreachable from your servers");
 });
 
-test("deleting the last inbound of a route is foretold", async ({ page, enter }) => {
+test("deleting a route's last inbound warns that the route becomes empty", async ({
+  page,
+  enter,
+}) => {
   await enter("/clusters/self/inbounds");
   await page.getByRole("button", { name: "Actions for London" }).click();
   await page.getByRole("menuitem", { name: "Delete…" }).click();

@@ -7,7 +7,11 @@ async function act(page: Page, instance: string, entry: string): Promise<void> {
   await page.getByRole("menuitem", { name: entry }).click();
 }
 
-test("a disk image makes a virtual machine of a custom size", async ({ page, enter, network }) => {
+test("a virtual machine of a custom size is created from a disk image", async ({
+  page,
+  enter,
+  network,
+}) => {
   await enter(`${LIST}?dialog=new-instance`);
   await page.getByLabel("Name").fill("mail");
   await choose(page, "Image", "debian-12");

@@ -1,6 +1,6 @@
 import { choose, dialogOf, expect, test } from "~/test/harness";
 
-test("a keypair and a network are made, and an instance gets both", async ({ page, enter }) => {
+test("a keypair and a network are created, and an instance gets both", async ({ page, enter }) => {
   await enter("/settings/instances");
   const keypairs = page.getByRole("table", { name: "Keypairs" });
   await page.getByRole("button", { name: "New keypair" }).click();
@@ -52,7 +52,10 @@ test("an image is downloaded from a URL with its checksum", async ({ page, enter
   await expect(page.getByRole("table", { name: "Images" })).toContainText("trixie");
 });
 
-test("an image and a flavor are got, and an instance is made of them", async ({ page, enter }) => {
+test("an image is pulled, a flavor is created, and an instance uses both", async ({
+  page,
+  enter,
+}) => {
   await enter("/settings/instances");
   await page.getByRole("button", { name: "Get an image" }).click();
   await page.getByLabel("Name").fill("nginx");

@@ -9,7 +9,7 @@ test("sizes are binary, and empty ones are left to the server", () => {
   expect(requestOf({ diskBytes: "20" }).body).toEqual({ diskBytes: 20 * 2 ** 30 });
 });
 
-test("text that is no value is reported for its field", () => {
+test("invalid text is reported for its field", () => {
   const { errors } = requestOf({ cpuMillis: "-1", memoryBytes: "0", ports: "80", bootOrder: "x" });
   expect(Object.keys(errors)).toEqual(["cpuMillis", "memoryBytes", "ports", "bootOrder"]);
 });

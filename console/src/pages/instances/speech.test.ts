@@ -9,7 +9,7 @@ function bytes(...all: number[]): string {
   return btoa(String.fromCharCode(...all));
 }
 
-test("a letter may come in two pieces", () => {
+test("a multi-byte character may be split across events", () => {
   const speech = new Speech();
   speech.feed(event("output", { data: bytes(0xc3) }));
   speech.feed(event("errors", { data: bytes(0xa9, 0x21) }));
@@ -17,7 +17,7 @@ test("a letter may come in two pieces", () => {
   expect(speech.end).toBeUndefined();
 });
 
-test("colours are no text, and its end is told", () => {
+test("escape sequences are stripped, and the reason for the end is kept", () => {
   const speech = new Speech();
   speech.feed(event("output", { data: btoa("\u001b[31mred\u001b[0m\r\n") }));
   speech.feed(event("failure", { why: "Its worker is gone." }));

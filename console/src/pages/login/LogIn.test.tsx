@@ -8,10 +8,10 @@ test("the page asked for opens after logging in", async ({ page }) => {
   await expect(page.getByRole("button", { name: "chen.wei", exact: true })).toBeVisible();
 });
 
-describe("a first password", () => {
+describe("an initial password", () => {
   test.override({ world: "first" });
 
-  test("must be changed before all else", async ({ page }) => {
+  test("must be changed before the console opens", async ({ page }) => {
     await page.goto("/");
     await page.getByLabel("Password").fill("partridge-42");
     await page.keyboard.press("Enter");

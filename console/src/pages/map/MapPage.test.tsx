@@ -14,7 +14,7 @@ test("a standby becomes the active master", async ({ page, enter }) => {
   await expect(card).toContainText("Active master");
 });
 
-test("removing a server shows what goes first", async ({ page, enter }) => {
+test("removing a server first shows its effects", async ({ page, enter }) => {
   await enter("/clusters/self");
   await page.getByRole("button", { name: "lon-1", exact: true }).click();
   await page.getByRole("button", { name: "Remove…" }).click();

@@ -3,7 +3,7 @@ import { type Page, dialogOf, expect, test } from "~/test/harness";
 const open = (page: Page, name: string) =>
   page.getByRole("button", { name, exact: true }).first().click();
 
-test("the management moves to a worker when the code is given", async ({ page, enter }) => {
+test("a master swap to a worker runs once the code is entered", async ({ page, enter }) => {
   await enter("/clusters/self?view=list");
   await open(page, "par-1");
   await page.getByRole("button", { name: "Make this the master…" }).click();
@@ -31,7 +31,10 @@ test("a worker is added to the masters and made a worker again", async ({ page, 
   await expect(page.getByText("par-1 becomes a worker").first()).toBeVisible();
 });
 
-test("no master goes unnoticed where the cluster survives less", async ({ page, enter }) => {
+test("demoting a master needs confirmation if it lowers fault tolerance", async ({
+  page,
+  enter,
+}) => {
   await enter("/clusters/self?view=list");
   await open(page, "ams-1");
   await page.getByRole("button", { name: "Make it a worker…" }).click();

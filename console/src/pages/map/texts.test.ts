@@ -23,6 +23,6 @@ it.each([
   [{ mayLose: 0 }, "may lose none"],
   [{ mayLose: 0, voters: 1, needed: 1 }, "the only one"],
   [{ ok: false }, "no quorum"],
-])("says of a quorum %o: %s", (quorum, text) => {
+])("summarizes the quorum %o as: %s", (quorum, text) => {
   expect(quorumText(masters(quorum))).toBe(text);
 });

@@ -17,7 +17,7 @@ test("a route is created, renamed and deleted", async ({ page, enter }) => {
   await expect(row(page, "Far East")).toHaveCount(0);
 });
 
-test("an edit of what another has changed is not lost, nor is the other's", async ({
+test("a conflicting edit can be saved without losing the other change", async ({
   page,
   enter,
   bend,

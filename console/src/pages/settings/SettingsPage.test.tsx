@@ -1,6 +1,6 @@
 import { dialogOf, expect, test } from "~/test/harness";
 
-test("an administrator is added with a password that is made, then removed", async ({
+test("an administrator is added with a generated password, then removed", async ({
   page,
   enter,
 }) => {
@@ -20,7 +20,7 @@ test("an administrator is added with a password that is made, then removed", asy
   );
 });
 
-test("the own password is changed, and a wrong old one refused beside its field", async ({
+test("the password is changed, and a wrong current one is refused beside its field", async ({
   page,
   enter,
 }) => {
@@ -44,7 +44,7 @@ test("the cluster's name changes everywhere at once", async ({ page, enter }) =>
   await expect(page.getByRole("heading", { name: "cassiopeia", exact: true })).toBeVisible();
 });
 
-test("a backup is made now and is the last one then", async ({ page, enter }) => {
+test("a backup started by hand is added to the list", async ({ page, enter }) => {
   await enter("/settings/cluster");
   const kept = page.getByText(/, the newest of 2.4 MB/);
   await expect(kept).toHaveText(/^3,/);
@@ -53,7 +53,7 @@ test("a backup is made now and is the last one then", async ({ page, enter }) =>
   await expect(kept).toHaveText(/^4,/);
 });
 
-test("mail is set up and tried", async ({ page, enter }) => {
+test("mail is set up and tested", async ({ page, enter }) => {
   await enter("/settings/alerts");
   const send = page.getByRole("button", { name: "Send a test message" });
   await expect(send).toHaveAttribute("aria-disabled", "true");
@@ -68,7 +68,7 @@ test("mail is set up and tried", async ({ page, enter }) => {
   await expect(send).toHaveAttribute("aria-disabled", "true");
 });
 
-test("events are sent to an address, whose secret is shown once", async ({ page, enter }) => {
+test("a webhook is set up, and its secret is shown once", async ({ page, enter }) => {
   await enter("/settings/alerts");
   const send = page.getByRole("button", { name: "Send a test event" });
   await expect(send).toHaveAttribute("aria-disabled", "true");
@@ -87,7 +87,7 @@ test("events are sent to an address, whose secret is shown once", async ({ page,
   await expect(send).toHaveAttribute("aria-disabled", "true");
 });
 
-test("the audit says who did what", async ({ page, enter }) => {
+test("the audit log shows who did what", async ({ page, enter }) => {
   await enter("/settings/audit");
   await expect(page.getByRole("row").filter({ hasText: "user yara.nassar" })).toContainText(
     "Token billing",

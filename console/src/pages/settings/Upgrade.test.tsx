@@ -16,7 +16,7 @@ test("an upgrade starts with the planned version and blocks a second one", async
   );
 });
 
-test("a plan with an obstacle cannot start", async ({ page, enter }) => {
+test("a refused plan cannot start", async ({ page, enter }) => {
   await enter("/settings/upgrade");
   await page.getByRole("button", { name: "Plan a rollback" }).click();
   await expect(page.getByRole("button", { name: "Start", exact: true })).toHaveAttribute(

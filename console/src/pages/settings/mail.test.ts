@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { bodyOf, fieldsOf } from "./mail";
 
 describe("the form for mail", () => {
-  it("sends back what it shows, and no password unless one is given", () => {
+  it("round-trips the settings, and sends a password only if one is entered", () => {
     const mail = {
       server: "smtp.example.org",
       port: 587,
@@ -15,7 +15,7 @@ describe("the form for mail", () => {
     expect(bodyOf({ ...fieldsOf(mail), password: " x " })).toEqual({ ...mail, password: " x " });
   });
 
-  it("leaves out what is empty and splits recipients however they are written", () => {
+  it("omits empty fields and splits recipients at any separator", () => {
     const to = " anna@example.org;\nben@example.org , ";
     expect(bodyOf({ ...fieldsOf(undefined), server: " mail ", to })).toEqual({
       server: "mail",

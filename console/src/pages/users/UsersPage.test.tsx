@@ -3,7 +3,7 @@ import { dialogOf, expect, row, test } from "~/test/harness";
 
 const PAGE = "/clusters/self/users";
 
-test("refusals stand beside their fields", async ({ page, enter }) => {
+test("errors are shown beside their fields", async ({ page, enter }) => {
   await enter(`${PAGE}?dialog=new-user`);
   await page.getByLabel("Name").fill("chen.wei");
   await page.getByLabel("Data limit", { exact: true }).fill("plenty");
@@ -55,11 +55,7 @@ test("revoking gives another link", async ({ page, enter }) => {
   await expect(link).not.toHaveText(before);
 });
 
-test("many users are changed at once, and what was refused is told", async ({
-  page,
-  enter,
-  bend,
-}) => {
+test("a bulk change applies to many users and reports failures", async ({ page, enter, bend }) => {
   await enter(`${PAGE}?state=expired`);
   await page.getByLabel("Select all").click();
   await expect(page.getByText("2 users chosen")).toBeVisible();
@@ -85,13 +81,10 @@ describe("a cluster without users", () => {
   });
 });
 
-describe("more users than a page can follow", () => {
+describe("more users than are streamed", () => {
   test.override({ world: "large" });
 
-  test("come page by page, are sought by the server, and are changed like any", async ({
-    page,
-    enter,
-  }) => {
+  test("are paged, searched on the server, and editable", async ({ page, enter }) => {
     await enter(PAGE);
     await expect(page.getByText("2,400 users, by name.")).toBeVisible();
     await expect(page.getByRole("row")).toHaveCount(101);

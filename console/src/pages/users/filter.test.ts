@@ -26,7 +26,7 @@ function user(name: string, fields: Partial<User> = {}): User {
 }
 
 describe("searching users", () => {
-  it("wants every word, in name, note or id", () => {
+  it("requires every word in the name, note or id", () => {
     const anna = user("anna.berg", { note: "Paid by invoice" });
     expect([matches(anna, "anna"), matches(anna, "ANNA invoice"), matches(anna, "anna x")]).toEqual(
       [true, true, false],
@@ -35,7 +35,7 @@ describe("searching users", () => {
     expect(matches(anna, "id-anna")).toBe(true);
   });
 
-  it("counts by state and who is online", () => {
+  it("counts users by state and online status", () => {
     const users = [
       user("a", { online: 2 }),
       user("b", { status: { state: "limited", since: "" } }),
@@ -53,13 +53,13 @@ describe("searching users", () => {
   });
 });
 
-it("the order goes into the address line and comes back", () => {
+it("the sort order survives a round trip through the URL", () => {
   expect(parseSort("usedBytes.desc")).toEqual({ id: "usedBytes", desc: true });
   expect(sortText({ id: "usedBytes", desc: true })).toBe("usedBytes.desc");
   expect(sortText(parseSort("drop table"))).toBeNull();
 });
 
-it("without a limit there is no share of it", () => {
+it("a user without a limit has no used share", () => {
   expect(usedShare(user("a", { usedBytes: 5 }))).toBeNull();
   expect(usedShare(user("a", { usedBytes: 5, dataLimitBytes: 10 }))).toBe(0.5);
 });

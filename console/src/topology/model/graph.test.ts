@@ -23,21 +23,21 @@ const topology = topologyOf(nodes, inbounds, [
 ]);
 
 describe("the topology", () => {
-  it("shows a node that is both among masters and workers", () => {
+  it("lists a node with both roles among masters and workers", () => {
     expect(topology.masters.map((n) => n.name)).toEqual(["m", "both"]);
     expect(topology.workers.map((w) => w.node.name)).toEqual(["both", "w"]);
   });
 
-  it("counts what lives in a route", () => {
+  it("counts a route's total and live inbounds", () => {
     const [, r1] = topology.routes;
     expect([r1?.inbounds.length, r1?.live]).toEqual([2, 1]);
   });
 
-  it("finds inbounds in no route, and in one that is gone", () => {
+  it("finds inbounds without a route or with a deleted one", () => {
     expect(topology.loose.map((i) => i.id)).toEqual(["c", "d"]);
   });
 
-  it("colours routes by age, so that a new one changes no other's", () => {
+  it("colours routes by age, so that colours stay stable", () => {
     const more = topologyOf(nodes, inbounds, [
       route("a-new", "2026-03-01"),
       route("r2", "2026-02-01"),
@@ -50,14 +50,14 @@ describe("the topology", () => {
 });
 
 describe("the lines", () => {
-  it("lead each routed inbound to its route, and say whether users go there", () => {
+  it("connect each routed inbound to its route and show whether it is live", () => {
     expect(linesOf(topology).map((l) => [l.inbound, l.route, l.live])).toEqual([
       ["a", "r1", true],
       ["b", "r1", false],
     ]);
   });
 
-  it("stand out for what is chosen", () => {
+  it("are highlighted for the selected item", () => {
     const [line] = linesOf(topology);
     const on = (kind: "node" | "inbound" | "route", id: string) =>
       line !== undefined && belongs(line, { kind, id });
@@ -69,12 +69,12 @@ describe("the lines", () => {
     ]);
   });
 
-  it("grow in steps", () => {
+  it("get thicker in steps", () => {
     expect([0, 1, 24, 25, 100, 5000].map(thickness)).toEqual([1.25, 1.75, 1.75, 2.5, 3.25, 3.25]);
   });
 });
 
-it("reads a choice from the address line and nothing else", () => {
+it("parses only valid selections from the URL", () => {
   expect(parseChoice("inbound/0198-a")).toEqual({ kind: "inbound", id: "0198-a" });
   expect([
     parseChoice(null),

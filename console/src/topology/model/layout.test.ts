@@ -25,7 +25,7 @@ function overlap(a: Box, b: Box): boolean {
 }
 
 describe("the layout", () => {
-  it.each([0, 1, 6, 23, 100, 400])("never lays one card over another (%i workers)", (workers) => {
+  it.each([0, 1, 6, 23, 100, 400])("never overlaps cards (%i workers)", (workers) => {
     const l = layoutFor(clusterOf(workers), canvas);
     const boxes = [...l.masters.values(), ...l.workers.values(), ...l.routes.values(), l.loose];
     const hits = boxes.flatMap((a, i) => boxes.slice(i + 1).filter((b) => overlap(a, b)));
@@ -33,7 +33,7 @@ describe("the layout", () => {
     expect(boxes.every((b) => b.x + b.width <= l.width && b.y + b.height <= l.height)).toBe(true);
   });
 
-  it.each([8, 23, 100])("leads no line through a card (%i workers)", (workers) => {
+  it.each([8, 23, 100])("draws no line through a card (%i workers)", (workers) => {
     const l = layoutFor(clusterOf(workers), canvas);
     const boxes = [...l.workers.values()];
     expect(l.columns).toBeGreaterThan(1);
@@ -50,7 +50,7 @@ describe("the layout", () => {
     expect(zoomOf(l, canvas)).toBeGreaterThan(0.9);
   });
 
-  it("takes more columns for more workers", () => {
+  it("uses more columns for more workers", () => {
     const l = layoutFor(clusterOf(100), canvas);
     expect(new Set([...l.workers.values()].map((b) => b.x)).size).toBeGreaterThan(3);
   });
@@ -62,7 +62,7 @@ describe("the layout", () => {
     expect(wide.width).toBeLessThanOrEqual(1500);
   });
 
-  it("stands a route beside its inbounds and an empty one below the others", () => {
+  it("places a route beside its inbounds and an empty one below the others", () => {
     const topology = clusterOf(6, 1, 2);
     const l = layoutFor(topology, canvas);
     const empty = l.routes.get("r2");

@@ -5,7 +5,7 @@ import { masterState } from "./nodeState";
 const node = (over: Partial<Node>): Node =>
   ({ roles: ["master"], voter: true, active: false, status: { state: "Ready" }, ...over }) as Node;
 
-describe("what a master's card says", () => {
+describe("a master's state label", () => {
   it("never calls a witness the active master, even while it hands over", () => {
     expect(masterState(node({ roles: ["witness"], active: true }), false).word).toBe("Witness");
     expect(masterState(node({ roles: ["witness"], voter: false }), false).word).toBe(
@@ -14,7 +14,7 @@ describe("what a master's card says", () => {
     expect(masterState(node({ active: true }), false).word).toBe("Active master");
   });
 
-  it("calls nobody active or standby without quorum", () => {
+  it("is unknown without quorum", () => {
     expect(masterState(node({ active: true }), true).word).toBe("Unknown");
   });
 });

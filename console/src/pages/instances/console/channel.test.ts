@@ -3,7 +3,7 @@ import { ConsoleChannel, type Ending } from "./channel";
 
 afterEach(() => void vi.unstubAllGlobals());
 
-/** A channel to a master whose events and answers the test decides. */
+/** A channel to a fake master whose events and responses the test controls. */
 async function opened() {
   const { readable, writable } = new TransformStream<Uint8Array, Uint8Array>();
   const writer = writable.getWriter();
@@ -31,7 +31,7 @@ async function opened() {
   return { inputs, endings, emit, type };
 }
 
-test("input waits for the request before it, and none follows a lost one", async () => {
+test("input is sent in order and stops after a lost request", async () => {
   const { inputs, endings, type } = await opened();
   ["a", "b", "c"].forEach(type);
   expect(inputs.map(({ text }) => text)).toEqual(["a"]);
