@@ -1,6 +1,6 @@
 import type { Row, World } from "./world.ts";
 
-/** Thrown by a handler: becomes problem+json. */
+/** An error that a handler throws; it is sent as problem+json. */
 export class Refusal extends Error {
   constructor(
     readonly status: number,

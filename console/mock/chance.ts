@@ -1,4 +1,4 @@
-/** A small seeded generator (mulberry32), so that every mock world of a name is the same. */
+/** A seeded random generator (mulberry32), so that worlds with the same name are identical. */
 export type Chance = () => number;
 
 export function chanceOf(seed: string): Chance {

@@ -16,7 +16,7 @@ interface Document {
   components: { schemas: Record<string, Schema> };
 }
 
-// The API's own document. The mock keeps to it, so that what works here works there.
+// The real API's OpenAPI document, against which the mock is checked.
 const document = JSON.parse(
   readFileSync(new URL("../docs/openapi.json", projectUrl()), "utf8"),
 ) as Document;
@@ -32,7 +32,7 @@ const PATTERNS = Object.keys(document.paths)
   }))
   .toSorted((a, b) => a.templates - b.templates);
 
-/** Refuses a body as the API does: unknown fields, wrong types, missing ones. */
+/** Validates a request body as the API does: unknown fields, wrong types, missing fields. */
 export function checkRequest(method: string, path: string, body: unknown, given: boolean): void {
   const schema = operationAt(method, path)?.requestBody?.content?.["application/json"]?.schema;
   if (schema === undefined || !given) {
@@ -44,7 +44,7 @@ export function checkRequest(method: string, path: string, body: unknown, given:
   }
 }
 
-/** Fails loudly where the mock answers with what the API never would. */
+/** Throws if a response of the mock does not match the OpenAPI document. */
 export function checkAnswer(method: string, path: string, status: number, body: unknown): void {
   const operation = operationAt(method, path);
   if (operation === undefined) {
@@ -56,7 +56,7 @@ export function checkAnswer(method: string, path: string, status: number, body: 
   }
 }
 
-/** What is wrong with what a stream tells. */
+/** Returns the schema violations of a stream event. */
 export function checkEvent(name: string, value: unknown): string[] {
   const schema = document.components.schemas[name];
   const wrong =
@@ -66,13 +66,13 @@ export function checkEvent(name: string, value: unknown): string[] {
   return wrong.map((each) => `${name}: ${each}`);
 }
 
-/** What the document says of the console's paths; for its test. */
+/** Whether the OpenAPI document has this operation. */
 export function documented(method: string, path: string): boolean {
   return operationAt(method, path) !== undefined;
 }
 
 function operationAt(method: string, path: string): OperationDoc | undefined {
-  // What lies below a cluster's own path is documented once, below its alias.
+  // Paths below a cluster are documented only once, under the alias `self`.
   const alias = path.replace(/^\/v1\/clusters\/(?!self\/)[^/]+\/[^/]+\//, "/v1/clusters/self/");
   const found = [path, alias].flatMap((each) => PATTERNS.filter((p) => p.pattern.test(each)))[0];
   return found && document.paths[found.path]?.[method.toLowerCase()];
@@ -84,7 +84,7 @@ function report(what: string, wrong: readonly string[]): void {
   }
 }
 
-/** Where the console is, whether its configuration is bundled or not. */
+/** The console's directory. Also works when the Vite configuration is bundled. */
 function projectUrl(): URL {
   return new URL(`file://${process.cwd()}/`);
 }

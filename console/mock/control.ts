@@ -2,12 +2,11 @@ import { holdClock } from "./handlers/time.ts";
 import type { Fault, World } from "./world.ts";
 
 /**
- * What a test asks of the mock with `POST /mock`: `{fault}` refuses the next requests that fit,
- * `{stale: seconds|null}` takes the quorum away, `{noStreams}` refuses and cuts event streams,
- * `{cut: true}` cuts them once, `{frozen}` stops the figures, `{lose: name}` loses a node,
- * `{clockHeld}` puts cluster time a year ahead,
- * `{paused}` holds back delayed steps such as the stages of an operation,
- * `{rename: [kind, name, next]}` changes a row behind the reader's back.
+ * Applies a test's `POST /mock`. `{fault}` refuses the next matching requests, `{stale:
+ * seconds|null}` removes the quorum, `{noStreams}` refuses and closes event streams, `{cut: true}`
+ * closes them once, `{frozen}` freezes the metrics, `{lose: name}` marks a node lost, `{clockHeld}`
+ * puts cluster time a year ahead, `{paused}` holds back delayed steps such as the stages of an
+ * operation, `{rename: [kind, name, next]}` renames a resource as another client would.
  */
 export function control(world: World, body: Record<string, unknown>): void {
   if (body["fault"] !== undefined) {

@@ -2,7 +2,7 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Plugin } from "vite";
 import { answer } from "./server.ts";
 
-// What the real server sends with the console: nothing inline, nothing from elsewhere.
+// The real server's Content-Security-Policy: no inline code and no other origins.
 const POLICY = "default-src 'self'; frame-ancestors 'none'; base-uri 'none'; form-action 'self'";
 
 /** Serves the mock API beside the console, in development and in `vite preview`. */

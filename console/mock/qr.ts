@@ -1,6 +1,6 @@
 import { chanceOf } from "./chance.ts";
 
-/** A picture that looks like a QR code; the real API answers a real one. */
+/** An image that only looks like a QR code. */
 export function qr(text: string): string {
   const size = 37;
   const chance = chanceOf(text);

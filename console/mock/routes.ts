@@ -23,7 +23,7 @@ import * as work from "./handlers/work.ts";
 
 const SELF = "/v1/clusters/self";
 
-/** Method, path with `*` for one part, handler. */
+/** Method, path (`*` matches one segment) and handler. */
 const TABLE: readonly [string, string, Handler][] = [
   ["GET", "/v1/clusters", cluster.clusters],
   ["POST", "/v1/clusters", fleet.addCluster],
@@ -141,7 +141,7 @@ const TABLE: readonly [string, string, Handler][] = [
   ["GET", `${SELF}/firewall/nodes`, firewall.nodes],
   ["GET", `${SELF}/events`, work.listEvents],
   ["DELETE", SELF, fleet.deleteSelf],
-  // After what is below this cluster, whose path looks the same.
+  // These come last because they also match the paths below `self`.
   ["PATCH", "/v1/clusters/*/*", elastic.changeCluster],
   ["DELETE", "/v1/clusters/*/*", fleet.letGo],
   ["POST", "/v1/clusters/*/*:simulate", elastic.simulate],

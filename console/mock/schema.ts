@@ -1,4 +1,4 @@
-/** As much of JSON Schema as the API's document uses. */
+/** The subset of JSON Schema that the OpenAPI document uses. */
 export interface Schema {
   $ref?: string;
   type?: string | string[];
@@ -12,7 +12,7 @@ export interface Schema {
 
 type Named = Readonly<Record<string, Schema>>;
 
-/** What is wrong with a value, in words; empty when it fits. */
+/** Validates a value and returns the violations; empty if it is valid. */
 export function misfits(schema: Schema, value: unknown, named: Named, at = "it"): string[] {
   if (schema.$ref !== undefined) {
     const target = named[schema.$ref.split("/").at(-1) ?? ""];

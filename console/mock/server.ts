@@ -13,7 +13,7 @@ import type { World } from "./world.ts";
 const SELF = "/v1/clusters/self";
 const worlds = new Map<string, World>();
 
-/** Answers what belongs to the API; false leaves the request to others. */
+/** Handles an API request. Returns false for other paths. */
 export async function answer(req: Incoming, res: Outgoing): Promise<boolean> {
   const url = new URL(req.url ?? "/", "http://mock");
   if (!url.pathname.startsWith("/v1/") && url.pathname !== "/mock") {
@@ -58,7 +58,7 @@ function handle(
     return reply(res, world, answered);
   }
   if (url.pathname === `${SELF}/watch`) {
-    // The figures of a linked cluster come through this console, too.
+    // A linked cluster's event stream is served here too.
     if (world.bends.noStreams) {
       throw new Refusal(503, "unavailable", "Expected a quorum of masters, but too few answer.");
     }
@@ -97,7 +97,7 @@ function call(
   return answered;
 }
 
-/** The same request id gets the same answer and is applied once. */
+/** A repeated request id gets the same response and is applied once. */
 function once(world: World, req: Incoming, run: () => Reply): Reply {
   const id = req.headers["request-id"];
   if (typeof id !== "string") {
@@ -163,7 +163,7 @@ function refused(error: unknown): Reply {
   return { status: 500, body: { code: "internal", status: 500, detail: String(error) } };
 }
 
-/** The world that a path is about: below a linked cluster another one, which is asked as itself. */
+/** Returns the world that a path addresses. Each linked cluster has its own. */
 function aboutOf(world: World, url: URL): World {
   const match = /^\/v1\/clusters\/linked\/([^/]+)(\/.+)$/.exec(url.pathname);
   const [, id = "", rest = ""] = match ?? [];

@@ -1,4 +1,4 @@
-/** Fields that begin with "_" are the mock's own. */
+/** Serializes a body without the mock's internal fields, which begin with "_". */
 export function textOf(body: unknown): string {
   const own = (name: string, value: unknown) => (name.startsWith("_") ? undefined : value);
   return JSON.stringify(body, own) ?? "";

@@ -12,7 +12,7 @@ interface Live {
 
 const MOST_SAMPLES = 2000;
 
-/** A minute and a half at once, so that a fresh world has lines to show. */
+/** Generates 90 seconds of metrics, so that a new world has sparklines. */
 export function warm(world: World): void {
   const end = world.now().getTime();
   for (let second = 90; second > 0; second -= 1) {
@@ -20,7 +20,7 @@ export function warm(world: World): void {
   }
 }
 
-/** Lets the figures of every node wander by a second's worth, and tells them. */
+/** Advances every node's metrics by one second of a random walk, and publishes them. */
 export function tick(world: World, at: Date): void {
   for (const node of world.rows("nodes")) {
     const live = node["live"] as Live | null;
@@ -37,7 +37,7 @@ export function tick(world: World, at: Date): void {
 function step(world: World, node: Row, live: Live, at: Date): void {
   const wander = (value: number, by: number) => value * (1 + (world.chance() - 0.5) * by);
   const base = (node["_base"] as Live | undefined) ?? live;
-  // Pulled back to where it began, so that hours of wandering stay believable.
+  // Values are pulled towards their baseline, so that they stay plausible for hours.
   const drift = (
     name: "rxBytesPerSecond" | "txBytesPerSecond" | "cpu" | "memoryUsedBytes",
     by: number,

@@ -1,6 +1,6 @@
 import type { Row, World } from "./world.ts";
 
-/** What the API calls the shape of each kind. */
+/** The OpenAPI schema name of each kind. */
 export const SCHEMAS: Readonly<Record<string, string>> = {
   clusters: "Cluster",
   nodes: "Node",
@@ -25,7 +25,7 @@ export const SCHEMAS: Readonly<Record<string, string>> = {
   "join-strings": "JoinString",
 };
 
-/** A row as the API answers it: with what is counted and looked up. */
+/** A row as the API returns it, with its computed fields. */
 export function view(world: World, kind: string, row: Row): Row {
   switch (kind) {
     case "clusters":

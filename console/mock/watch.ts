@@ -4,7 +4,7 @@ import { shownOf } from "./shown.ts";
 import { SCHEMAS, view } from "./views.ts";
 import type { Change, World } from "./world.ts";
 
-/** One event stream over several kinds: everything that is there, `synced`, then what changes. */
+/** Streams several kinds: a snapshot, then `synced`, then changes. */
 export function watch(world: World, kinds: string[], req: Incoming, res: Outgoing): void {
   const stale = world.bends.staleSeconds;
   res.writeHead(200, {
@@ -14,7 +14,7 @@ export function watch(world: World, kinds: string[], req: Incoming, res: Outgoin
   });
   const send = (event: string, data: unknown, id?: number) =>
     res.write(frame(world, event, data, id));
-  // The mock keeps no history: who has missed something begins again.
+  // The mock keeps no history, so a client that has missed events must resync.
   const seen = req.headers["last-event-id"];
   if (seen !== undefined && seen !== String(world.revision)) {
     send("resync", {});

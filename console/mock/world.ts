@@ -18,27 +18,27 @@ export interface Change {
 
 export interface Fault {
   method: string;
-  /** The start of the path. */
+  /** A path prefix. */
   path: string;
   status: number;
   problem: Record<string, unknown>;
   times: number;
 }
 
-/** What a test may bend. */
+/** The faults and switches that a test can set. */
 export interface Bends {
   faults: Fault[];
-  /** Answers say that they are so old: no quorum. Writes are refused. */
+  /** If set, there is no quorum: reads are marked this stale, and writes are refused. */
   staleSeconds: number | null;
-  /** Event streams are refused and cut. */
+  /** Event streams are refused, and open ones are closed. */
   noStreams: boolean;
-  /** Figures stand still, for pictures. */
+  /** Metrics do not change, for screenshots. */
   frozen: boolean;
   /** Delayed steps wait, so a state such as Pending lasts until a test has seen it. */
   paused: boolean;
 }
 
-/** One whole cluster in memory: rows by kind, a revision, listeners. */
+/** A cluster in memory: rows by kind, a revision and listeners. */
 export class World {
   readonly kinds = new Map<string, Map<string, Row>>();
   readonly chance: Chance;
@@ -53,9 +53,9 @@ export class World {
   readonly sessions = new Map<string, { admin: string; csrf: string }>();
   readonly timers = new Set<ReturnType<typeof setTimeout>>();
   readonly done = new Map<string, { status: number; body: unknown }>();
-  /** The figures of the last minute and a half, oldest first: what a fresh page draws. */
+  /** The last 90 seconds of metrics, oldest first. */
   samples: Row[] = [];
-  /** Where the mock itself did not keep to the API's document. A test must find none. */
+  /** The mock's own violations of the OpenAPI document. Tests require this to be empty. */
   readonly broken: string[] = [];
   revision = 4000;
   leader = "";
@@ -91,7 +91,7 @@ export class World {
     return this.put(kind, row);
   }
 
-  /** Changes the wanted state: raises generation and revision. */
+  /** Changes the spec, which raises the generation and the revision. */
   update(kind: string, row: Row, fields: Record<string, unknown>): Row {
     return this.put(kind, { ...row, ...fields, generation: row.generation + 1 });
   }
@@ -104,7 +104,7 @@ export class World {
     return next;
   }
 
-  /** Changes what is observed: a new event, the same revision of the row. */
+  /** Changes the status, which emits an event but keeps the row's revision. */
   observe(kind: string, row: Row, fields: Record<string, unknown>): Row {
     this.revision += 1;
     const next = { ...row, ...fields };

@@ -6,7 +6,7 @@ const TO = "s3://aurora-backups/covey";
 const DAY = 86_400_000;
 const STAGES = ["Write the backup", "Store the backup", "Delete old ones"];
 
-/** One of each night, and those that were made here. */
+/** Lists the nightly backups and those that were started through the API. */
 export const list: Handler = ({ world }) => {
   const made = world.rows("operations").filter((row) => row["type"] === "backup" && isDone(row));
   const last = new Date(world.now().getTime() - DAY / 3);

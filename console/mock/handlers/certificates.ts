@@ -4,7 +4,7 @@ import { stage } from "../seed/story.ts";
 const DAY = 86_400_000;
 const STAGES = ["The nodes are asked for new keys", "They show certificates of them"];
 
-/** One of each node, renewed a while ago, and the authority's. */
+/** Lists one certificate for each node, and the CA's. */
 export const list: Handler = ({ world }) => {
   const now = world.now().getTime();
   const at = (days: number) => new Date(now + days * DAY).toISOString();
@@ -60,7 +60,7 @@ function status(state: string) {
   return { state, attempt: 1, stages: STAGES.map((s) => stage(s, state, "")), log: [], result: "" };
 }
 
-/** Looks like one and is the same each time. */
+/** A deterministic fake digest. */
 function digest(text: string): string {
   let hash = 7;
   for (const letter of text) {

@@ -2,7 +2,7 @@ import { type Handler, checkName, created, invalid, need, ok, page } from "../an
 
 const named = (name: string) => ({ id: `${name}-id`, name });
 
-/** What every cloud of the mock has. */
+/** The inventory of every mock cloud. */
 const OFFER = {
   images: [named("app-v1"), named("app-v2")],
   flavors: [named("m1.small"), named("m1.large")],

@@ -138,7 +138,7 @@ export const setAcme: Handler = ({ world, body }) => {
   return setting(world, "acme", body["agree"] && acme);
 };
 
-/** Sets one member of the cluster, or removes it. */
+/** Sets or removes one field of the cluster. */
 function setting(world: World, name: string, value: unknown) {
   const { [name]: _, ...rest } = world.rows("clusters")[0] as Row;
   if (!value) {

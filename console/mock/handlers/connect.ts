@@ -18,8 +18,8 @@ const LINES: Record<string, string[]> = {
 };
 
 /**
- * Plays the six stages of connecting a server; `bad` in the host name fails the check, `slow`
- * drags.
+ * Simulates the six stages of connecting a server. A host name with `bad` fails the check, and one
+ * with `slow` takes longer.
  */
 export function connect(
   world: World,
@@ -56,7 +56,7 @@ export function connect(
   return operation;
 }
 
-/** Tries again from the first stage, with the login that was given again. */
+/** Retries from the first stage with newly entered credentials. */
 export function connectAgain(world: World, row: Row, server: Record<string, unknown>): Row {
   const parameters = row["parameters"] as Record<string, string>;
   const body = { name: parameters["name"], zone: parameters["zone"], role: parameters["roles"] };

@@ -12,7 +12,7 @@ export const list: Handler = ({ world }, _, id = "") => {
   );
 };
 
-/** One whose certificate is ordered has it a moment later. */
+/** Adds a domain. An ACME certificate is issued after a short delay. */
 export const add: Handler = ({ world, body }, _, id = "") => {
   const cluster = need(world, "clusters", id);
   const name = checkName(world, "domains", body["name"]);

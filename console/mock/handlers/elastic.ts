@@ -5,7 +5,7 @@ import { view } from "../views.ts";
 import type { Row, World } from "../world.ts";
 import { type Scale, checkScale, within } from "./scale.ts";
 
-/** Makes an elastic cluster whose instances are healthy a moment later. */
+/** Creates an elastic cluster whose instances become healthy after a short delay. */
 export const createElastic: Handler = ({ world, body, actor }) => {
   const { name: _, cloud, image: said, flavor, provider: __, bastionImage: ___, ...rest } = body;
   const name = checkName(world, "clusters", body["name"]);
@@ -35,7 +35,7 @@ export const createElastic: Handler = ({ world, body, actor }) => {
 
 const ACCESS = ["backendNetwork", "keypair"];
 
-/** Has as many instances as the load fills, all at once. */
+/** Simulates scaling: the size jumps straight to what the load needs. */
 export const simulate: Handler = ({ world, body }, _, id = "") => {
   const { elastic } = need(world, "clusters", id) as unknown as { elastic: Scale };
   const scale = { ...elastic, ...body } as Scale & { load: { minute: number; work: number }[] };
@@ -51,7 +51,7 @@ export const simulate: Handler = ({ world, body }, _, id = "") => {
   return ok({ size: scale.minSize, changes });
 };
 
-/** Replaces all of its instances at once, or has more or fewer of them. */
+/** Updates an elastic cluster: replaces all instances at once, or resizes it. */
 export const changeCluster: Handler = (call, _, id = "") => {
   const { world, body, actor } = call;
   const row = need(world, "clusters", id);

@@ -3,7 +3,7 @@ import { stage } from "../seed/story.ts";
 import { createElastic } from "./elastic.ts";
 import { createNode } from "./nodes.ts";
 
-/** Links a cluster at once; a new one on a server is played like the connecting of a node. */
+/** Links a cluster at once. Creating one over SSH is simulated like connecting a node. */
 export const addCluster: Handler = (call) => {
   const { world, body, actor } = call;
   if (body["image"] !== undefined) {

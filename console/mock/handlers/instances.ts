@@ -278,7 +278,7 @@ export const openConsole: Handler = ({ world }, id = "") => {
   };
 };
 
-/** The next free address of a network; none without one. */
+/** The next free address of a network; empty if there is no network. */
 function addressIn(world: World, network: string): string {
   if (network === "") {
     return "";

@@ -93,7 +93,9 @@ function decided(
   return world.observe("join-strings", row, { status: { usedBy, requests: next } });
 }
 
-/** Whoever pastes the line; two of them where it is good for several and each must be approved. */
+/**
+ * Simulates a machine that runs the join command; two if it has several uses and needs approval.
+ */
 function whoComes(world: World, row: Row): void {
   if (row["approval"] !== true) {
     world.later(COMES_MILLIS, () => comes(world, row.id, nextName(world), "192.0.2.210"));
@@ -137,7 +139,7 @@ function asks(world: World, id: string, i: number): void {
   );
 }
 
-/** A machine that was approved asks again, unless it was rejected after all. */
+/** Joins an approved machine, unless it has been rejected since. */
 function letIn(world: World, id: string, request: string): void {
   const row = world.find("join-strings", id);
   const { usedBy, requests } = (row?.["status"] ?? { usedBy: [], requests: [] }) as Status;
@@ -150,7 +152,7 @@ function letIn(world: World, id: string, request: string): void {
   }
 }
 
-/** First Joining, then Ready. */
+/** Adds a node as Joining, and makes it Ready after a delay. */
 function comes(world: World, id: string, name: string, address: string): void {
   const row = world.find("join-strings", id);
   if (row === undefined || world.bends.frozen) {

@@ -45,7 +45,7 @@ export const remove: Handler = ({ world, query }, id = "") => {
   return { status: 204 };
 };
 
-/** A swap that waits for its code. */
+/** Starts a master swap that waits for its confirmation code. */
 export function swap(world: World, actor: string, to: Row): Reply {
   const from = world.find("nodes", world.leader);
   const operation = world.create("operations", {

@@ -45,7 +45,7 @@ export const createNode: Handler = (call) => {
   };
 };
 
-/** How a server is reached: by a password or by a key, and not by both. */
+/** Validates an SSH login: it needs a password or a key, but not both. */
 export function checkServer(given: unknown): Record<string, unknown> {
   const server = (given ?? {}) as Record<string, unknown>;
   if (typeof server["host"] !== "string" || !/^[A-Za-z0-9:.-]+$/.test(server["host"])) {

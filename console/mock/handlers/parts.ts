@@ -5,14 +5,13 @@ import type { Row, World } from "../world.ts";
 const KEY = /^(ssh|ecdsa|sk)-[a-z0-9@.-]+ [A-Za-z0-9+/]{40,}={0,2}( .*)?$/;
 const RANGE = /^10(\.\d{1,3}){3}\/\d\d$/;
 
-/** Every worker has room for four. */
+/** Reports capacity for four instances on every worker. */
 export const room: Handler = ({ world }, id = "") => {
   need(world, "flavors", id);
   const workers = world.rows("nodes").filter(isWorker).length;
   return ok({ instances: 4 * workers });
 };
 
-/** Keypairs and networks: what instances are given, by name. */
 export const listKeypairs: Handler = ({ world }) => page(world, world.rows("keypairs"));
 
 export const createKeypair: Handler = ({ world, body }) => {

@@ -26,7 +26,7 @@ interface Stored {
   backups: ReturnType<typeof backup>[];
 }
 
-/** Repositories are no resources, so the world's rows do not hold them. */
+/** Repositories are not resources, so they are stored outside the world's rows. */
 const STORED = new WeakMap<World, Map<string, Stored>>();
 
 function all(world: World): Map<string, Stored> {

@@ -1,6 +1,6 @@
 import { invalid } from "../answers.ts";
 
-/** What an elastic cluster says of how many instances it has. */
+/** The scaling settings of an elastic cluster. */
 export interface Scale {
   cloud: string;
   minSize: number;
@@ -13,7 +13,7 @@ export interface Scale {
 const MEASURE = /^(cpu|(requests|connections):[1-9]\d{0,6})$/;
 const PERIOD = /^[a-z]{3}(-[a-z]{3})? \d\d:\d\d-\d\d:\d\d \d+( \S+)?$/;
 
-/** Refuses what the API refuses. */
+/** Validates the settings as the API does. */
 export function checkScale(scale: Scale): void {
   const { minSize, maxSize, fixedSize, scaleBy, schedules } = scale;
   if (minSize < 1 || minSize > 100) {
@@ -42,7 +42,7 @@ export function checkScale(scale: Scale): void {
   }
 }
 
-/** How many there are then. */
+/** Returns the fixed size if there is one, or else `size` clamped to the bounds. */
 export function within({ minSize, maxSize, fixedSize }: Scale, size: number): number {
   return fixedSize === 0 ? Math.min(maxSize, Math.max(minSize, size)) : fixedSize;
 }

@@ -1,10 +1,10 @@
 import type { Row, World } from "../world.ts";
 
-/** How it is made, in the words of the API; what is left out is as usual. */
+/** The settings of a seeded elastic cluster. Omitted fields get their defaults. */
 export interface Wish {
   image: { id: string; name: string };
   port: number;
-  /** The cloud that it runs in, if it does not on workers. */
+  /** The cloud that it runs in; undefined if it runs on workers. */
   place?: Row | undefined;
   more?: Record<string, unknown>;
 }
@@ -12,7 +12,7 @@ export interface Wish {
 const BUSY = "Its instances are 82 % busy, more than 70 %.";
 const IDLE = "Its instances are 11 % busy, less than 20 %.";
 
-/** How many minutes ago it went from how many instances to how many, newest first. */
+/** Scaling decisions, newest first: minutes ago, old size, new size, reason. */
 const LATELY: readonly [number, number, number, string][] = [
   [4, 3, 4, BUSY],
   [52, 4, 3, IDLE],
@@ -22,7 +22,7 @@ const LATELY: readonly [number, number, number, string][] = [
   [260, 2, 4, "From 08:00 to 18:00 there are at least 4."],
 ];
 
-/** An elastic cluster as it was made. */
+/** Adds a newly created elastic cluster. */
 export function addElastic(world: World, name: string, wish: Wish): Row {
   const { image, port, place, more = {} } = wish;
   const elastic = {
@@ -90,7 +90,7 @@ export function addElastic(world: World, name: string, wish: Wish): Row {
   });
 }
 
-/** The same with so many instances, all of which answer. */
+/** Returns `elastic` with `size` healthy instances. */
 export function sized<E extends Record<string, unknown>>(name: string, elastic: E, size: number) {
   const networked = elastic["backendNetwork"] !== "" || elastic["cloud"] !== "";
   const instances = Array.from({ length: size }, (_, index) => ({
@@ -113,7 +113,7 @@ export function sized<E extends Record<string, unknown>>(name: string, elastic: 
   return { ...elastic, size, answering: size, instances, bastion };
 }
 
-/** One that has grown and shrunk all day, with everything that there is. */
+/** Adds an elastic cluster that uses every feature and has a day of scaling history. */
 export function addShop(world: World): void {
   const now = world.now().getTime();
   const shop = addElastic(world, "shop", {

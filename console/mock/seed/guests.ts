@@ -5,7 +5,7 @@ import type { World } from "../world.ts";
 
 const GIB = 2 ** 30;
 
-/** Virtual machines, a container and volumes in the states that the console tells apart. */
+/** Adds virtual machines, a container and volumes in every state that the console shows. */
 export function addGuests(world: World): void {
   for (const node of world.rows("nodes")) {
     const accelerator = node.name === "lon-1" ? "tcg" : "kvm";

@@ -10,10 +10,10 @@ import { addUsers } from "./users.ts";
 export const PASSWORD = "partridge-42";
 
 /**
- * Makes a world. The word before the first dash of its name chooses which: `empty` is a cluster
- * as `covey up` leaves it without inbounds, `first` still has its first password, `viewer` may only
- * look, `large` has a hundred workers, `guests` has virtual machines and volumes; any other is
- * the usual one.
+ * Creates a world. The name up to its first dash selects the seed data: `empty` is a cluster after
+ * `covey up`, without inbounds; `first` still has its initial password; `viewer` is read-only;
+ * `large` has a hundred workers; `guests` has virtual machines and volumes. Any other name gets the
+ * default data.
  */
 export function seed(name: string, now: () => Date): World {
   const world = new World(name, now);

@@ -2,7 +2,7 @@ import type { World } from "../world.ts";
 
 const DAY = 86_400_000;
 
-/** Clusters that live on other servers: one is well, one is away, one was let go. */
+/** Adds three linked clusters: one healthy, one unreachable and one archived. */
 export function addLinked(world: World): void {
   const ago = (millis: number) => new Date(world.now().getTime() - millis).toISOString();
   const counts = { masters: 3, workers: 5, inbounds: 7, routes: 2, users: 118, online: 41 };

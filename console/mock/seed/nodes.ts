@@ -9,7 +9,7 @@ interface Plan {
   zone: string;
   address: string;
   memory: number;
-  /** Usual traffic in bytes per second and users online. */
+  /** Baseline traffic in bytes per second, and users online. */
   rate: number;
   online: number;
   cpu: number;

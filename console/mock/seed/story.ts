@@ -6,7 +6,7 @@ const HOST_KEY = "SHA256:6a3mDkmFJ1nQnb1l0e4Vq5Yk2hV9lUx7Zt0a2jVQvB4";
 const TAKEN =
   "Expected port 443 to be free, but nginx listens on it. Stop it or choose another port.";
 
-/** What happened lately: events and operations. */
+/** Adds recent events and operations. */
 export function addStory(world: World): void {
   const ago = (minutes: number) => new Date(world.now().getTime() - minutes * MINUTE);
   const event = (

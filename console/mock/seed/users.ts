@@ -15,7 +15,7 @@ sofia.rossi tomas.dvorak victor.hugosson yara.nassar`
 const DAY = 86_400_000;
 const LIMITS = [50e9, 100e9, 100e9, 200e9, 500e9, 0];
 
-/** Forty people: most are fine, some near their limit, some over it, some gone. */
+/** Adds users: most are active, and some are near their limit, limited, expired or disabled. */
 export function addUsers(world: World, count = NAMES.length): void {
   for (let i = 0; i < count; i += 1) {
     const name = NAMES[i] ?? `${NAMES[i % NAMES.length]}.${Math.floor(i / NAMES.length) + 1}`;

@@ -15,7 +15,7 @@ const THEMES: readonly { theme: Theme; label: string; icon: typeof Sun }[] = [
   { theme: "system", label: "System", icon: Monitor },
 ];
 
-/** Who is signed in; the look of the page; the way out. */
+/** The account menu: the current user, the theme and logging out. */
 export function AccountMenu() {
   const { session, ended } = useSession();
   const [theme, setTheme] = useTheme();

@@ -1,7 +1,7 @@
 import { Link, useLocation } from "react-router";
 import { PLACES, commandsIn } from "./places";
 
-/** A message of the API. It links to the page for each command, unless that is this page. */
+/** Shows an API message with links to the pages that replace the commands it recommends. */
 export function Advice({ text }: { text: string }) {
   const places = new Set(commandsIn(text).flatMap((command) => PLACES.get(command) ?? []));
   const { pathname } = useLocation();

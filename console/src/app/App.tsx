@@ -8,14 +8,14 @@ import { Gate } from "./Gate";
 
 const QUERIES = {
   defaultOptions: {
-    // Freshness comes by events and by writes; nothing is asked for again by time or focus.
+    // Events and writes keep data fresh, so nothing is refetched on a timer or on focus.
     queries: {
       staleTime: 30_000,
       refetchOnWindowFocus: false,
       refetchOnReconnect: false,
       retry: 1,
     },
-    // A write is never repeated by itself: its outcome may be unknown.
+    // Writes are never retried automatically: their outcome may be unknown.
     mutations: { retry: false },
   },
 };

@@ -14,10 +14,10 @@ import { bannerOf, otherMasters, successorOf } from "./banner";
 import styles from "./ConnectionBanner.module.css";
 import { FleetLink } from "./FleetLink";
 
-/** Elections and master swaps are over sooner. */
+/** The delay before advice is shown. Elections and master swaps finish sooner. */
 const ADVICE_SECONDS = 20;
 
-/** What is wrong between this page and the cluster, and what to do about it. */
+/** Reports a lost connection or a lost quorum, with advice. */
 export function ConnectionBanner() {
   const { state, staleSeconds } = useLive();
   const now = useNow();
@@ -47,8 +47,8 @@ export function ConnectionBanner() {
 }
 
 /**
- * Moves before the former master closes its API. It would also refer the page, but it does so with
- * another certificate, which the browser may not accept without asking.
+ * Navigates to the new master before the former one closes its API. The former master would
+ * redirect too, but with another certificate, which the browser may not trust.
  */
 function useFollowMaster(): void {
   const { items } = useItems("nodes");
@@ -60,7 +60,7 @@ function useFollowMaster(): void {
   }, [next]);
 }
 
-/** Never advises a recovery: a master that is cut off cannot tell whether the others go on. */
+/** Never advises a recovery: an isolated master cannot tell whether the others have a quorum. */
 function NoQuorum({ seconds }: { seconds: number }) {
   const now = useNow();
   const [since] = useState(now);

@@ -20,7 +20,7 @@ const PLAIN: Record<string, Form<{ id: string }>> = {
   "new-user": lazy(() => import("~/forms/NewUser")),
 };
 
-/** Dialogs about one instance or volume. */
+/** Dialogs for one instance or volume. */
 const GUESTS: Record<string, ComponentType<{ id: string; onClose(): void }>> = {
   "instance-log": about("instances", () => import("~/pages/instances/InstanceLog")),
   "clone-instance": about("instances", () => import("~/pages/instances/CloneInstance")),
@@ -36,7 +36,7 @@ const GUESTS: Record<string, ComponentType<{ id: string; onClose(): void }>> = {
   "delete-volume": about("volumes", () => import("~/pages/volumes/DeleteVolume")),
 };
 
-/** Loads a dialog on demand and gives it the live resource that the address line names. */
+/** Lazy-loads a dialog and passes it the live resource that the URL names. */
 function about<K extends KindName>(
   kind: K,
   load: () => Promise<{ default: ComponentType<{ item: Kinds[K]; onClose(): void }> }>,
@@ -63,7 +63,7 @@ const SizeElastic = lazy(() => import("~/forms/SizeElastic"));
 const UserLink = lazy(() => import("~/forms/UserLink"));
 const OperationDialog = lazy(() => import("~/pages/operations/OperationDialog"));
 
-/** The dialog that the address line names. */
+/** Renders the dialog that the URL names. */
 export default function Dialogs(props: { open: OpenDialog; onClose(): void }) {
   const { open, onClose: close } = props;
   const Plain = PLAIN[open.kind] ?? GUESTS[open.kind];

@@ -2,7 +2,7 @@ import type { ReactNode } from "react";
 import { Link } from "react-router";
 import { linked } from "~/api/paths";
 
-/** Leads to the fleet; from the pages of a linked cluster by leaving them. */
+/** Links to the fleet page. From a linked cluster's pages, this is a full page load. */
 export function FleetLink(props: { children: ReactNode; className?: string | undefined }) {
   return linked === undefined ? (
     <Link to="/" className={props.className}>

@@ -13,7 +13,7 @@ import { Shell } from "./Shell";
 
 const KEY = ["session"];
 
-/** Decides what a visitor sees: the log-in, the change of a first password, or the console. */
+/** Shows the login page, the forced password change or the console, depending on the session. */
 export function Gate() {
   const queries = useQueryClient();
   const asked = useQuery({ queryKey: KEY, queryFn: currentSession, staleTime: Infinity });

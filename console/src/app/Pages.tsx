@@ -20,7 +20,7 @@ const BackupsPage = lazy(() => import("~/pages/backups/BackupsPage"));
 const VolumePage = lazy(() => import("~/pages/volumes/VolumePage"));
 const VolumesPage = lazy(() => import("~/pages/volumes/VolumesPage"));
 
-/** The URL space; pages beyond the first come when they are asked for. */
+/** The routes. Most pages are lazy-loaded. */
 export function Pages() {
   return (
     <Routes>

@@ -12,7 +12,7 @@ import { useDialog } from "./useDialog";
 
 const Dialogs = lazy(() => import("./Dialogs"));
 
-/** The frame of every page: navigation left, a bar above, what is wrong below it, then the page. */
+/** The layout of every page: sidebar, top bar, connection banner and content. */
 export function Shell() {
   const [open, setOpen] = useState(false);
   const dialog = useDialog();

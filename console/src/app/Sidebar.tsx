@@ -34,7 +34,7 @@ export function Sidebar(props: { onNavigate?: () => void }) {
   );
 }
 
-/** From the pages of a linked cluster to those of this console. */
+/** The link from a linked cluster's pages back to the fleet. */
 function Back() {
   const { label, icon: Icon } = FLEET;
   return (

@@ -6,10 +6,10 @@ export type Banner =
   | { kind: "lost"; since: number; problem: ApiProblem }
   | { kind: "quorum"; seconds: number };
 
-/** A blink of the connection is not worth a banner. */
+/** Shorter interruptions show no banner. */
 export const PATIENCE_MILLIS = 2500;
 
-/** A lost quorum is only ever what a master reports. A master that is silent reports nothing. */
+/** Reports a lost quorum only if a master says so; a lost connection does not imply one. */
 export function bannerOf(
   state: StreamState,
   staleSeconds: number | undefined,
@@ -21,7 +21,7 @@ export function bannerOf(
   return staleSeconds === undefined ? null : { kind: "quorum", seconds: staleSeconds };
 }
 
-/** Consoles of the other masters, for when this one is gone. */
+/** The console URLs of the other masters, for when this one is unreachable. */
 export function otherMasters(
   nodes: readonly Node[],
   here: string,
@@ -32,8 +32,8 @@ export function otherMasters(
 }
 
 /**
- * The origin to move to once the node at this host is no longer a master. It is on the same network
- * as this host: the public one, or that of a link. A stable address is no node's, and stays.
+ * The origin to navigate to once the node at this host is no longer a master. It is on the same
+ * network as this host: the public one, or that of a link. Undefined at a stable address.
  */
 export function successorOf(nodes: readonly Node[], here: string): string | undefined {
   const serving = nodes.filter((n) => hostsOf(n).includes(here));

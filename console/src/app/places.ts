@@ -7,8 +7,8 @@ export interface Place {
 }
 
 /**
- * The page that does what a command does, by the command's first one or two words. Null for the
- * commands that need root on a machine or run against another cluster.
+ * Maps a CLI command's first one or two words to the page that does the same. Null for commands
+ * that need root on a machine or run against another cluster.
  */
 export const PLACES: ReadonlyMap<string, Place | null> = new Map([
   ...at("Map", MAP, "node", "nodes", "master", "masters", "links"),

@@ -3,7 +3,7 @@ import type { Session } from "~/api/types/work";
 
 export interface SessionHold {
   session: Session;
-  /** Forgets the session here: it ended, or was ended, on the server. */
+  /** Clears the local session after it has ended on the server. */
   ended: () => void;
 }
 

@@ -4,7 +4,7 @@ export type Theme = "light" | "dark" | "system";
 
 const KEY = "covey-theme";
 
-/** The chosen look; `public/theme.js` applies it before the first paint. */
+/** The selected theme; `public/theme.js` applies it before the first paint. */
 export function useTheme(): [Theme, (theme: Theme) => void] {
   const [theme, setTheme] = useState(read);
   const choose = useCallback((next: Theme) => {
@@ -28,6 +28,6 @@ function write(theme: Theme): void {
   try {
     localStorage.setItem(KEY, theme);
   } catch {
-    // A browser that keeps nothing still shows the choice until it is closed.
+    // Without local storage, the choice lasts until the page is closed.
   }
 }

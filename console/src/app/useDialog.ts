@@ -1,7 +1,7 @@
 import { useCallback } from "react";
 import { useParam } from "~/util/useParam";
 
-/** Dialogs are named in the address line, `?dialog=KIND` or `?dialog=KIND:ID`. */
+/** The open dialog is in the URL: `?dialog=KIND` or `?dialog=KIND:ID`. */
 export type DialogKind =
   | "connect"
   | "connect-cluster"

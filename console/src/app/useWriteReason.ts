@@ -12,7 +12,7 @@ import { useSession } from "./session";
  */
 export type WriteScope = "topology" | "operation" | "other";
 
-/** Why such a change would be refused now; undefined when it would not. For buttons' `reason`. */
+/** Why such a write would be refused now, or undefined. Pass it as a button's `reason`. */
 export function useWriteReason(scope: WriteScope = "other"): string | undefined {
   const { session } = useSession();
   const { store, state, staleSeconds } = useLive();

@@ -9,7 +9,7 @@ import { FormDialog } from "./FormDialog";
 import { changed, useFields } from "./useFields";
 import { useRollout } from "./useRollout";
 
-/** Which network the instances of an elastic cluster are in, and who can log in to them. */
+/** Edits an elastic cluster's private network, keypair and bastion. */
 export default function AccessElastic(props: { item: Cluster; onClose(): void }) {
   return props.item.elastic === undefined ? null : <Form {...props} elastic={props.item.elastic} />;
 }

@@ -6,12 +6,12 @@ import { SelectField } from "~/ui/SelectField";
 import { useAccess } from "./useAccess";
 import { fieldError } from "./useAction";
 
-/** Which network instances are in, and whose key can log in to them. */
+/** Fields for the private network and the SSH keypair of instances. */
 export function AccessFields(props: {
   fields: { backendNetwork: string; keypair: string };
   set(name: "backendNetwork" | "keypair"): (value: string) => void;
   problem: ApiProblem | undefined;
-  /** Where they run; empty for the cluster's own workers. */
+  /** The cloud's id; empty for the cluster's own workers. */
   cloud?: string;
 }) {
   const { fields, set, problem, cloud = "" } = props;

@@ -25,7 +25,7 @@ const USES = [
   { value: "25", label: "Up to 25 machines" },
 ] as const;
 
-/** Makes a join string and waits for who comes with it. */
+/** Creates a join string and waits for nodes to join with it. */
 export default function AddNode(props: { onClose(): void }) {
   const [fields, set] = useFields<{
     role: RoleChoice;
@@ -43,7 +43,7 @@ export default function AddNode(props: { onClose(): void }) {
   );
   const done = useCallback(
     (made: NewJoinString) => {
-      // The line itself stays with this dialog.
+      // The secret stays in this dialog and out of the store.
       const { joinString: _line, command: _command, ...string } = made;
       store.put("join-strings", string);
       setMade(made);

@@ -5,16 +5,16 @@ import { Switch } from "~/ui/Switch";
 import { fieldError } from "./useAction";
 import { useOffer } from "./useOffer";
 
-/** Whether an instance with SSH leads into the network, and what it is made of. */
+/** Fields for the SSH bastion: a switch and its image. */
 export function BastionFields(props: {
-  /** Whether one is wished. */
+  /** Whether the switch is on. */
   wished: boolean;
   onWish(on: boolean): void;
   image: string;
   onImage(image: string): void;
   problem: ApiProblem | undefined;
   cloud: string;
-  /** Why there can be none. */
+  /** Why a bastion is not possible, if it is not. */
   reason: string | undefined;
 }) {
   const { problem, reason } = props;
@@ -43,7 +43,7 @@ export function BastionFields(props: {
   );
 }
 
-/** Why there can be no bastion; undefined if there can. */
+/** Why a bastion is not possible; undefined if it is. */
 export function noBastion(
   fields: { backendNetwork: string; keypair: string },
   cloud: Cloud | undefined,
@@ -51,7 +51,7 @@ export function noBastion(
   if (cloud?.publicNetwork === "") {
     return `${cloud.name} has no public network, which a bastion needs.`;
   }
-  // In a cloud they are in a network in any case.
+  // Servers in a cloud always have a network.
   return fields.keypair === "" || (cloud === undefined && fields.backendNetwork === "")
     ? "It needs a private network and a keypair."
     : undefined;

@@ -10,9 +10,9 @@ interface Fields {
   key: string;
 }
 
-/** What it takes to have a domain's certificate issued, or the certificate itself. */
+/** Fields for a domain's certificate: ACME settings, or a certificate and its key. */
 export function CertificateFields(props: {
-  /** Whether a service issues it. */
+  /** Whether the certificate is ordered from an ACME service. */
   ordered: boolean;
   fields: Fields;
   set(name: "email" | "certificate" | "key"): (value: string) => void;

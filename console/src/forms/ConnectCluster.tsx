@@ -9,7 +9,7 @@ const CLUSTER: Purpose = {
   cluster: true,
 };
 
-/** Founds a cluster on a server over SSH. */
+/** Creates a cluster on a server over SSH. */
 export default function ConnectCluster(props: { onClose(): void }) {
   return <Connect purpose={CLUSTER} onClose={props.onClose} />;
 }

@@ -23,7 +23,7 @@ export function ConnectFields(props: {
   set: <K extends keyof ConnectValues>(name: K) => (value: ConnectValues[K]) => void;
   problem: ApiProblem | undefined;
   portError: string | undefined;
-  /** The server becomes a cluster of its own. */
+  /** Whether the server becomes a new cluster instead of joining this one. */
   cluster: boolean;
 }) {
   const { values, set, problem, portError, cluster } = props;

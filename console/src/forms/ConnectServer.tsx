@@ -19,13 +19,13 @@ interface Request {
   server: ServerLogin;
 }
 
-/** What becomes of the server. */
+/** What the SSH dialog does: add a node or create a cluster. */
 export interface Purpose {
   title: string;
   description: string;
   submit: string;
   path: string;
-  /** A cluster of its own has a name and no role. */
+  /** Whether it creates a cluster, which needs a name but no role. */
   cluster: boolean;
 }
 
@@ -49,12 +49,12 @@ const FIELDS = [
   "server.privateKey",
 ];
 
-/** Brings a server into the cluster over SSH. */
+/** Adds a server to the cluster over SSH. */
 export default function ConnectServer(props: { onClose(): void }) {
   return <Connect purpose={NODE} onClose={props.onClose} />;
 }
 
-/** Does something to a server over SSH: form, then its host key, then the stages live. */
+/** The SSH dialog: the form, then the host key confirmation, then the operation's progress. */
 export function Connect(props: { purpose: Purpose; onClose(): void }) {
   const { path, cluster } = props.purpose;
   const { store } = useLive();

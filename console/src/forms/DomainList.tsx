@@ -9,7 +9,7 @@ import { Head, TableFrame, tableStyles as t } from "~/ui/Table";
 import { DomainStatus } from "./DomainStatus";
 import { removeNow } from "./removeNow";
 
-/** The domains that an elastic cluster has; nothing while there are none. */
+/** Lists an elastic cluster's domains; renders nothing if there are none. */
 export function DomainList(props: {
   cluster: string;
   domains: readonly Domain[] | undefined;

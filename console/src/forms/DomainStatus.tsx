@@ -3,7 +3,7 @@ import { State } from "~/ui/State";
 import { tableStyles as t } from "~/ui/Table";
 import { day } from "~/util/time";
 
-/** Whether a domain has a certificate, until when, and what is wrong. */
+/** Shows a domain's certificate state, its expiry and any error. */
 export function DomainStatus(props: { domain: DomainState }) {
   const { serves, acme, expiresAt, why } = props.domain;
   const until = expiresAt === null ? "" : `${acme ? "Renewed before" : "Until"} ${day(expiresAt)}`;

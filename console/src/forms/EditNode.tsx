@@ -101,7 +101,7 @@ export default function EditNode(props: { item: Node; onClose(): void }) {
 
 const SECONDS: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3600, d: 86_400 };
 
-/** "10m" → 600, nothing → 0; undefined when it is no such time. */
+/** Parses a duration into seconds: "10m" → 600, "" → 0; undefined if it is invalid. */
 export function parseSpan(text: string): number | undefined {
   const [, number, unit] = /^(\d{1,6})([smhd])$/.exec(text.trim()) ?? [];
   if (text.trim() === "") {
@@ -110,7 +110,7 @@ export function parseSpan(text: string): number | undefined {
   return number && unit ? Number(number) * (SECONDS[unit] ?? 1) : undefined;
 }
 
-/** "1.5" → 1500; undefined when it is no such number. */
+/** Parses a coefficient into thousandths: "1.5" → 1500; undefined if it is invalid. */
 export function parseCoefficient(text: string): number | undefined {
   if (!/^\d{1,4}([.,]\d{1,3})?$/.test(text.trim())) {
     return undefined;

@@ -14,11 +14,11 @@ import { useFields } from "./useFields";
 
 const FIRST = { name: "", email: "", agree: false, certificate: "", key: "" };
 
-/** Names under which an elastic cluster is reached by TLS. */
+/** Manages the TLS domains of an elastic cluster. */
 export default function ElasticDomains(props: { item: Cluster; onClose(): void }) {
   const { id, name, elastic } = props.item;
   const { items, error, again } = useList<Domain>(paths.domains(id));
-  // The service that issues certificates asks there whose the name is.
+  // ACME's HTTP-01 challenge needs HTTP on port 80.
   const asks = elastic?.port === 80 && elastic.protocol === "http";
   const [fields, set] = useFields({ ...FIRST, from: asks ? "service" : "own" });
   const send = useCallback(

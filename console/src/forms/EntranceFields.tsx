@@ -12,11 +12,11 @@ interface Props<T> {
   fields: T;
   set(name: keyof T): (value: string) => void;
   problem: ApiProblem | undefined;
-  /** Where the instances run; empty for the cluster's own workers. */
+  /** The cloud's id; empty for the cluster's own workers. */
   cloud: string;
 }
 
-/** Where an elastic cluster is reached, and how one sees that an instance is well. */
+/** Fields for an elastic cluster's ports and health check. */
 export function EntranceFields(props: Props<Entrance>) {
   const { fields, set, problem } = props;
   return (
@@ -49,7 +49,7 @@ export function EntranceFields(props: Props<Entrance>) {
   );
 }
 
-/** By which name it is found, and where by TLS. */
+/** Fields for the DNS label and the TLS port. */
 export function NameFields(props: Props<{ name: string; dnsName: string; tlsPort: string }>) {
   const { fields, set, problem } = props;
   return (

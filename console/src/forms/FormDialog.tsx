@@ -6,7 +6,7 @@ import { FieldStack } from "~/ui/Field";
 import { FormProblem } from "./FormProblem";
 import type { Action } from "./useAction";
 
-/** A dialog around one form: fields, refusal, and the two buttons. */
+/** A dialog with one form: its fields, its error and two buttons. */
 export function FormDialog<I>(props: {
   title: string;
   description?: ReactNode;
@@ -15,10 +15,10 @@ export function FormDialog<I>(props: {
   /** Names of the fields that show their own errors. */
   fields: readonly string[];
   onSubmit(): void;
-  /** Sends it again although the resource has moved; for edits. */
+  /** For edits: resubmits although somebody else has changed the resource. */
   onOverwrite?: () => void;
   onClose(): void;
-  /** The form shows the refusal itself. */
+  /** Whether the form renders the error itself. */
   shown?: boolean;
   reason?: string | undefined;
   scope?: WriteScope;

@@ -3,7 +3,7 @@ import { Advice } from "~/app/Advice";
 import { Button } from "~/ui/Button";
 import { Notice } from "~/ui/Notice";
 
-/** A refusal of a form; left out when it stands beside one of the form's own fields. */
+/** Shows a form's error, unless one of its fields already shows it. */
 export function FormProblem(props: {
   problem: ApiProblem | undefined;
   fields?: readonly string[];

@@ -6,7 +6,7 @@ import { FieldStack } from "~/ui/Field";
 import { Notice } from "~/ui/Notice";
 import styles from "./HostKey.module.css";
 
-/** The moment of trust: is this the server that was meant? */
+/** Asks the user to confirm the server's SSH host key. */
 export function HostKey(props: {
   host: string;
   hostKey: string;

@@ -6,12 +6,12 @@ import { fieldError } from "./useAction";
 import { useOffer } from "./useOffer";
 import { useRoom } from "./useRoom";
 
-/** What instances are made of, side by side. */
+/** The image and flavor fields, side by side. */
 export function ImageAndFlavor(props: {
   fields: { image: string; flavor: string };
   set(name: "image" | "flavor"): (value: string) => void;
   problem: ApiProblem | undefined;
-  /** Where they run; empty for the cluster's own workers. */
+  /** The cloud's id; empty for the cluster's own workers. */
   cloud?: string;
 }) {
   const { fields, set, problem } = props;
@@ -44,7 +44,7 @@ export function ImageAndFlavor(props: {
   );
 }
 
-/** Why no instance can be made yet. */
+/** Why no instance can be created yet. */
 export function missing(image: boolean, flavor: boolean): string | undefined {
   if (!image) {
     return "There is no image yet: get one in the settings, under 'For instances'.";

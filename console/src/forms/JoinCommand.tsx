@@ -15,7 +15,7 @@ import styles from "./JoinCommand.module.css";
 import { JoinRequests } from "./JoinRequests";
 import { type Asked, askedWith, cameWith, rolesOf, waiting } from "./joining";
 
-/** The line to paste, who waits to be let in, and who has come. */
+/** Shows the join command, the machines that wait for approval, and the nodes that have joined. */
 export function JoinCommand(props: { made: NewJoinString; onClose(): void }) {
   const { made } = props;
   const now = useNow();

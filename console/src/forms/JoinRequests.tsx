@@ -13,8 +13,8 @@ import { useAction } from "./useAction";
 type Verb = "approve" | "reject";
 
 /**
- * Machines that ask to be let in, each with its key and what can be decided. Who was rejected has
- * ended its join and deleted its key: there is nobody left to approve.
+ * Lists join requests with their keys and buttons to approve or reject them. A rejected machine has
+ * ended its join and deleted its key, so it cannot be approved later.
  */
 export function JoinRequests(props: { asked: readonly Asked[] }) {
   return (
@@ -44,7 +44,7 @@ function Request({ string, request }: Asked) {
       }),
     [string.id, request.id],
   );
-  // What comes of it is told by the stream.
+  // The result arrives through the event stream.
   const action = useAction(send);
   const title = titleOf(request);
   const outcome = outcomeOf(request);

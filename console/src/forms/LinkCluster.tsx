@@ -11,7 +11,7 @@ import { useFields } from "./useFields";
 
 const FIELDS = ["name", "link.address", "link.caDigest", "link.token"];
 
-/** Shows a cluster here that lives on other servers. */
+/** Links an existing cluster to this console. */
 export default function LinkCluster(props: { onClose(): void }) {
   const { onClose } = props;
   const { store } = useLive();

@@ -21,7 +21,7 @@ import { sizeOf } from "./size";
 import { fieldError, useAction } from "./useAction";
 import { useFields } from "./useFields";
 
-/** Those behind "More". */
+/** The fields under "More". */
 const RARE = new Set([
   "dnsName",
   "tlsPort",
@@ -59,7 +59,7 @@ const FIRST = {
   scaleInThreshold: "20",
 };
 
-/** Instances behind one port, on workers or in a cloud. */
+/** Creates an elastic cluster on workers or in a cloud. */
 export default function NewElastic(props: { onClose(): void }) {
   const images = useItems("images").items;
   const flavors = useItems("flavors").items;
@@ -87,7 +87,7 @@ export default function NewElastic(props: { onClose(): void }) {
     clouds.find(({ id }) => id === cloud),
   );
 
-  /** What was chosen there is not here. */
+  /** Switches the cloud and resets the fields whose choices depend on it. */
   function choose(next: string) {
     set("cloud")(next);
     set("image")(next === "" ? (ready?.id ?? "") : "");

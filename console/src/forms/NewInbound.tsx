@@ -127,7 +127,7 @@ function requestOf(input: { body: object; force: boolean }): { path: string; bod
   return { path: `${paths.inbounds}${input.force ? FORCE : ""}`, body: input.body };
 }
 
-/** What creating it will mean for users. */
+/** Describes the new inbound's address and its effect on users. */
 function preview(
   name: string,
   address: string | undefined,

@@ -25,7 +25,7 @@ import { fieldError } from "./useAction";
 import { useCreate } from "./useCreate";
 import { useFields } from "./useFields";
 
-/** Fields that show their own errors, outside and inside of "More". */
+/** Fields that show their own errors: USUAL outside "More", RARE inside it. */
 const USUAL = ["name", "image", "flavor", "class", "backendNetwork", "keypair", "sshKey"];
 const RARE = ["node", "prefer", "apart", "together", "environment", "userData", "maxProcesses"];
 const MACHINE = ["pool", "cpuModel", "bridges"];

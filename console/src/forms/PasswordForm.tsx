@@ -7,12 +7,12 @@ import { TextField } from "~/ui/Field";
 import { FormProblem } from "./FormProblem";
 import { fieldError, useAction, wrongPassword } from "./useAction";
 
-/** Changes one's own password. */
+/** Changes the current user's password. */
 export function PasswordForm(props: {
   name: string;
   className: string | undefined;
   submitClassName: string | undefined;
-  /** Told what the session is from now on. */
+  /** Called with the updated session. */
   onDone(session: Session | undefined): void;
   children?: ReactNode;
 }) {
@@ -42,7 +42,7 @@ export function PasswordForm(props: {
 
   return (
     <form className={props.className} onSubmit={submit}>
-      {/* Password stores ask for whom the new one is. */}
+      {/* Password managers need the user name to save the new password. */}
       <input type="hidden" name="username" autoComplete="username" value={props.name} />
       <TextField
         label="Current password"

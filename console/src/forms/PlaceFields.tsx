@@ -8,13 +8,13 @@ import { fieldError } from "./useAction";
 export interface Place {
   /** Id of a worker; empty for any. */
   node: string;
-  /** Whether it waits for that worker while it is away. */
+  /** Whether the instance is pinned to that worker instead of only preferring it. */
   only: boolean;
   apart: string;
   together: string;
 }
 
-/** Which worker an instance may be on. */
+/** Fields for an instance's placement constraints. */
 export function PlaceFields(props: {
   fields: Place;
   set(name: "node" | "apart" | "together"): (value: string) => void;
@@ -60,7 +60,7 @@ export function PlaceFields(props: {
   );
 }
 
-/** As the API takes it. */
+/** Converts the fields to their request form. */
 export function placeOf({ node, only, apart, together }: Place): object {
   return { apart, together, ...(only ? { node } : { prefer: node }) };
 }

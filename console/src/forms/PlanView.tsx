@@ -5,7 +5,7 @@ import { Notice } from "~/ui/Notice";
 import styles from "./PlanView.module.css";
 import { maySetAside } from "./plan";
 
-/** What a removal would do: what goes, and what that means. */
+/** Shows a removal's dry run: the resources it removes and its other effects. */
 export function PlanView(props: { plan: Plan }) {
   const { removes, effects, refusal } = props.plan;
   if (refusal !== undefined && !maySetAside(props.plan)) {

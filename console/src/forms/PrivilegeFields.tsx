@@ -39,7 +39,7 @@ export function PrivilegeFields(props: {
   );
 }
 
-/** The fields as the API takes them. */
+/** Converts the fields to their request form. */
 export function privilegesOf({ capabilities, maxProcesses }: Privileges): object {
   return {
     capabilities: capabilities === "" ? [] : capabilities.split(","),

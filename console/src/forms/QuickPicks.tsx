@@ -1,10 +1,10 @@
 import styles from "./QuickPicks.module.css";
 
-/** Usual values of the field above, one press away. */
+/** Buttons that fill the field above with common values. */
 export function QuickPicks(props: {
   label: string;
   picks: readonly { label: string; value: string }[];
-  /** The name of the empty value. */
+  /** The label of the button that clears the field. */
   none: string;
   onPick(value: string): void;
 }) {

@@ -20,16 +20,16 @@ import { useAction } from "./useAction";
 
 const TOPOLOGY = new Set<KindName>(["nodes", "inbounds", "routes"]);
 
-/** Removes a resource after showing what goes with it. The focus starts on the harmless button. */
+/** Confirms a removal and shows what else it removes. The focus starts on the cancel button. */
 export function RemoveDialog(props: {
   kind: KindName;
   item: Meta;
   title: string;
   submit: string;
   path: string;
-  /** The removal with `?plan=true`, which changes nothing; else `children` say what goes. */
+  /** The dry run's path (`?plan=true`). Without it, `children` describe the removal. */
   planPath?: string;
-  /** What is said when the resource itself stays; else it is gone. */
+  /** The success message if the resource itself remains; without it, the resource is dropped. */
   stays?: string;
   /** Why it cannot be removed yet. */
   reason?: string | undefined;

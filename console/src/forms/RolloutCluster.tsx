@@ -35,7 +35,7 @@ const ROLLOUTS = {
 const IN_PLACE = { maxSurge: 0, maxUnavailable: 1 };
 const SURGE = { maxSurge: 1, maxUnavailable: 0 };
 
-/** Gives the instances of an elastic cluster another image. */
+/** Rolls out another image or flavor to an elastic cluster. */
 export default function RolloutCluster(props: { item: Cluster; onClose(): void }) {
   const { item, onClose } = props;
   const [fields, set] = useFields<{ image: string; flavor: string; mode: keyof typeof ROLLOUTS }>({

@@ -14,7 +14,7 @@ function send(_: undefined, requestId: string) {
   return call<Time>(paths.timeSet, { method: "POST", body: {}, requestId });
 }
 
-/** Sets cluster time to the active master's clock, after saying what that does to users. */
+/** Sets cluster time to the active master's clock, after showing the effect on users. */
 export default function SetClusterTime(props: { time: Time; onClose(): void }) {
   const { time, onClose } = props;
   const action = useAction(send, () => {

@@ -4,12 +4,12 @@ import { Notice } from "~/ui/Notice";
 
 const CODES = new Set(["masquerade_no_tls13", "masquerade_unreachable"]);
 
-/** Whether the refusal is about the masquerade site, and may be overruled. */
+/** Whether the problem concerns the masquerade site and can be overridden with `force`. */
 export function isSiteProblem(problem: ApiProblem | undefined): boolean {
   return problem !== undefined && CODES.has(problem.code);
 }
 
-/** The site does not look good from here; who knows better may take it anyway. */
+/** Shows a failed check of the masquerade site and offers to use the site anyway. */
 export function SiteProblem(props: { problem: ApiProblem | undefined; onForce(): void }) {
   const { problem } = props;
   if (problem === undefined || !isSiteProblem(problem)) {

@@ -14,14 +14,14 @@ import { changed, useFields } from "./useFields";
 
 const EXAMPLE = "mon-fri 08:00-18:00 6 Europe/Berlin";
 
-/** How many instances an elastic cluster has, and when. */
+/** Edits an elastic cluster's scaling settings. */
 export default function SizeElastic(props: { item: Cluster; onClose(): void }) {
   return props.item.elastic === undefined ? null : <Form {...props} elastic={props.item.elastic} />;
 }
 
 function Form(props: { item: Cluster; elastic: Elastic; onClose(): void }) {
   const { item, onClose } = props;
-  // What others change meanwhile is not for this form: it says only what differs from its start.
+  // The form ignores concurrent changes and sends only what differs from its initial values.
   const [elastic] = useState(props.elastic);
   const { cloud, fixedSize } = elastic;
   const [fields, set] = useFields({

@@ -6,12 +6,12 @@ import { fieldError } from "./useAction";
 
 const UNCOUNTED = "Its load balancer counts connections only.";
 
-/** How many instances an elastic cluster has, and what makes them busy. */
+/** Fields for an elastic cluster's size bounds and scaling metric. */
 export function SizeFields(props: {
   fields: Size;
   set(name: keyof Size): (value: string) => void;
   problem: ApiProblem | undefined;
-  /** Where they run; empty for the cluster's own workers. */
+  /** The cloud's id; empty for the cluster's own workers. */
   cloud: string;
 }) {
   const { fields, set, problem, cloud } = props;

@@ -6,7 +6,7 @@ import { fieldError } from "./useAction";
 import { useFields } from "./useFields";
 import { useOperation } from "./useOperation";
 
-/** Makes an image of what is on an instance's disk; the operation is shown as it goes on. */
+/** Creates an image from an instance's disk and shows the operation's progress. */
 export default function SnapshotInstance(props: { item: Instance; onClose(): void }) {
   const { item, onClose } = props;
   const [fields, set] = useFields({ name: `${item.name}-image` });

@@ -3,18 +3,18 @@ import { TextArea } from "~/ui/Field";
 import { fieldError } from "./useAction";
 
 export interface Start {
-  /** `NAME=VALUE`, one a line. */
+  /** `NAME=VALUE`, one per line. */
   environment: string;
-  /** A script, or what cloud-init is to do. */
+  /** A script or a cloud-init configuration. */
   userData: string;
 }
 
-/** What instances are given when they start. */
+/** Fields for an instance's environment and user data. */
 export function StartFields(props: {
   fields: Start;
   set(name: keyof Start): (value: string) => void;
   problem: ApiProblem | undefined;
-  /** Where they run; empty for the cluster's own workers. */
+  /** The cloud's id; empty for the cluster's own workers. */
   cloud?: string;
   /** A virtual machine has no environment. */
   vm?: boolean;
@@ -48,12 +48,12 @@ export function StartFields(props: {
   );
 }
 
-/** As the API takes it. */
+/** Converts the fields to their request form. */
 export function startOf({ environment, userData }: Start, cloud = ""): object {
   return { userData, ...(cloud === "" ? { environment: variablesOf(environment) } : {}) };
 }
 
-/** A line without `=` is a name, which the API refuses or gives an empty value. */
+/** Parses `NAME=VALUE` lines. A line without `=` gets an empty value. */
 export function variablesOf(text: string): Record<string, string> {
   const lines = text.split("\n").filter((line) => line.trim() !== "");
   return Object.fromEntries(

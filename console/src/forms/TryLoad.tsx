@@ -20,12 +20,12 @@ const UNITS: Record<string, string> = {
   connections: "connections",
 };
 
-/** Shows how many instances there would be with a load that one makes up; changes nothing. */
+/** Simulates scaling under a load that the user enters. It changes nothing. */
 export function TryLoad(props: {
   cluster: string;
-  /** What makes the instances busy. */
+  /** The scaling metric. */
   measure: string;
-  /** The settings to try, as the API takes them. */
+  /** The settings to simulate, in their request form. */
   settings: object;
 }) {
   const { cluster, measure, settings } = props;
@@ -89,7 +89,7 @@ function Course({ size, changes }: Played) {
   );
 }
 
-/** What is no number is for the API to refuse. */
+/** Text that is not a number is sent as it is, so that the API reports the error. */
 function numberOf(text: string): number | string {
   return text.trim() === "" || Number.isNaN(Number(text)) ? text : Number(text);
 }

@@ -12,7 +12,7 @@ import { Segments } from "~/ui/Segments";
 import { Skeleton } from "~/ui/Skeleton";
 import styles from "./UserLink.module.css";
 
-/** What a user needs to connect: the subscription, or a single link, as text and as QR code. */
+/** Shows a user's subscription or single link as text and as a QR code. */
 export default function UserLink(props: { item: User; onClose(): void }) {
   const { item } = props;
   const [of, setOf] = useState<"subscription" | "link">("subscription");

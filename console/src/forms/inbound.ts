@@ -14,7 +14,7 @@ export function freePort(inbounds: readonly Inbound[], node: string): number {
   return port;
 }
 
-/** Why an inbound cannot be put on a node; undefined when it can. */
+/** Why the node cannot host an inbound; undefined if it can. */
 export function nodeReason(node: Node): string | undefined {
   if (!node.roles.includes("worker")) {
     return "A master only: it carries no traffic";
@@ -22,7 +22,7 @@ export function nodeReason(node: Node): string | undefined {
   return node.status.state === "Ready" ? undefined : `It is ${node.status.state.toLowerCase()}`;
 }
 
-/** Reads a port field; undefined when it is no port. */
+/** Parses a port; undefined if it is invalid. */
 export function parsePort(text: string): number | undefined {
   const port = /^\d{1,5}$/.test(text.trim()) ? Number(text) : Number.NaN;
   return port >= 1 && port <= 65535 ? port : undefined;
@@ -30,5 +30,5 @@ export function parsePort(text: string): number | undefined {
 
 export const PORT_ERROR = "A number from 1 to 65535.";
 
-/** Takes the masquerade site although it does not look good from the master. */
+/** Accepts a masquerade site that fails the master's check. */
 export const FORCE = "?force=true";

@@ -1,13 +1,13 @@
 import type { JoinRequest, JoinString, Node } from "~/api/types/cluster";
 import { plural, sentence, who } from "~/util/words";
 
-/** A machine that has asked to be let in, and with which join string. */
+/** A join request and its join string. */
 export interface Asked {
   string: JoinString;
   request: JoinRequest;
 }
 
-/** Who has asked with these join strings and still counts: those that wait first. Pure. */
+/** The unexpired requests of these join strings, undecided ones first. */
 export function askedWith(strings: readonly JoinString[], now: number): Asked[] {
   return strings
     .flatMap((string) => string.status.requests.map((request) => ({ string, request })))
@@ -23,12 +23,12 @@ export function waiting(asked: readonly Asked[]): number {
   return asked.filter(({ request }) => request.decision === "waiting").length;
 }
 
-/** The nodes that came with a join string, in the order in which they came. */
+/** The nodes that joined with a join string, in joining order. */
 export function cameWith(string: JoinString, nodes: readonly Node[]): Node[] {
   return string.status.usedBy.flatMap((id) => nodes.find((node) => node.id === id) ?? []);
 }
 
-/** What a person calls it. */
+/** A request's display name. */
 export function titleOf(request: JoinRequest): string {
   return request.name === "" ? `Machine at ${request.from}` : request.name;
 }
@@ -37,7 +37,7 @@ export function rolesOf(roles: readonly string[]): string {
   return roles.map(sentence).join(" and ");
 }
 
-/** What was decided and what comes of it; undefined while it waits. */
+/** Describes the decision on a request; undefined while there is none. */
 export function outcomeOf(request: JoinRequest): string | undefined {
   switch (request.decision) {
     case "approved":
@@ -52,7 +52,7 @@ export function outcomeOf(request: JoinRequest): string | undefined {
   }
 }
 
-/** How a join string stands with approval, in a word or three. */
+/** A short label for a join string's approval state. */
 export function approvalOf(string: JoinString, now: number): string {
   const count = waiting(askedWith([string], now));
   if (!string.approval) {

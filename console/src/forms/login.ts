@@ -1,4 +1,4 @@
-/** How to reach a server over SSH: by a password or by a key, never both. */
+/** An SSH login: by password or by key, never both. */
 export interface ServerLogin {
   host: string;
   port: number;
@@ -8,7 +8,7 @@ export interface ServerLogin {
   hostKey?: string;
 }
 
-/** The login of an operation again: all but the secret, which nobody has kept. */
+/** Rebuilds an operation's SSH login with a newly entered secret, since secrets are not stored. */
 export function loginAgain(
   parameters: Readonly<Record<string, string>>,
   secret: { password: string } | { privateKey: string },

@@ -1,6 +1,6 @@
 import type { Plan } from "~/api/types/shared";
 
-/** The one refusal of a removal that a person may set aside, having read it. */
+/** Whether the user may force the removal: only if it merely lowers fault tolerance. */
 export function maySetAside(plan: Plan | undefined): boolean {
   return plan?.refusal?.code === "less_tolerant";
 }

@@ -2,7 +2,7 @@ import { call, newRequestId } from "~/api/client";
 import { asProblem } from "~/api/problem";
 import { tell, warn } from "~/ui/toasts";
 
-/** Removes one of a list without asking, for what is easily made again, and says how it went. */
+/** Deletes an easily recreated item without confirmation, and shows the result in a toast. */
 export async function removeNow(name: string, path: string, done: () => void): Promise<void> {
   try {
     await call(path, { method: "DELETE", requestId: newRequestId() });

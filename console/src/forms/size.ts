@@ -1,20 +1,20 @@
-/** How many instances there are to be, as it is typed. */
+/** The scaling fields as typed. */
 export interface Size {
   minSize: string;
   maxSize: string;
-  /** What makes them busy: `cpu`, `requests` or `connections`. */
+  /** The scaling metric: `cpu`, `requests` or `connections`. */
   measure: string;
-  /** How much of it one can take; means nothing with `cpu`. */
+  /** The capacity of one instance in that metric; unused for `cpu`. */
   capacity: string;
 }
 
-/** The API writes both as one, such as `requests:100`. */
+/** Splits the API's `scaleBy`, such as `requests:100`, into metric and capacity. */
 export function measureOf(scaleBy: string): Pick<Size, "measure" | "capacity"> {
   const [measure = "cpu", capacity = ""] = scaleBy.split(":");
   return { measure, capacity };
 }
 
-/** What the API is told. */
+/** Converts the fields to their request form. */
 export function sizeOf(size: Size) {
   const { minSize, maxSize, measure, capacity } = size;
 

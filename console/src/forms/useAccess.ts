@@ -3,7 +3,7 @@ import type { Keypair, Network } from "~/api/types/instance";
 import { useList } from "~/live/useList";
 import { named, useCloudOffer } from "./useOffer";
 
-/** Networks that instances can be in, and whose keys can log in to them: here, or in a cloud. */
+/** The networks and keypairs to choose from: the cluster's own, or those of a cloud. */
 export function useAccess(cloud: string) {
   const networks = useList<Network>(paths.networks).items;
   const keypairs = useList<Keypair>(paths.keypairs).items;
@@ -12,7 +12,7 @@ export function useAccess(cloud: string) {
   return {
     networks: named(there?.networks),
     keypairs: named(there?.keypairs),
-    /** Here, where more can be made. */
+    /** Always false for a cloud, because the console cannot create them there. */
     lacksNetwork: cloud === "" && networks?.length === 0,
     lacksKeypair: cloud === "" && keypairs?.length === 0,
   };

@@ -4,7 +4,7 @@ import { type ApiProblem, asProblem } from "~/api/problem";
 
 export interface Action<I> {
   run(input: I): Promise<boolean>;
-  /** Asks again under the same request id: safe when the outcome of the first try is unknown. */
+  /** Retries with the same request id, which is safe if the first outcome is unknown. */
   again(): Promise<boolean>;
   busy: boolean;
   problem: ApiProblem | undefined;
@@ -12,8 +12,8 @@ export interface Action<I> {
 }
 
 /**
- * A write of the reader's. Each intent has one request id; only a try whose outcome is unknown may
- * be repeated, and then under that same id, so that the server applies it once.
+ * Runs a write and tracks its state. Each action gets one request id. Only an attempt with an
+ * unknown outcome may be retried, with the same id, so that the server applies it once.
  */
 export function useAction<I, O>(
   send: (input: I, requestId: string) => Promise<O>,
@@ -57,7 +57,7 @@ export function useAction<I, O>(
   };
 }
 
-/** The refusal of a password that does not fit, where the session itself is good. */
+/** The error text for a wrong current password. The session itself is still valid. */
 export function wrongPassword(problem: ApiProblem | undefined): string | undefined {
   return problem?.code === "unauthenticated" ? "This is not your current password." : undefined;
 }

@@ -5,7 +5,7 @@ import type { KindName, Kinds } from "~/live/store";
 import { tell } from "~/ui/toasts";
 import { type Action, useAction } from "./useAction";
 
-/** Creates a resource, shows it at once, and says so. */
+/** Creates a resource, adds it to the live store and shows a toast. */
 export function useCreate<K extends KindName, B extends object>(
   kind: K,
   path: string,
@@ -15,7 +15,7 @@ export function useCreate<K extends KindName, B extends object>(
   return useCreateAt(kind, request, onDone);
 }
 
-/** The same where the path depends on what is sent. */
+/** Like `useCreate`, for a path that depends on the input. */
 export function useCreateAt<K extends KindName, I>(
   kind: K,
   request: (input: I) => { path: string; body: object },

@@ -15,8 +15,8 @@ export interface Edit {
 }
 
 /**
- * Writes changed fields of a resource with `If-Match`: the revision that the form was opened at. A
- * form of which nothing was changed just closes.
+ * Patches a resource with `If-Match` set to the revision at which the form was opened. An unchanged
+ * form just closes.
  */
 export function useEdit<K extends KindName>(
   kind: K,

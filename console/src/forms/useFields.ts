@@ -14,7 +14,7 @@ export function useFields<F extends object>(
   return [fields, set];
 }
 
-/** What of `next` differs from `before`: the body of a merge patch. */
+/** The fields of `next` that differ from `before`, as a merge patch. */
 export function changed<F extends object>(before: F, next: F): Partial<F> {
   const patch: Partial<F> = {};
   for (const name of Object.keys(next) as (keyof F)[]) {

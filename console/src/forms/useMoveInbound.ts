@@ -6,7 +6,7 @@ import type { Inbound } from "~/api/types/vpn";
 import { useLive } from "~/live/hooks";
 import { tell, warn } from "~/ui/toasts";
 
-/** Puts an inbound into a route, or takes it out with "". Shows it at once and says how it went. */
+/** Moves an inbound to a route ("" for none) optimistically, and shows the result in a toast. */
 export function useMoveInbound(): {
   moves: ReadonlyMap<string, string>;
   move(inbound: string, route: string): void;

@@ -12,7 +12,7 @@ export interface Offer {
   error: unknown;
 }
 
-/** What instances can be made of: here, or in a cloud. */
+/** The images and flavors to choose from: the cluster's own, or those of a cloud. */
 export function useOffer(cloud: string): Offer {
   const images = useItems("images").items;
   const flavors = useItems("flavors").items;
@@ -39,7 +39,7 @@ export function useOffer(cloud: string): Offer {
   };
 }
 
-/** What a cloud has; it is asked when it is chosen. */
+/** Fetches a cloud's inventory once the cloud is selected. */
 export function useCloudOffer(cloud: string) {
   return useQuery({
     queryKey: ["offer", cloud],
@@ -49,7 +49,7 @@ export function useCloudOffer(cloud: string) {
   });
 }
 
-/** Choices that are said by name. */
+/** Select options whose value and label are the item's name. */
 export function named(items: readonly { name: string }[] | undefined): Choice<string>[] {
   return (items ?? []).map(({ name }) => ({ value: name, label: name }));
 }

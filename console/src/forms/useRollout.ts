@@ -7,7 +7,7 @@ import { useDialog } from "~/app/useDialog";
 import { useLive } from "~/live/hooks";
 import { type Action, useAction } from "./useAction";
 
-/** Changes what instances are made of, and then shows how they are replaced, if they are. */
+/** Updates an elastic cluster and shows the rollout's progress if the change starts one. */
 export function useRollout(cluster: string, onClose: () => void): Action<object> {
   const { store } = useLive();
   const { show } = useDialog();

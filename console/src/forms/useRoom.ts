@@ -2,7 +2,7 @@ import { useQuery } from "@tanstack/react-query";
 import { call } from "~/api/client";
 import { paths } from "~/api/paths";
 
-/** How many more instances with a flavor the workers could take now, in words. */
+/** Describes how many more instances of a flavor fit on the workers. */
 export function useRoom(flavor: string): string | undefined {
   const { data } = useQuery({
     queryKey: ["room", flavor],

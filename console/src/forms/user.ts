@@ -7,9 +7,9 @@ export interface UserValues {
   name: string;
   /** As typed: "", "50 GB", "1.5 TB". */
   limit: string;
-  /** As a date field has it; "" for never. */
+  /** In the format of a date input; "" for never. */
   lastDay: string;
-  /** Empty for all of them. */
+  /** Empty for all routes. */
   routes: readonly string[];
   note: string;
 }
@@ -57,12 +57,12 @@ export function userPatch(
   };
 }
 
-/** The day in so many days, as a date field has it. */
+/** The date `days` from now, in the format of a date input. */
 export function dateIn(days: number, now = Date.now()): string {
   return toDateField(new Date(now + days * 86_400_000).toISOString());
 }
 
-/** Text that reads back as the very same number, unlike the rounded one for people. */
+/** Formats bytes without rounding, so that the text parses to the same number. */
 function exactBytes(count: number): string {
   const short = bytes(count);
   return parseBytes(short) === count ? short : `${count / 1e6} MB`;

@@ -20,10 +20,10 @@ const GROUP: readonly KindName[] = [
   "events",
 ];
 
-/** What a linked cluster of an earlier release knows. */
+/** The kinds that a linked cluster of an earlier release supports. */
 const GROUP_BEFORE_GUESTS = GROUP.filter((kind) => kind !== "volumes" && kind !== "pools");
 
-/** Opens the stream that every page of the cluster shares. Users come by one of their own. */
+/** Opens the event stream that all pages share. Users have a separate stream. */
 export function LiveProvider(props: { children: ReactNode; onSignedOut(): void }) {
   const { onSignedOut } = props;
   const [store] = useState(() => new LiveStore((flush) => void setTimeout(flush, 16)));

@@ -1,6 +1,6 @@
 import type { NodeMetrics } from "~/api/types/cluster";
 
-/** The last figures of one node and what led to them, oldest first. */
+/** The recent metrics of one node, oldest first. */
 export interface History {
   latest: NodeMetrics;
   /** Bytes per second, in and out together. */

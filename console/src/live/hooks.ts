@@ -9,7 +9,7 @@ export interface Live {
   retry(): void;
   /** How often the stream has opened. */
   opened: number;
-  /** Seconds by which what is shown may be old because the masters have no quorum. */
+  /** How stale the data may be, in seconds, while the masters have no quorum. */
   staleSeconds: number | undefined;
 }
 
@@ -28,7 +28,7 @@ export interface LiveItems<T> {
   synced: boolean;
 }
 
-/** All items of a kind, by name; renders again when one changes. */
+/** All items of a kind, sorted by name. Rerenders when one changes. */
 export function useItems<K extends KindName>(kind: K): LiveItems<Kinds[K]> {
   const { store } = useLive();
   const subscribe = useCallback((f: () => void) => store.subscribe(kind, f), [store, kind]);
@@ -50,7 +50,7 @@ export function useItem<K extends KindName>(kind: K, id: string | undefined): Ki
   );
 }
 
-/** The figures of one node; renders again each second and nothing else does. */
+/** The metrics of one node. Only its callers rerender each second. */
 export function useHistory(node: string): History | undefined {
   const { store } = useLive();
   const topic = `metrics:${node}`;
@@ -64,7 +64,7 @@ function byName(a: { name: string; id: string }, b: { name: string; id: string }
   return names.compare(a.name ?? "", b.name ?? "") || (a.id < b.id ? -1 : 1);
 }
 
-/** Whether no quorum confirms what is shown, so that stored states may no longer hold. */
+/** Whether the data may be out of date because there is no quorum. */
 export function useStale(): boolean {
   return useLive().staleSeconds !== undefined;
 }

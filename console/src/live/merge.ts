@@ -1,15 +1,14 @@
 /**
- * Lists that follow the server by events. Pure: (list, changes) → list. An item carries the store
- * revision at which it was seen; whatever is older than what is known changes nothing, so answers
- * of writes and events of the stream may come in any order.
+ * An immutable list that is updated by events. Each item carries the revision at which it was seen,
+ * and older changes are ignored, so write responses and stream events may arrive in any order.
  */
 export interface LiveList<T> {
   items: ReadonlyMap<string, Entry<T>>;
-  /** Revisions at which items went, so that a late answer does not bring them back. */
+  /** The revisions at which items were deleted, so that a late response cannot restore them. */
   gone: ReadonlyMap<string, number>;
-  /** False until the first whole picture has come. */
+  /** False until the first snapshot is complete. */
   synced: boolean;
-  /** Ids seen since a whole picture began; null outside of one. */
+  /** The ids seen in the current snapshot; null outside a snapshot. */
   pending: ReadonlySet<string> | null;
 }
 
@@ -21,7 +20,7 @@ export interface Entry<T> {
 export type Change<T> =
   | { kind: "put"; id: string; value: T; revision: number }
   | { kind: "delete"; id: string; revision: number }
-  /** A whole picture begins: what it does not name will be dropped at its end. */
+  /** A snapshot begins. Items that it does not contain are dropped at its end. */
   | { kind: "begin" }
   | { kind: "synced" };
 
@@ -79,7 +78,7 @@ class Draft<T> {
   private put(id: string, value: T, revision: number): void {
     this.pending?.add(id);
     const known = this.items.get(id)?.revision ?? this.gone.get(id) ?? -1;
-    // What a whole picture shows is newer than it says: its status may have changed since.
+    // Snapshot items always win: their revision does not count later status changes.
     if (revision < known && this.pending === null) {
       return;
     }

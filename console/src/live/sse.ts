@@ -5,12 +5,12 @@ export interface SseMessage {
   id: string | undefined;
 }
 
-/** A message longer than this ends the stream: a server that sends it is not ours. */
+/** A longer message ends the stream, because Covey never sends one. */
 const MOST_CHARACTERS = 4 * 1024 * 1024;
 
 /**
- * Parser of `text/event-stream`. Feed it text as it comes, in any pieces; it returns the messages
- * completed by that piece. Our own instead of `EventSource`, which hides status codes and headers.
+ * An incremental parser of `text/event-stream`: `feed` returns the messages that a chunk completes.
+ * It replaces `EventSource`, which hides status codes and headers.
  */
 export class SseParser {
   private rest = "";

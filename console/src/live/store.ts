@@ -43,9 +43,8 @@ const NAMES: readonly KindName[] = [
 ];
 
 /**
- * What the streams have told, by kind, and the figures of each node. Changes are gathered and
- * applied together (`schedule`, an animation frame in the browser), so a first picture of a
- * thousand items is one rendering, not a thousand.
+ * Holds the streamed resources by kind, and each node's metrics. Changes are batched through
+ * `schedule`, so a snapshot of a thousand items causes one render.
  */
 export class LiveStore {
   private readonly lists = new Map<KindName, LiveList<{ id: string }>>();
@@ -65,9 +64,7 @@ export class LiveStore {
     return this.histories.get(node);
   }
 
-  /**
-   * Listens to one kind, or to one node's figures under `metrics:ID`, or to all under `metrics`.
-   */
+  /** Subscribes to a kind, to one node's metrics (`metrics:ID`) or to all metrics (`metrics`). */
   subscribe(topic: string, listener: () => void): () => void {
     const set = this.listeners.get(topic) ?? new Set();
     set.add(listener);
@@ -75,7 +72,7 @@ export class LiveStore {
     return () => set.delete(listener);
   }
 
-  /** A write's answer: shown at once, guarded by its revision like any event. */
+  /** Applies a write's response at once. Like an event, it is ignored if it is outdated. */
   put<K extends KindName>(kind: K, value: Kinds[K]): void {
     this.add(kind, { kind: "put", id: value.id, value, revision: value.revision });
   }
@@ -88,9 +85,7 @@ export class LiveStore {
     kinds.forEach((kind) => this.add(kind, { kind: "begin" }));
   }
 
-  /**
-   * Takes one event of a stream that carries `kinds`. Returns false when it asks to start again.
-   */
+  /** Applies one event of a stream of `kinds`. Returns false if the server demands a resync. */
   take(message: SseMessage, kinds: readonly KindName[]): boolean {
     const [first = "", second] = message.event.split(".");
     const verb = second ?? first;

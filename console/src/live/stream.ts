@@ -6,33 +6,33 @@ import { type SseMessage, SseParser } from "./sse";
 export type StreamState =
   | { phase: "connecting" }
   | { phase: "live"; staleSeconds: number | undefined }
-  /** Lost since that time; tries again by itself at `nextAt`. */
+  /** Disconnected at `since`; reconnects at `nextAt`. */
   | { phase: "lost"; since: number; nextAt: number; problem: ApiProblem }
-  /** Ended for good: signed out, or stopped by the page. */
+  /** Ended permanently: signed out, or stopped by the page. */
   | { phase: "ended" };
 
 export interface StreamOptions {
   url: string;
   onMessage(message: SseMessage): void;
-  /** A connection opened; `resumed` when the server was asked to go on after the last event. */
+  /** Called when a connection opens; `resumed` if it continues after the last event id. */
   onOpen(resumed: boolean): void;
   onState(state: StreamState): void;
   onUnauthenticated(): void;
 }
 
 export interface Stream {
-  /** Tries now instead of at the end of the pause. */
+  /** Reconnects now instead of after the backoff. */
   retry(): void;
-  /** Forgets the position and connects again: the server asked for it. */
+  /** Reconnects without a position, when the server demands a resync. */
   restart(): void;
   stop(): void;
 }
 
-/** Without a byte for so long the connection is taken for dead; figures come every second. */
+/** A connection that is silent for this long is dead; metrics arrive every second. */
 const SILENCE_MILLIS = 20_000;
 const PAUSES_MILLIS = [500, 1000, 2000, 4000, 8000];
 
-/** Keeps one event stream open: reconnects with `Last-Event-ID`, backs off, notices silence. */
+/** Keeps an event stream open: resumes with `Last-Event-ID`, backs off and detects silence. */
 export function openStream(options: StreamOptions): Stream {
   let lastId: string | undefined;
   let failures = 0;
@@ -133,9 +133,7 @@ export function openStream(options: StreamOptions): Stream {
   };
 }
 
-/**
- * Grows to 8 s; up to a third is shaved off by chance so that many consoles do not come at once.
- */
+/** Backoff of up to 8 s, with jitter so that consoles do not all reconnect at once. */
 export function pauseAfter(failures: number, chance: number = Math.random()): number {
   const pause = PAUSES_MILLIS[Math.min(failures, PAUSES_MILLIS.length - 1)] ?? 8000;
   return Math.round(pause * (1 - chance / 3));

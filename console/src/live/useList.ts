@@ -5,15 +5,15 @@ import type { Page } from "~/api/types/shared";
 import { useItems } from "./hooks";
 import type { KindName, Kinds } from "./store";
 
-/** A list as a page shows it; undefined until it is there. */
+/** A list's state; `items` is undefined while it loads. */
 export interface Listed<T> {
   items: readonly T[] | undefined;
   error: unknown;
-  /** To be called after a write. */
+  /** Refetches the list. Call it after a write. */
   again(): void;
 }
 
-/** A list that no stream carries: asked for when shown, and again after a write. */
+/** Fetches a list that has no event stream. */
 export function useList<T>(path: string): Listed<T> {
   const queries = useQueryClient();
   const asked = useQuery({
@@ -28,7 +28,7 @@ export function useList<T>(path: string): Listed<T> {
   return { items: asked.data?.items, error: asked.error, again };
 }
 
-/** One that a stream carries. */
+/** Returns a streamed list in the same shape as `useList`. */
 export function useStreamed<K extends KindName>(kind: K): Listed<Kinds[K]> {
   const { items, synced } = useItems(kind);
   return { items: synced ? items : undefined, error: null, again: () => {} };

@@ -1,14 +1,14 @@
 import { useEffect, useRef } from "react";
 import { useLive } from "./hooks";
 
-/** Figures come every second. So long without one, and this master is no longer in touch. */
+/** Metrics arrive every second. After this long without any, the stream is reopened. */
 const SILENCE_MILLIS = 15_000;
-/** Between two looks whether the masters have a quorum again. */
+/** The interval between checks for a restored quorum. */
 const LOOK_MILLIS = 8_000;
 
 /**
- * Connects again where an open stream is of no use: after a change of the active master another one
- * has the figures, and without quorum nothing tells when it is back.
+ * Reopens a stream that is open but useless: after a failover another master has the metrics, and
+ * no event announces that a lost quorum is back.
  */
 export function useLiveness(noQuorum: boolean): void {
   const { store, state, retry } = useLive();

@@ -6,8 +6,8 @@ import type { Masters, Node } from "~/api/types/cluster";
 import { useItems, useLive } from "./hooks";
 
 /**
- * The Raft group, which no stream carries. Asked again when the stream has opened again and when it
- * tells of something that a change of masters brings with it: a node, an event; never by time.
+ * Fetches the Raft group, which has no event stream. It is refetched when the stream reconnects and
+ * when nodes or events change, never on a timer.
  */
 export function useMasters(): Masters | undefined {
   const { opened } = useLive();
@@ -31,7 +31,7 @@ export function useMasters(): Masters | undefined {
   return asked.data;
 }
 
-/** Nodes as the Raft group sees them: a change of the active master moves no node's own row. */
+/** Overlays the Raft group's state on the nodes, because a failover changes no node's row. */
 export function asSeenBy(masters: Masters | undefined, nodes: readonly Node[]): readonly Node[] {
   if (masters === undefined) {
     return nodes;

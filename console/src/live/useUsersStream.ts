@@ -3,7 +3,7 @@ import { useLive } from "./hooks";
 import { follow } from "./LiveProvider";
 import type { StreamState } from "./stream";
 
-/** Follows the users while the page that shows them is open and they are not very many. */
+/** Streams the users while `wanted` is true. */
 export function useUsersStream(wanted: boolean, onSignedOut: () => void): StreamState {
   const { store } = useLive();
   const [state, setState] = useState<StreamState>({ phase: "connecting" });

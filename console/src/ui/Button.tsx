@@ -9,7 +9,7 @@ export interface ButtonProps extends Omit<ComponentProps<"button">, "disabled"> 
   size?: "small" | "normal";
   icon?: ReactNode;
   busy?: boolean;
-  /** Why it cannot be used now. Set: the button stays visible and focusable but does nothing. */
+  /** Why it is disabled. If set, the button stays visible and focusable but does nothing. */
   reason?: string | undefined;
 }
 

@@ -1,7 +1,7 @@
 import { type ReactNode, useId } from "react";
 import styles from "./CheckList.module.css";
 
-/** All of something, or chosen ones. None chosen means all. */
+/** A list of checkboxes in which an empty selection means "all". */
 export function CheckList(props: {
   label: string;
   all: string;
@@ -35,7 +35,7 @@ export function CheckList(props: {
   );
 }
 
-/** One box with its words. */
+/** A checkbox with its label. */
 export function Check(props: { label: ReactNode; checked: boolean; onChange(on: boolean): void }) {
   return (
     <label className={styles["check"]}>

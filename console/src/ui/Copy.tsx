@@ -24,7 +24,7 @@ export function CopyButton(props: { text: string; name: string }) {
   );
 }
 
-/** A value to be taken along: a command, a link, an id. */
+/** A value with a copy button, such as a command, a link or an id. */
 export function CopyLine(props: { text: string; name: string; wrap?: boolean }) {
   return (
     <div className={styles["line"]}>

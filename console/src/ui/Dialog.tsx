@@ -17,7 +17,7 @@ export interface DialogProps {
   focus?: RefObject<HTMLElement | null>;
 }
 
-/** A modal dialog; present means open. Escape and a click beside it close it. */
+/** A modal dialog, open while it is mounted. Escape or a click outside closes it. */
 export function Dialog(props: DialogProps) {
   const place = props.place ?? "middle";
   const popup = useRef<HTMLDivElement>(null);
@@ -56,7 +56,7 @@ export function DialogFooter(props: { children: ReactNode }) {
   return <footer className={styles["footer"]}>{props.children}</footer>;
 }
 
-/** Typing can begin at once; where there is nothing to type, the dialog itself is read. */
+/** The initial focus: the first field, or else the dialog itself. */
 function firstField(popup: HTMLElement | null): HTMLElement | null {
   return (
     popup?.querySelector<HTMLElement>("input:not([type=hidden]), textarea, [role=combobox]") ??

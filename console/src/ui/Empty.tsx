@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import styles from "./Empty.module.css";
 
-/** Nothing is here yet: says so and what to do next. */
+/** An empty state with a suggested next step. */
 export function Empty(props: {
   title: string;
   icon?: ReactNode;

@@ -5,7 +5,7 @@ import styles from "./Field.module.css";
 export interface FieldProps {
   label: string;
   hint?: ReactNode;
-  /** What is wrong with the value; shown beside the field and spoken. */
+  /** The validation error, shown with the field and announced to screen readers. */
   error?: string | undefined;
   optional?: boolean;
 }
@@ -107,7 +107,7 @@ export function TextArea(props: TextAreaProps) {
   );
 }
 
-/** Fields beside each other; below each other on a phone. */
+/** Lays out fields side by side, or stacked on a phone. */
 export function FieldRow(props: { children: ReactNode }) {
   return <div className={styles["row"]}>{props.children}</div>;
 }

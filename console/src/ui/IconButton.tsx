@@ -3,7 +3,7 @@ import { Button, type ButtonProps } from "./Button";
 import styles from "./IconButton.module.css";
 import { Tooltip } from "./Tooltip";
 
-/** A button with an icon only; its name is spoken and shown as a tooltip. */
+/** An icon-only button; `name` is its accessible name and its tooltip. */
 export function IconButton(props: ButtonProps & { name: string }) {
   const { name, className, look = "quiet", ...rest } = props;
   const button = (

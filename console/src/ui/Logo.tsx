@@ -1,4 +1,3 @@
-/** Two birds of a covey. */
 export function Logo(props: { size: number }) {
   return (
     <svg width={props.size} height={props.size} viewBox="0 0 32 32" aria-hidden>

@@ -25,7 +25,7 @@ export interface MenuItemProps {
   children: ReactNode;
   onSelect(): void;
   danger?: boolean;
-  /** Why it cannot be chosen now; shown below the words. */
+  /** Why the item is disabled; shown below its label. */
   reason?: string | undefined;
 }
 

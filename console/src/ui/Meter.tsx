@@ -2,7 +2,7 @@ import { cx } from "~/util/cx";
 import styles from "./Meter.module.css";
 import type { Tone } from "./tone";
 
-/** A thin bar: how much of something is used. Over 1 it is full. */
+/** A thin usage bar. A share above 1 is shown as full. */
 export function Meter(props: { share: number; label: string; text: string; tone?: Tone }) {
   const share = Math.min(1, Math.max(0, props.share));
   return (
@@ -23,7 +23,7 @@ export function Meter(props: { share: number; label: string; text: string; tone?
   );
 }
 
-/** The colour of a load: calm to 75 %, a warning to 92 %, then bad. */
+/** The colour of a load: normal below 75 %, warning below 92 %, then bad. */
 export function loadTone(share: number): Tone {
   if (share >= 0.92) {
     return "bad";

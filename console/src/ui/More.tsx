@@ -3,10 +3,10 @@ import { type ReactNode, useState } from "react";
 import { FieldStack } from "./Field";
 import styles from "./More.module.css";
 
-/** Fields that are rarely needed, folded away. */
+/** A collapsed section for rarely needed fields. */
 export function More(props: {
   label: string;
-  /** Something in it is wrong: it opens by itself. */
+  /** Whether a field inside has an error, which opens the section. */
   wrong: boolean;
   children: ReactNode;
 }) {

@@ -5,14 +5,14 @@ import styles from "./Notice.module.css";
 
 const ICONS = { info: Info, warn: TriangleAlert, bad: CircleAlert } as const;
 
-/** A few sentences that must be read, in place. `live`: spoken when it appears. */
+/** An inline message. With `live`, screen readers announce it when it appears. */
 export function Notice(props: {
   tone: "info" | "warn" | "bad";
   title?: string;
   children?: ReactNode;
   action?: ReactNode;
   live?: boolean;
-  /** Over the whole width of the page, without a frame. */
+  /** Spans the page's width, without a border. */
   banner?: boolean;
 }) {
   const Icon = ICONS[props.tone];

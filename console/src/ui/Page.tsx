@@ -2,7 +2,7 @@ import { type ReactNode, useEffect } from "react";
 import { cx } from "~/util/cx";
 import styles from "./Page.module.css";
 
-/** A page: its title in the tab and as the heading, its actions right. */
+/** A page's layout. `title` is both the document title and the heading. */
 export function Page(props: {
   title: string;
   text?: ReactNode;

@@ -2,7 +2,7 @@ import type { ReactNode } from "react";
 import { cx } from "~/util/cx";
 import styles from "./Segments.module.css";
 
-/** A few choices beside each other, one of them on. */
+/** A segmented control: a few options side by side, one of them selected. */
 export function Segments<V extends string>(props: {
   label: string;
   value: V;

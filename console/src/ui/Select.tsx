@@ -7,7 +7,7 @@ export interface Choice<V extends string> {
   value: V;
   label: string;
   hint?: ReactNode;
-  /** Why it cannot be chosen. */
+  /** Why the option is disabled. */
   reason?: string | undefined;
 }
 
@@ -15,7 +15,7 @@ export interface SelectProps<V extends string> {
   value: V;
   choices: readonly Choice<V>[];
   onChange(value: V): void;
-  /** Spoken name where no label element names it. */
+  /** The accessible name, if there is no label element. */
   name?: string;
   id?: string;
   placeholder?: string;

@@ -1,6 +1,6 @@
 import styles from "./Skeleton.module.css";
 
-/** Grey lines where a list will be. */
+/** A loading placeholder for a list. */
 export function Skeleton(props: { rows?: number; height?: number }) {
   const rows = Array.from({ length: props.rows ?? 4 }, (_, i) => i);
   return (

@@ -2,7 +2,7 @@ import { useId } from "react";
 import { linePath } from "./sparkline";
 import styles from "./Sparkline.module.css";
 
-/** A line of the last values, newest right. Purely a picture: the number stands beside it. */
+/** A chart of recent values, newest on the right. It is decorative: the number is beside it. */
 export function Sparkline(props: {
   values: readonly number[];
   /** How many values fill the width. */

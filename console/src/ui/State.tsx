@@ -3,7 +3,7 @@ import { sentence } from "~/util/words";
 import styles from "./State.module.css";
 import { type Tone, toneOf } from "./tone";
 
-/** A state as a dot and its word. */
+/** A state as a coloured dot and a label. */
 export function State(props: { state: string; tone?: Tone; label?: string; pill?: boolean }) {
   const tone = props.tone ?? toneOf(props.state);
   return (

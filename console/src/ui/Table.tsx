@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import styles from "./Table.module.css";
 
-/** A frame for tables: own scrolling, never the page's. Give cells `data-label` for the phone. */
+/** A table that scrolls by itself instead of the page. Give cells a `data-label` for phones. */
 export function TableFrame(props: { label: string; children: ReactNode; footer?: ReactNode }) {
   return (
     <div className={styles["frame"]}>

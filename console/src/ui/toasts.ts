@@ -1,9 +1,9 @@
 import { Toast } from "@base-ui/react/toast";
 
-/** One for the page, so that code outside of components can tell something too. */
+/** A global manager, so that code outside components can show toasts too. */
 export const toasts = Toast.createToastManager();
 
-/** Short, passing news: done. A refusal is shown where it was caused, not here. */
+/** Shows a brief success toast. Errors are shown where they were caused instead. */
 export function tell(title: string, description?: string): void {
   toasts.add({ title, description, type: "done", timeout: 5000 });
 }

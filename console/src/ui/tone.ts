@@ -1,4 +1,4 @@
-/** How a state looks: the colour says it, the word beside it says it too. */
+/** The colour of a state. A label always accompanies it. */
 export type Tone = "ok" | "warn" | "bad" | "idle" | "busy";
 
 const TONES: Readonly<Record<string, Tone>> = {

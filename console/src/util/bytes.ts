@@ -1,6 +1,6 @@
 const UNITS = ["B", "kB", "MB", "GB", "TB", "PB"];
 
-/** "1.2 GB": decimal units, as traffic is sold; three digits at most. */
+/** "1.2 GB": decimal units, as is usual for traffic, with at most three digits. */
 export function bytes(count: number): string {
   let value = Math.max(0, count);
   let unit = 0;
@@ -13,7 +13,7 @@ export function bytes(count: number): string {
 
 const BIT_UNITS = ["bit/s", "kbit/s", "Mbit/s", "Gbit/s", "Tbit/s"];
 
-/** "84 Mbit/s" out of bytes per second. */
+/** Formats bytes per second as a bit rate: "84 Mbit/s". */
 export function rate(bytesPerSecond: number): string {
   let value = Math.max(0, bytesPerSecond) * 8;
   let unit = 0;

@@ -27,7 +27,7 @@ export function span(seconds: number): string {
   return `${Math.floor(seconds / DAY)} days`;
 }
 
-/** 600 → "10m": how the command line writes a time, too; nothing for 0. */
+/** Formats seconds as the command line does: 600 → "10m", 0 → "". */
 export function duration(seconds: number): string {
   if (seconds === 0) {
     return "";
@@ -72,7 +72,7 @@ export function clock(at: string | number): string {
   return clockOnly.format(toMillis(at));
 }
 
-/** The value of an `<input type="date">` for an instant, in the reader's own zone. */
+/** The value of an `<input type="date">` for an instant, in the browser's time zone. */
 export function toDateField(at: string | null | undefined): string {
   if (at === null || at === undefined || at === "") {
     return "";
@@ -81,7 +81,7 @@ export function toDateField(at: string | null | undefined): string {
   return `${date.getFullYear()}-${two(date.getMonth() + 1)}-${two(date.getDate())}`;
 }
 
-/** The end of that day in the reader's zone, as RFC 3339; undefined when the field is empty. */
+/** The end of that day in the browser's time zone, as RFC 3339; undefined for an empty field. */
 export function fromDateField(value: string): string | undefined {
   const match = /^(\d{4})-(\d{2})-(\d{2})$/.exec(value);
   if (match === null) {

@@ -1,7 +1,7 @@
 import { useCallback } from "react";
 import { useSearchParams } from "react-router";
 
-/** One word of the address line as state: links, back and reload keep it. */
+/** Keeps state in a query parameter, so that it survives links, history and reloads. */
 export function useParam(
   name: string,
   options: { replace?: boolean } = {},
@@ -10,7 +10,7 @@ export function useParam(
   const replace = options.replace ?? false;
   const set = useCallback(
     (value: string | null) => {
-      // The address line itself: what was drawn last may not know yet of a change before this one.
+      // Read the URL itself: the last render may not include an earlier change yet.
       const next = new URLSearchParams(window.location.search);
       if (value === null || value === "") {
         next.delete(name);

@@ -1,4 +1,4 @@
-/** How the API's words are written for people. A word that is not known is shown as it came. */
+/** Display labels for the API's enum values that need a special spelling. */
 const SENTENCES: Readonly<Record<string, string>> = {
   AwaitingCode: "Awaiting code",
   leastLoaded: "Least loaded",
@@ -15,7 +15,7 @@ export function sentence(word: string): string {
   return spaced.charAt(0).toUpperCase() + spaced.slice(1);
 }
 
-/** "admin:anna" → "anna": who has done something. */
+/** An audit actor's display name: "admin:anna" → "anna". */
 export function who(actor: string): string {
   const at = actor.indexOf(":");
   const [kind, name] = [actor.slice(0, at), actor.slice(at + 1)];

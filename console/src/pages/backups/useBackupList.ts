@@ -2,7 +2,7 @@ import { useEffect, useRef } from "react";
 import { useItems } from "~/live/hooks";
 import { type Listed, useList } from "~/live/useList";
 
-/** No stream carries repositories and backups, so they are read again when a change has ended. */
+/** Repositories and backups have no event stream, so they are refetched when an operation ends. */
 export function useBackupList<T>(path: string): Listed<T> {
   const list = useList<T>(path);
   const { again } = list;

@@ -1,7 +1,7 @@
 import { Download as Icon } from "lucide-react";
 import { Button } from "~/ui/Button";
 
-/** Saves content that the page cannot show as a file on the reader's machine. */
+/** A button that downloads content which the page cannot display. */
 export function Download(props: { name: string; content(): BlobPart; children: string }) {
   function save() {
     const link = document.createElement("a");

@@ -29,7 +29,7 @@ export function useContent(entry: Entry | undefined) {
   return { content: enabled ? data?.content : "", error };
 }
 
-/** Changes a file and reloads the lists, also after a refusal: they show who else has written. */
+/** Writes a file and refetches the lists, even after an error, to show concurrent changes. */
 export function useWrite(onDone: () => void) {
   const queries = useQueryClient();
   return useAction(

@@ -3,7 +3,7 @@ import { useEffect, useSyncExternalStore } from "react";
 
 interface Draft {
   text: string;
-  /** Of the version that the edit started from. */
+  /** The digest of the version that the edit started from. */
   digest: string;
 }
 

@@ -13,7 +13,7 @@ import styles from "./Firewall.module.css";
 
 const PROTOCOLS = ["tcp", "udp", "icmp"].map((value) => ({ value, label: value.toUpperCase() }));
 
-/** Asks which rule decides a connection. */
+/** Tests which rule applies to a connection. */
 export function ConnectionTest() {
   const [query, setQuery] = useState({ from: "", to: "", protocol: "tcp" });
   const [verdict, setVerdict] = useState<FirewallVerdict>();

@@ -3,7 +3,7 @@ import { useCallback } from "react";
 import { call } from "~/api/client";
 import { paths } from "~/api/paths";
 
-/** Reads the firewall, or a path below it. */
+/** Fetches the firewall, or a path below it. */
 export function useFirewall<T>(below = "") {
   return useQuery({
     queryKey: ["firewall", below],
@@ -12,7 +12,7 @@ export function useFirewall<T>(below = "") {
   });
 }
 
-/** Returns a function that reads everything on the page again. */
+/** Returns a function that refetches everything on the page. */
 export function useRefresh(): () => void {
   const queries = useQueryClient();
   return useCallback(() => void queries.invalidateQueries({ queryKey: ["firewall"] }), [queries]);

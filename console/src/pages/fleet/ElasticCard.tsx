@@ -9,7 +9,7 @@ import { ElasticMenu } from "./ElasticMenu";
 import { ScalingChart } from "./ScalingChart";
 import { hostPort } from "~/ui/hostPort";
 
-/** A cluster whose workers are instances: how many there are, why, and where they are reached. */
+/** An elastic cluster's card: its size, scaling history and addresses. */
 export function ElasticCard(props: { cluster: Cluster; elastic: Elastic }) {
   const { cluster, elastic } = props;
   const { name, status } = cluster;

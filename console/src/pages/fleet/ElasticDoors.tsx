@@ -5,7 +5,7 @@ import { Fact, Facts } from "~/ui/Facts";
 import { State } from "~/ui/State";
 import { hostPort } from "~/ui/hostPort";
 
-/** How people come to an elastic cluster: by its domains, and into its network. */
+/** Shows how to reach an elastic cluster: its domains and its bastion. */
 export function ElasticDoors(props: { elastic: Elastic }) {
   const { domains, bastion, instances } = props.elastic;
   const inside = instances.find(({ address }) => address !== "")?.address;

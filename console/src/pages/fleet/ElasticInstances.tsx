@@ -2,7 +2,7 @@ import type { Elastic } from "~/api/types/cluster";
 import { State } from "~/ui/State";
 import { Head, TableFrame, tableStyles as t } from "~/ui/Table";
 
-/** The instances of an elastic cluster, and how each does. */
+/** Lists an elastic cluster's instances and their states. */
 export function ElasticInstances(props: { name: string; elastic: Elastic }) {
   const { cloud, instances } = props.elastic;
   const place = cloud === "" ? "Worker" : "Cloud";

@@ -22,7 +22,7 @@ import { ProvisioningCard } from "./ProvisioningCard";
 
 const LATEST = 7;
 
-/** All clusters that this console shows, what needs attention, and what happened last. */
+/** The start page: all clusters, the problems that need attention, and recent events. */
 export function FleetPage() {
   const { items, synced } = useItems("clusters");
   const { events } = useEvents();

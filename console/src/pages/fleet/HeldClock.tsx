@@ -13,7 +13,7 @@ const SetClusterTime = lazy(() => import("~/forms/SetClusterTime"));
 export function HeldClock(props: { warnings: readonly string[] }) {
   const [open, setOpen] = useState(false);
   const reason = useWriteReason();
-  // A held clock always comes with a warning, so the warnings say when to ask again.
+  // A held clock always raises a warning, so a change of the warnings triggers a refetch.
   const { data: time, refetch } = useQuery({
     queryKey: ["time", props.warnings],
     queryFn: ({ signal }) => call<Time>(paths.time, { signal }),

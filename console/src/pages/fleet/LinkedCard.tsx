@@ -13,7 +13,7 @@ import { useNow } from "~/util/useNow";
 import { Count } from "./ClusterCard";
 import styles from "./ClusterCard.module.css";
 
-/** A cluster that lives on other servers: what it said of itself, and how old that is. */
+/** A linked cluster's card: its last reported state and the age of that report. */
 export function LinkedCard(props: { cluster: Cluster; link: ClusterLink }) {
   const { cluster, link } = props;
   const { counts, status } = cluster;

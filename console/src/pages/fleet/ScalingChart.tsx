@@ -6,7 +6,7 @@ import { useNow } from "~/util/useNow";
 import styles from "./ScalingChart.module.css";
 import { type Decision, stepsOf } from "./scaling";
 
-/** How many instances there were up to now. Each change is a point that says why. */
+/** Charts the instance count over time. Each change is a point that shows its reason. */
 export function ScalingChart(props: { name: string; elastic: Elastic }) {
   const { minSize, maxSize, decisions } = props.elastic;
   const [chosen, choose] = useState<string>();
@@ -54,7 +54,7 @@ function sentenceOf({ at, from, to, why }: Decision, now: number): string {
   return `From ${from} to ${to}, ${relative(at, now)}: ${why}`;
 }
 
-/** One stop for the tab key; the arrows lead from point to point. */
+/** The chart is one tab stop; the arrow keys move between points. */
 function step(event: KeyboardEvent<HTMLElement>): void {
   const { previousElementSibling, nextElementSibling } = event.currentTarget;
   const next =

@@ -7,14 +7,14 @@ import { operationTitle } from "~/pages/operations/words";
 import { nodeWarnings } from "~/topology/view/nodeState";
 import type { Tone } from "~/ui/tone";
 
-/** Something that a person should look at, and where. */
+/** A problem that needs attention, with the page that shows it. */
 export interface Concern {
   id: string;
   tone: Tone;
   title: string;
   text: string;
   to: string;
-  /** `to` is among the pages of a linked cluster, which the router does not know. */
+  /** Whether `to` is a linked cluster's page, which is outside this router. */
   linked?: true;
 }
 
@@ -22,7 +22,7 @@ const MAP = "/clusters/self";
 const FRESH_MILLIS = 24 * 3_600_000;
 const WEIGHT: Record<Tone, number> = { bad: 0, warn: 1, busy: 2, idle: 3, ok: 4 };
 
-/** What is not as it should be, the worst first. Pure. */
+/** Lists the current problems, worst first. */
 export function concernsOf(
   of: {
     clusters: readonly Cluster[];
@@ -38,7 +38,7 @@ export function concernsOf(
   return [
     ...of.clusters.flatMap(clusterConcern),
     ...of.nodes.flatMap(nodeConcerns),
-    // An inbound of a lost server is no news of its own.
+    // A lost node is reported once, not again for each of its inbounds.
     ...of.inbounds.filter((i) => !lost.has(i.node)).flatMap(inboundConcern),
     ...of.routes.flatMap(routeConcern),
     ...of.operations.flatMap((o) => operationConcern(o, of.operations, now)),
@@ -47,7 +47,7 @@ export function concernsOf(
   ].toSorted((a, b) => WEIGHT[a.tone] - WEIGHT[b.tone]);
 }
 
-/** Linked and elastic clusters. This cluster's own troubles are listed one by one. */
+/** For linked and elastic clusters. This cluster's own problems are listed individually. */
 function clusterConcern(cluster: Cluster): Concern[] {
   const { id, name, link, status } = cluster;
   if (cluster.self || (status.state !== "Degraded" && status.state !== "Unavailable")) {
@@ -131,7 +131,7 @@ function operationConcern(operation: Operation, all: readonly Operation[], now: 
     : [];
 }
 
-/** Machines that wait until an administrator lets them in. */
+/** Machines that wait for approval. */
 function askingConcerns(strings: readonly JoinString[], now: number): Concern[] {
   return askedWith(strings, now)
     .filter(({ request }) => request.decision === "waiting")

@@ -2,7 +2,7 @@ import type { Elastic } from "~/api/types/cluster";
 
 export type Decision = Elastic["decisions"][number];
 
-/** A decision and where it is drawn, both in percent of the frame, from its upper left corner. */
+/** A scaling decision and its position, in percent of the chart from its upper left corner. */
 export interface Point {
   decision: Decision;
   x: number;
@@ -12,18 +12,18 @@ export interface Point {
 export interface Steps {
   /** Oldest first. */
   points: Point[];
-  /** SVG paths within 100 by 100. */
+  /** SVG paths in a 100 by 100 view box. */
   line: string;
   area: string;
-  /** How far down a number of instances is drawn. */
+  /** The y coordinate of an instance count. */
   heightOf(size: number): number;
 }
 
-/** So that neither the first step nor the greatest number touches the frame. */
+/** Keeps the first step and the highest count off the chart's edges. */
 const MARGIN = 1.1;
 const SHORTEST_MILLIS = 60_000;
 
-/** Draws the number of instances as steps up to now; `top` is the greatest that is shown. */
+/** Computes a step chart of the instance count up to now; `top` is the highest count shown. */
 export function stepsOf(latestFirst: readonly Decision[], now: number, top: number): Steps {
   const decisions = latestFirst.toReversed();
   const heightOf = (size: number) => round(100 - (100 * size) / (top * MARGIN));
@@ -32,7 +32,7 @@ export function stepsOf(latestFirst: readonly Decision[], now: number, top: numb
   const span = Math.max(SHORTEST_MILLIS, now - oldest) * MARGIN;
   const points = decisions.map((decision) => ({
     decision,
-    // The clock of the reader may be behind the cluster's.
+    // The browser's clock may be behind the cluster's.
     x: Math.min(100, round(100 - (100 * (now - Date.parse(decision.at))) / span)),
     y: heightOf(decision.to),
   }));

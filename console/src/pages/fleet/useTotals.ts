@@ -11,7 +11,7 @@ export interface Totals {
 const NOTHING: Totals = { traffic: [], online: 0, bytesPerSecond: 0 };
 const cache = new WeakMap<object, { stamp: string; totals: Totals }>();
 
-/** The figures of all servers together; renders each second. */
+/** The metrics summed over all nodes. Rerenders each second. */
 export function useTotals(): Totals {
   const { store } = useLive();
   const { items } = useItems("nodes");

@@ -10,7 +10,7 @@ import { SelectField } from "~/ui/SelectField";
 /** No node can have this name. */
 const ANY = "*";
 
-/** Asks about the new instance that a clone or a restore creates. */
+/** The form for the new instance that a clone or a restore creates. */
 export function CopyDialog(props: {
   title: string;
   description: string;

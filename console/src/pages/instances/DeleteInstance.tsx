@@ -5,7 +5,7 @@ import { Notice } from "~/ui/Notice";
 import { binary } from "~/util/bytes";
 import { ROOT } from "./guest";
 
-/** Deletes an instance after saying which data goes with it. */
+/** Deletes an instance after showing which data is deleted with it. */
 export default function DeleteInstance(props: { item: Instance; onClose(): void }) {
   const { item, onClose } = props;
   const volumes = item.guest?.volumes ?? [];

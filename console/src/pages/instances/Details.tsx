@@ -19,7 +19,7 @@ export function FactCard(props: { title: string; action?: ReactNode; children: R
   );
 }
 
-/** Stands in for a details page whose resource is not loaded yet, or is gone. */
+/** The placeholder for a details page whose resource is still loading or does not exist. */
 export function Missing(props: { what: string; list: string; synced: boolean }) {
   return (
     <Page title={props.what}>

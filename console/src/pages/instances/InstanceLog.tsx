@@ -10,7 +10,7 @@ import { Notice } from "~/ui/Notice";
 import { INSTANCES_PAGE } from "./guest";
 import { listen } from "./speech";
 
-/** What an instance says, live, and how to get into it. */
+/** Streams an instance's log and shows how to open a shell in it. */
 export default function InstanceLog(props: {
   item: Pick<Instance, "id" | "name"> & Partial<Instance>;
   failed?: boolean;

@@ -40,7 +40,7 @@ const ENTRIES: readonly Entry[] = [
   { label: "Delete…", icon: Trash2, dialog: "delete-instance", danger: true },
 ];
 
-/** Everything that can be done with an instance. */
+/** The actions menu of an instance. */
 export function InstanceMenu(props: { instance: Instance }) {
   const { instance } = props;
   const { state } = instance.status;

@@ -25,7 +25,7 @@ const COLUMNS = [
   { name: "Actions", hidden: true },
 ] as const;
 
-/** The details page lists the rest. */
+/** The most addresses shown in a row; the details page lists all. */
 const MOST_ADDRESSES = 2;
 
 export default function InstancesPage() {

@@ -46,7 +46,7 @@ export function portsOf({ ports }: Instance): string {
   return ports.map((port) => `${port.outside} → ${port.inside}`).join(", ");
 }
 
-/** The changed settings that wait for a restart, in words; empty for none. */
+/** Lists the changed settings that need a restart; empty if there are none. */
 export function pendingOf({ status }: Instance): string {
   const names = status.state === "Running" ? (status.applied?.afterRestart ?? []) : [];
   return names

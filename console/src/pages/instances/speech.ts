@@ -1,23 +1,23 @@
 import { problemOf, unreachable } from "~/api/problem";
 import { SseParser } from "~/live/sse";
 
-/** More than this is not kept: the command line shows it all. */
+/** The most text that is kept; the command line shows the full log. */
 const MOST_CHARACTERS = 400_000;
 
-/** Escape sequences of terminals (ECMA-48), which say nothing on a page. */
+/** Terminal escape sequences (ECMA-48), which are stripped. */
 // oxlint-disable-next-line no-control-regex
 const ESCAPES = /\u001b(\[[0-?]*[ -/]*[@-~]|\][^\u0007]*\u0007|[@-Z\\-_])|\r(?=\n)/g;
 
-/** What an instance says, as text that grows. */
+/** Accumulates an instance's log stream as plain text. */
 export class Speech {
   private readonly parser = new SseParser();
   private readonly events = new TextDecoder();
   private readonly said = new TextDecoder();
   text = "";
-  /** Why nothing more comes; undefined while something may. */
+  /** Why the log ended; undefined while it is open. */
   end: string | undefined;
 
-  /** Takes a piece of the stream of events. */
+  /** Consumes a chunk of the event stream. */
   feed(piece: Uint8Array): void {
     for (const { event, data } of this.parser.feed(this.events.decode(piece, { stream: true }))) {
       const item = JSON.parse(data) as { data?: string; why?: string };
@@ -34,7 +34,7 @@ export class Speech {
   }
 }
 
-/** Reads a log until it ends or nobody wants it any more; tells of each piece. */
+/** Reads a log until it ends or `signal` aborts, and calls back after each chunk. */
 export async function listen(
   path: string,
   signal: AbortSignal,

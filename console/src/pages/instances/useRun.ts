@@ -6,7 +6,7 @@ import type { Instance } from "~/api/types/instance";
 import { useLive } from "~/live/hooks";
 import { tell, warn } from "~/ui/toasts";
 
-/** Starts or stops an instance, and says what came of it. */
+/** Starts or stops an instance, and shows the result in a toast. */
 export function useRun(): (instance: Instance, running: boolean) => void {
   const { store } = useLive();
   return useCallback(
@@ -28,7 +28,7 @@ export function useRun(): (instance: Instance, running: boolean) => void {
   );
 }
 
-/** Has an instance started again, and says what came of it. */
+/** Restarts an instance, and shows the result in a toast. */
 export function useRestart(): (instance: Instance) => void {
   return useCallback((instance) => {
     const verb = instance.status.state === "Stopped" ? "start" : "restart";

@@ -5,7 +5,7 @@ import { Button } from "~/ui/Button";
 import { Frame } from "./Frame";
 import styles from "./Frame.module.css";
 
-/** A first password, or one that another administrator has set, must be changed before all else. */
+/** Forces the change of an initial or reset password before the console opens. */
 export function ChangePassword(props: {
   session: Session;
   onDone(session: Session): void;

@@ -3,7 +3,7 @@ import { Logo } from "~/ui/Logo";
 import { useTitle } from "~/ui/Page";
 import styles from "./Frame.module.css";
 
-/** The page around everything that is shown before the console. */
+/** The layout of the pages that come before the console, such as the login. */
 export function Frame(props: { title: string; text: ReactNode; children: ReactNode }) {
   useTitle(props.title);
   return (

@@ -4,7 +4,7 @@ import { Notice } from "~/ui/Notice";
 import { Frame } from "./Frame";
 import styles from "./Frame.module.css";
 
-/** Nothing can be shown at all: says what to try. */
+/** The error page for an unreachable API. */
 export function NoAnswer(props: { problem: unknown; onRetry(): void }) {
   return (
     <Frame title="No answer" text="The console cannot reach the API of this master.">

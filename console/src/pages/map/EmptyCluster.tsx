@@ -3,7 +3,7 @@ import { Button } from "~/ui/Button";
 import { Notice } from "~/ui/Notice";
 import styles from "./EmptyCluster.module.css";
 
-/** A cluster without an entry point: what to do first. */
+/** The first steps for a cluster without inbounds. */
 export function EmptyCluster(props: {
   reason: string | undefined;
   onShow(kind: DialogKind): void;

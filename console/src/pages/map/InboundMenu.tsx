@@ -3,7 +3,7 @@ import type { Inbound, Route } from "~/api/types/vpn";
 import { useDialog } from "~/app/useDialog";
 import { MenuGroup, MenuItem, MenuLine } from "~/ui/Menu";
 
-/** What can be done with an inbound: the keyboard's way to what dragging does, and more. */
+/** The actions menu of an inbound. It includes the keyboard alternative to dragging. */
 export function InboundMenu(props: {
   inbound: Inbound;
   routes: readonly Route[];

@@ -12,7 +12,7 @@ import { RoutePanel } from "./RoutePanel";
 
 const TITLES = { node: "Server", inbound: "Inbound", route: "Route" } as const;
 
-/** The panel about what is chosen on the map. Escape closes it. */
+/** The details panel for the item selected on the map. Escape closes it. */
 export function Inspector(props: { choice: Choice; topology: Topology; onClose(): void }) {
   const { choice, onClose } = props;
   useEffect(() => {

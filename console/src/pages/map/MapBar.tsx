@@ -4,10 +4,10 @@ import { Button } from "~/ui/Button";
 import { Segments } from "~/ui/Segments";
 import styles from "./MapBar.module.css";
 
-/** Above the map: how it is shown, and what can be added. */
+/** The toolbar above the map: the view switch and the buttons that add things. */
 export function MapBar(props: {
   list: boolean;
-  /** Undefined where there is only the list: on a phone. */
+  /** Undefined on a phone, which has only the list view. */
   onList: ((on: boolean) => void) | undefined;
   reason: string | undefined;
   onShow(kind: DialogKind): void;

@@ -8,7 +8,7 @@ import { RouteCard } from "~/topology/view/RouteCard";
 import { WorkerCard } from "~/topology/view/WorkerCard";
 import styles from "./MapList.module.css";
 
-/** The map as three stacked lists: for phones, and for who prefers reading. */
+/** The map as three stacked lists, for phones and as an alternative view. */
 export function MapList(props: {
   topology: Topology;
   texts: { masters: string; workers: string; routes: string };

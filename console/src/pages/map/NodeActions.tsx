@@ -13,7 +13,7 @@ import { tell } from "~/ui/toasts";
 import { drainReason, makeMasterReason, roleReason } from "./reasons";
 import styles from "./panel.module.css";
 
-/** Makes a master of a worker at once; of a master a worker only after saying what that means. */
+/** Promotes a worker to master at once, or demotes a master after a confirmation. */
 function RoleButton(props: { node: Node; reason: string | undefined }) {
   const { node, reason } = props;
   const { store } = useLive();

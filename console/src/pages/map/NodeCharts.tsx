@@ -6,7 +6,7 @@ import { binary, percent, rate } from "~/util/bytes";
 import { cx } from "~/util/cx";
 import styles from "./panel.module.css";
 
-/** The last minute and a half of one server. */
+/** Charts a node's metrics of the last 90 seconds. */
 export function NodeCharts(props: { node: string; worker: boolean }) {
   const history = useHistory(props.node);
   if (history === undefined) {

@@ -3,7 +3,7 @@ import { useHistory, useItem } from "~/live/hooks";
 import { Dot } from "~/ui/State";
 import styles from "./panel.module.css";
 
-/** How a server reaches the masters over each of their links, where they have several. */
+/** Shows the health of a node's connections to the masters, if they have several links. */
 export function NodeLinks(props: { node: string }) {
   const sights = useHistory(props.node)?.latest.links ?? [];
   if (sights.length === 0) {

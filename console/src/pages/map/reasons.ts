@@ -23,7 +23,7 @@ export function makeMasterReason(node: Node): string | undefined {
     : `${node.name} does not vote yet: it is still catching up.`;
 }
 
-/** Why a node cannot be made a master beside the others, or a worker again. */
+/** Why a node cannot be promoted to master or demoted to worker. */
 export function roleReason(node: Node): string | undefined {
   if (node.roles.includes("witness")) {
     return `${node.name} is a witness: it only votes.`;

@@ -1,7 +1,7 @@
 import type { Masters } from "~/api/types/cluster";
 import type { Topology } from "~/topology/model/graph";
 
-/** What stands beside the three headings of the map. */
+/** The summaries beside the map's three headings. */
 export function textsOf(
   topology: Topology,
   masters: Masters | undefined,
@@ -26,7 +26,7 @@ export function textsOf(
   };
 }
 
-/** What the loss of a master would mean, in a few words. */
+/** A short summary of the quorum's fault tolerance. */
 export function quorumText(masters: Masters): string {
   const { ok, mayLose, voters, fatalZones } = masters.quorum;
   if (!ok) {

@@ -9,7 +9,7 @@ export interface LiveTopology {
   synced: boolean;
 }
 
-/** The map's content, live. `moves` are moves under way: shown before the server has answered. */
+/** The map's live data. `moves` are pending inbound moves, which are shown optimistically. */
 export function useTopology(
   moves: ReadonlyMap<string, string>,
   masters: Masters | undefined,

@@ -50,7 +50,7 @@ export function EventList(props: { events: readonly Event[]; newerThan?: string 
 
 const ID = /[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/g;
 
-/** What has happened: an operation by what it was for, a node by its name, while they are known. */
+/** An event's text, with operation and node ids replaced by their titles and names. */
 function textOf(event: Event, operations: readonly Operation[], nodes: readonly Node[]): string {
   const operation = operations.find((o) => event.subject === `operation/${o.id}`);
   if (event.reason !== "operation_ended" || operation === undefined) {

@@ -8,7 +8,7 @@ import styles from "./NotificationsButton.module.css";
 import { useSeen } from "./seen";
 import { useEvents } from "./useEvents";
 
-/** The bell: how many events are new, and the newest of them. */
+/** The bell button: the number of unread events and a list of the newest. */
 export function NotificationsButton() {
   const { events } = useEvents();
   const [seen, mark] = useSeen();

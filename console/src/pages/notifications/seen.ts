@@ -2,10 +2,10 @@ import { useCallback, useSyncExternalStore } from "react";
 
 const KEY = "covey-seen-event";
 const listeners = new Set<() => void>();
-/** For a reader who never looked: what is older than an hour is not news. */
+/** On a first visit, events older than an hour count as read. */
 let memory = new Date(Date.now() - 3_600_000).toISOString();
 
-/** The time of the newest event that this browser's reader has looked at. */
+/** The time of the newest event that has been read in this browser. */
 export function useSeen(): [string, (at: string) => void] {
   const subscribe = useCallback((listener: () => void) => {
     listeners.add(listener);
@@ -17,7 +17,7 @@ export function useSeen(): [string, (at: string) => void] {
     try {
       localStorage.setItem(KEY, at);
     } catch {
-      // A browser that keeps nothing still remembers until the page is closed.
+      // Without local storage, the value lasts until the page is closed.
     }
     listeners.forEach((each) => each());
   }, []);

@@ -10,7 +10,7 @@ import { Button } from "~/ui/Button";
 import { FieldStack, TextField } from "~/ui/Field";
 import { exact } from "~/util/time";
 
-/** Gives the code that an operation waits for. */
+/** The field for an operation's confirmation code. */
 export function CodeField(props: { item: Operation }) {
   const { item } = props;
   const { store } = useLive();

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from "react";
 import styles from "./LogLines.module.css";
 
-/** The log of an operation; stays at its end unless the reader has scrolled up. */
+/** An operation's log. It follows the end unless the user has scrolled up. */
 export function LogLines(props: { lines: readonly string[] }) {
   const box = useRef<HTMLPreElement>(null);
   const { lines } = props;

@@ -13,7 +13,7 @@ import styles from "./OperationDialog.module.css";
 import { StageList } from "./StageList";
 import { operationTitle, resultText } from "./words";
 
-/** One operation, live: stages, log, result, and what can be done about it. */
+/** Shows an operation live: its stages, log, result and actions. */
 export default function OperationDialog(props: { item: Operation; onClose(): void }) {
   const { item, onClose } = props;
   const { status } = item;

@@ -16,7 +16,7 @@ import { FieldStack } from "~/ui/Field";
 import styles from "./OperationDialog.module.css";
 import { CLUSTER_CONNECT, NODE_CONNECT, hasEnded } from "./words";
 
-/** Cancel while it runs; retry when it failed, with the login asked for again where it is gone. */
+/** Offers Cancel while an operation runs, and Retry after it has failed. */
 export function OperationFooter(props: { item: Operation; onClose(): void }) {
   const { item, onClose } = props;
   const { store } = useLive();
@@ -54,12 +54,12 @@ export function OperationFooter(props: { item: Operation; onClose(): void }) {
       const server = loginAgain(item.parameters ?? {}, secret);
       void action.run({ verb: "retry", body: { server } });
     } else {
-      // Nobody keeps the login. Ask for it: the old one may be what was wrong.
+      // SSH credentials are not stored and may have been wrong, so ask for them again.
       setAsking(true);
     }
   }
 
-  // What needed a code needs a new one: it is started again.
+  // An operation that needed a confirmation code cannot be retried; it must be started again.
   const again =
     (item.status.state === "Failed" || item.status.state === "Cancelled") &&
     item.confirmation === undefined;

@@ -16,7 +16,7 @@ const ICONS: Partial<Record<OperationState, ReactNode>> = {
   Running: <Spinner size={13} />,
 };
 
-/** The stages below each other, with what each says and how long it took. */
+/** Lists the stages with their messages and durations. */
 export function StageList(props: { stages: readonly Stage[] }) {
   const now = useNow();
   return (

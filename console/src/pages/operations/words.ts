@@ -11,7 +11,7 @@ export function hasEnded(operation: Pick<Operation, "status">): boolean {
   return ["Succeeded", "Failed", "Cancelled"].includes(operation.status.state);
 }
 
-/** "Connect fra-1": what an operation does, in words. */
+/** An operation's title, such as "Connect fra-1". */
 export function operationTitle(
   operation: Pick<Operation, "type" | "subject" | "parameters">,
 ): string {
@@ -31,7 +31,7 @@ export function operationTitle(
   return `${sentence(type.replaceAll("-", " "))} ${subjectName(subject)}`.trim();
 }
 
-/** How an operation ended, in words; nodes and clusters are told by their names, not their ids. */
+/** Describes an operation's result, with names instead of ids. */
 export function resultText(
   operation: Pick<Operation, "type" | "subject" | "parameters" | "status">,
 ): string {

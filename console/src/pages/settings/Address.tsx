@@ -15,7 +15,7 @@ import { tell } from "~/ui/toasts";
 import { ADDRESS_KINDS, type AddressKind } from "./addressKinds";
 import styles from "./SettingsPage.module.css";
 
-/** What leads to the cluster whichever master is active. */
+/** The settings of the stable addresses, which work whichever master is active. */
 export function Address() {
   const address = useItems("clusters").items.find((c) => c.self)?.address ?? {};
   const [editing, setEditing] = useState<AddressKind>();

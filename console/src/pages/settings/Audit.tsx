@@ -45,7 +45,7 @@ export function Audit() {
   );
 }
 
-/** "node/0e107114-a276-…" → "node 0e107114"; the whole of it is in the title. */
+/** "node/0e107114-a276-…" → "node 0e107114". The tooltip has the full id. */
 function shortened(subject: string): string {
   return subject.replace("/", " ").replace(/([0-9a-f]{8})[0-9a-f-]{20,}/, "$1");
 }

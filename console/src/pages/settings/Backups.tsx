@@ -23,12 +23,12 @@ import styles from "./SettingsPage.module.css";
 
 const UNSET = "No destination is set. Choose one in the schedule.";
 
-/** When the cluster was saved, when it will be, and a button for now. */
+/** Shows the last and the next backup, and a button to back up now. */
 export function Backups() {
   const made = useItems("operations").items.filter((o) => o.type === "backup");
   const states = made.map((o) => `${o.id} ${o.status.state}`).join();
   const asked = useQuery({
-    // What a backup changes is asked for again when one has begun or ended.
+    // Refetches when a backup starts or ends.
     queryKey: ["backups", states],
     queryFn: ({ signal }) => call<Shown>(paths.backups, { signal }),
     placeholderData: (before) => before,

@@ -31,7 +31,7 @@ const STATES = {
   revoked: "Revoked",
 };
 
-/** Until when certificates are good, and new keys for all nodes. */
+/** Lists the certificates with their expiry, and starts rotations. */
 export function Certificates() {
   const { items, error } = useList<Certificate>(paths.certificates);
   const rotate = useAction(start, () => tell("The nodes replace their keys"));

@@ -21,7 +21,7 @@ export function ClusterSettings() {
   return self === undefined ? (
     <Skeleton rows={3} />
   ) : (
-    // A change of another's starts the form again.
+    // The key resets the form when the cluster changes.
     <Form key={self.revision} self={self} />
   );
 }
@@ -121,7 +121,7 @@ function Form(props: { self: Cluster }) {
   );
 }
 
-/** No stream reports a new CA, so this asks whenever it is shown. */
+/** No stream reports a new CA, so this refetches on every mount. */
 function CaDigest() {
   const { data } = useQuery({
     queryKey: ["ca-digest"],
@@ -140,5 +140,5 @@ function CaDigest() {
 }
 
 function nothing(): void {
-  // The form stays; the new revision starts it again.
+  // The form stays open; the new revision resets it.
 }

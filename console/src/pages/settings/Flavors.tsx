@@ -16,7 +16,7 @@ const COLUMNS: readonly Column<Flavor>[] = [
   { name: "Disk", of: ({ diskBytes }) => (diskBytes === 0 ? "No limit" : bytes(diskBytes)) },
 ];
 
-/** How much of a worker instances get. */
+/** Lists the flavors: the CPU, memory and disk sizes of instances. */
 export function Flavors() {
   return (
     <Parts

@@ -23,7 +23,7 @@ const COLUMNS: readonly Column<Image>[] = [
   { name: "State", of: ({ whole }) => (whole ? "Ready" : "Upload incomplete") },
 ];
 
-/** What instances are made from. */
+/** Lists the images that instances are created from. */
 export function Images() {
   return (
     <Parts
@@ -70,7 +70,7 @@ function wish(fields: typeof EMPTY) {
   return user === "" ? image : { ...image, user, password: fields.password };
 }
 
-/** Has the cluster get an image; the operation is shown as it goes on. */
+/** Pulls or downloads an image and shows the operation's progress. */
 function PullImage(props: Ends) {
   const { onDone } = props;
   const { store } = useLive();

@@ -17,7 +17,7 @@ const COLUMNS: readonly Column<Keypair>[] = [
   },
 ];
 
-/** Who can log in to instances. */
+/** Lists the SSH public keys for instances. */
 export function Keypairs() {
   return (
     <Parts
@@ -33,7 +33,7 @@ export function Keypairs() {
   );
 }
 
-/** "ssh-ed25519 …q7Xk2bVw9dRe anna@laptop": what tells one from another. */
+/** Abbreviates a public key: "ssh-ed25519 …q7Xk2bVw9dRe anna@laptop". */
 function shortened(line: string): string {
   const [type, key = "", ...comment] = line.split(" ");
   return [type, `…${key.slice(-12)}`, ...comment].join(" ");

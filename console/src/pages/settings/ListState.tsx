@@ -4,7 +4,7 @@ import { Notice } from "~/ui/Notice";
 import { Skeleton } from "~/ui/Skeleton";
 import styles from "./SettingsPage.module.css";
 
-/** Waiting, refused, empty, or the list itself. */
+/** Renders a list, or its loading, error or empty state. */
 export function ListState<T>(props: {
   items: readonly T[] | undefined;
   error: unknown;

@@ -12,7 +12,7 @@ import { tell } from "~/ui/toasts";
 import { MailForm } from "./MailForm";
 import styles from "./SettingsPage.module.css";
 
-/** How codes and alarms are mailed, and a button that tries it. */
+/** The mail settings for codes and alarms, with a test button. */
 export function Mail() {
   const self = useItems("clusters").items.find((c) => c.self);
   const { run, busy, problem } = useAction(test, answered);
@@ -42,7 +42,7 @@ export function Mail() {
           <FormProblem problem={problem} fields={[]} />
         </div>
       )}
-      {/* A change of another's starts the form again. */}
+      {/* The key resets the form when the cluster changes. */}
       <MailForm key={self.revision} self={self} />
     </Card>
   );

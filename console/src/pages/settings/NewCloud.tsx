@@ -21,7 +21,7 @@ const FIRST = {
   caCertificate: "",
 };
 
-/** Asks for what the cloud's openrc file says; the cloud is tried before it is added. */
+/** Adds a cloud from the values in its openrc file. The API tests the login first. */
 export function NewCloud(props: { onClose(): void; onDone(): void }) {
   const [fields, set] = useFields(FIRST);
   const send = useCallback(
@@ -85,7 +85,7 @@ export function NewCloud(props: { onClose(): void; onDone(): void }) {
   );
 }
 
-/** An application credential has no project: it says itself which one it is for. */
+/** An application credential is bound to its project, so it needs no project or domain. */
 function bodyOf(fields: typeof FIRST): object {
   return { ...fields, domain: fields.project === "" ? "" : fields.domain };
 }

@@ -13,14 +13,14 @@ interface Value {
   error: string | undefined;
 }
 
-/** Asks for a name and one thing more. */
+/** A creation form with a name and one other field. */
 export function NewPart(props: {
   title: string;
   submit: string;
-  /** An example of a name. */
+  /** An example name. */
   placeholder: string;
   path: string;
-  /** What the API calls the other thing; left out when it is empty. */
+  /** The API name of the other field, which is omitted if it is empty. */
   field: string;
   children(value: Value): ReactNode;
   onClose(): void;

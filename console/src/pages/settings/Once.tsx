@@ -4,7 +4,7 @@ import { Dialog, DialogBody, DialogFooter } from "~/ui/Dialog";
 import { FieldStack } from "~/ui/Field";
 import { Notice } from "~/ui/Notice";
 
-/** A secret that is shown this one time. */
+/** Shows a secret that cannot be retrieved later. */
 export function Once(props: {
   title: string;
   secret: string;

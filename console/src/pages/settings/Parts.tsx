@@ -15,26 +15,26 @@ export interface Column<T> {
   of(item: T): ReactNode;
 }
 
-/** How a form is left: as it was, or with something new. */
+/** A form's callbacks for cancelling and for success. */
 export interface Ends {
   onClose(): void;
   onDone(): void;
 }
 
-/** What clusters and instances are given by name: a list, a form to add, buttons to remove. */
+/** A settings card for one kind of named resource: a list, a creation form and remove buttons. */
 export function Parts<T extends Meta>(props: {
   title: string;
   text: string;
-  /** The words of the button that opens the form. */
+  /** The label of the button that opens the form. */
   add: string;
   empty: string;
   list: Listed<T>;
-  /** The API's path of one. */
+  /** The API path of one item. */
   one(id: string): string;
-  /** What is shown beside the name. */
+  /** The columns after the name. */
   columns: readonly Column<T>[];
   form: ComponentType<Ends>;
-  /** Asks before one is removed that is not easily made again; else it goes at once. */
+  /** A confirmation dialog for removals. Without it, items are removed at once. */
   removal?: ComponentType<{ item: T; onClose(): void }>;
 }) {
   const { title, columns, form: Form, removal: Removal } = props;

@@ -30,7 +30,7 @@ const COLUMNS: readonly Column<Pool>[] = [
   { name: "Workers", of: (pool) => <Members pool={pool} /> },
 ];
 
-/** Where workers keep volumes. */
+/** Lists the storage pools in which workers keep volumes. */
 export function Pools() {
   return (
     <Parts

@@ -25,7 +25,7 @@ import { Tokens } from "./Tokens";
 import { Upgrade } from "./Upgrade";
 import { Webhook } from "./Webhook";
 
-/** `own`: about those who use this console; a linked cluster keeps such things itself. */
+/** `own` marks tabs about this console's accounts, which are hidden for a linked cluster. */
 const ALL_TABS = [
   { to: "/settings", label: "Password", own: true },
   { to: "/settings/cluster", label: "Cluster" },
@@ -123,7 +123,7 @@ export default function SettingsPage() {
   );
 }
 
-/** On a phone the tabs are wider than the page. */
+/** Scrolls the current tab into view: on a phone, the tabs are wider than the page. */
 function inSight(tab: HTMLElement | null) {
   if (tab?.getAttribute("aria-current") === "page") {
     tab.scrollIntoView({ block: "nearest" });

@@ -23,7 +23,7 @@ const SEVERITIES = [
   { value: "notice", label: "All" },
 ] as const;
 
-/** Who is told of events by HTTP, and a button that tries it. */
+/** The webhook settings, with a test button. */
 export function Webhook() {
   const self = useItems("clusters").items.find((c) => c.self);
   const { run, busy, problem } = useAction(test, answered);

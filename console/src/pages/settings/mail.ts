@@ -10,7 +10,7 @@ export interface MailFields {
   to: string;
 }
 
-/** What the form shows of the settings; nothing is set up without them. */
+/** The form's initial values; defaults if mail is not set up. */
 export function fieldsOf(mail: MailSettings | undefined): MailFields {
   return {
     server: mail?.server ?? "",
@@ -23,7 +23,7 @@ export function fieldsOf(mail: MailSettings | undefined): MailFields {
   };
 }
 
-/** The request's body; what is empty is left out. */
+/** The request body, without empty fields. */
 export function bodyOf(fields: MailFields): object {
   const { port, user, password, to } = fields;
   return {
@@ -31,7 +31,7 @@ export function bodyOf(fields: MailFields): object {
     security: fields.security,
     from: fields.from.trim(),
     to: to.split(/[\s,;]+/).filter((address) => address !== ""),
-    // What is no number is sent as it is, so that the refusal is the API's.
+    // A port that is not a number is sent as it is, so that the API reports the error.
     ...(port.trim() === "" ? {} : { port: /^\d+$/.test(port.trim()) ? Number(port) : port }),
     ...(user.trim() === "" ? {} : { user: user.trim() }),
     ...(password === "" ? {} : { password }),

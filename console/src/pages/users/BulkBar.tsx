@@ -8,7 +8,7 @@ import { plural } from "~/util/words";
 import type { UserVerb } from "./useUserVerbs";
 import styles from "./UsersTable.module.css";
 
-/** What can be done with all chosen users at once. */
+/** The toolbar of actions for the selected users. */
 export function BulkBar(props: {
   users: readonly User[];
   reason: string | undefined;

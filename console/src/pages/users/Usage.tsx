@@ -4,7 +4,7 @@ import { bytes } from "~/util/bytes";
 import { usedShare } from "./filter";
 import styles from "./Usage.module.css";
 
-/** What a user has used, and of how much. */
+/** Shows a user's traffic against the data limit. */
 export function Usage(props: { user: User }) {
   const { user } = props;
   const share = usedShare(user);

@@ -16,7 +16,7 @@ export const UserRow = memo(function UserRow(props: {
   chosen: boolean;
   now: number;
   reason: string | undefined;
-  /** Why the links are not shown to this reader. */
+  /** Why the current account may not see the links. */
   secret: string | undefined;
   onChoose(event: unknown): void;
   onOpen(user: User, dialog: "edit-user" | "user-link"): void;

@@ -14,7 +14,7 @@ import { UserRow } from "./UserRow";
 import type { UserVerb } from "./useUserVerbs";
 import styles from "./UsersTable.module.css";
 
-/** Rows drawn at once; more come by a press, so that 100,000 users do not stall the page. */
+/** Rows rendered per "Show more", so that 100,000 users do not stall the page. */
 const PAGE = 100;
 
 export function UsersTable(props: {
@@ -22,7 +22,7 @@ export function UsersTable(props: {
   reason: string | undefined;
   secret: string | undefined;
   progress: { done: number; of: number } | null;
-  /** False where these are pages of many: they stay in the order in which they came. */
+  /** False if the list is paged by the server, in which case it keeps the server's order. */
   whole: boolean;
   more: (() => void) | undefined;
   busy: boolean;

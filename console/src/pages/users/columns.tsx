@@ -4,7 +4,7 @@ import type { features } from "./features";
 
 const helper = createColumnHelper<typeof features, User>();
 
-/** What can be sorted by; the cells are drawn by `UserRow`. */
+/** The sortable columns; `UserRow` renders the cells. */
 export const columns = helper.columns([
   helper.accessor("name", { id: "name", header: "Name", sortFn: "text" }),
   helper.accessor((u) => u.status.state, { id: "state", header: "State", sortFn: "text" }),

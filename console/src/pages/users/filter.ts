@@ -22,7 +22,7 @@ export function fits(user: User, filter: UserFilter): boolean {
   return filter === "online" ? user.online > 0 : user.status.state === filter;
 }
 
-/** Every word of the query must stand in the name, the note or the id. */
+/** Every word of the query must occur in the name, the note or the id. */
 export function matches(user: User, query: string): boolean {
   const text = `${user.name} ${user.note ?? ""} ${user.id}`.toLowerCase();
   return query
@@ -52,7 +52,7 @@ export function usedShare(user: User): number | null {
   return user.dataLimitBytes === 0 ? null : user.usedBytes / user.dataLimitBytes;
 }
 
-/** "usedBytes.desc" ↔ how a table sorts; anything else is by name. */
+/** Parses a sort parameter such as "usedBytes.desc"; anything invalid sorts by name. */
 export function parseSort(text: string | null): { id: string; desc: boolean } {
   const match = /^(name|state|usedBytes|expiresAt|online)(\.desc)?$/.exec(text ?? "");
   return match === null

@@ -16,13 +16,13 @@ const DONE: Record<UserVerb, string> = {
   delete: "deleted",
 };
 
-/** How many writes of a bulk change are under way at once. */
+/** The most concurrent writes in a bulk change. */
 const AT_ONCE = 4;
 
-/** Changes one user, or many one after the other; tells how it went. */
+/** Applies an action to one or many users, and shows the result in a toast. */
 export function useUserVerbs(): {
   run(users: readonly User[], verb: UserVerb): Promise<void>;
-  /** How far a bulk change is; null when none runs. */
+  /** The progress of a bulk change; null if none is running. */
   progress: { done: number; of: number } | null;
 } {
   const { store } = useLive();

@@ -7,7 +7,7 @@ import type { User } from "~/api/types/vpn";
 import { useItems, useLive } from "~/live/hooks";
 import { useUsersStream } from "~/live/useUsersStream";
 
-/** So many users are followed live, all of them; of more only what is looked at is fetched. */
+/** Up to this many users are all streamed. Beyond it, they are fetched page by page. */
 const MOST_FOLLOWED = 2000;
 const PAGE = 100;
 
@@ -15,7 +15,7 @@ export interface Users {
   items: readonly User[];
   synced: boolean;
   error: Error | null;
-  /** How many there are; counts, filters and sorting by column need `whole`. */
+  /** The number of users. Counts, filters and sorting work only if all of them are loaded. */
   total: number;
   whole: boolean;
   /** Fetches the next page; undefined when there is none. */
@@ -23,7 +23,7 @@ export interface Users {
   busy: boolean;
 }
 
-/** The users that fit what is sought; the server seeks when they are many. */
+/** The users that match a search. With many users, the server does the search. */
 export function useUsers(sought: string, onSignedOut: () => void): Users {
   const self = useItems("clusters").items.find((c) => c.self);
   const total = self?.counts?.users;
@@ -49,7 +49,7 @@ export function useUsers(sought: string, onSignedOut: () => void): Users {
   };
 }
 
-/** Pages of the list. They are put where dialogs and answers of writes find and change users. */
+/** Fetches pages of users and adds them to the live store, where dialogs and writes find them. */
 function usePages(sought: string, enabled: boolean) {
   const { store, opened } = useLive();
   const asked = useInfiniteQuery({

@@ -33,7 +33,7 @@ export function PoolField(props: {
   );
 }
 
-/** The workers as choices by name, disabled where they lack the pool. */
+/** The workers as select options; those without the pool are disabled. */
 export function useWorkers(pool: string): Choice<string>[] {
   const members = useItems("pools").items.find(({ name }) => name === pool)?.nodes;
   return useItems("nodes")

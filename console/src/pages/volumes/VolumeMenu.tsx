@@ -39,7 +39,7 @@ const ENTRIES: readonly Entry[] = [
   { label: "Delete…", icon: Trash2, dialog: "delete-volume", danger: true, reason: attachedReason },
 ];
 
-/** Everything that can be done with a volume. */
+/** The actions menu of a volume. */
 export function VolumeMenu(props: { volume: Volume }) {
   const { volume } = props;
   const { show } = useDialog();

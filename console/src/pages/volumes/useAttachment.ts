@@ -6,7 +6,7 @@ import { type Action, useAction } from "~/forms/useAction";
 import { useLive } from "~/live/hooks";
 import { tell } from "~/ui/toasts";
 
-/** Attaches or detaches a volume, and says so. */
+/** Attaches or detaches a volume, and shows a toast. */
 export function useAttachment(
   id: string,
   verb: "attach" | "detach",

@@ -5,11 +5,11 @@ export interface Line {
   node: string;
   route: string;
   colour: number;
-  /** False: users are not sent this way now. */
+  /** Whether users are currently sent to this inbound. */
   live: boolean;
 }
 
-/** One line for each inbound that stands in a route. */
+/** One line for each inbound that is in a route. */
 export function linesOf(topology: Topology): Line[] {
   return topology.routes.flatMap((item) =>
     item.inbounds.map((inbound) => ({
@@ -22,7 +22,7 @@ export function linesOf(topology: Topology): Line[] {
   );
 }
 
-/** What the reader has chosen on the map. */
+/** The item selected on the map. */
 export interface Choice {
   kind: "node" | "inbound" | "route";
   id: string;
@@ -33,7 +33,7 @@ export function parseChoice(text: string | null): Choice | null {
   return match === null ? null : { kind: match[1] as Choice["kind"], id: match[2] ?? "" };
 }
 
-/** Whether a line belongs to what is chosen; every line does while nothing is. */
+/** Whether a line belongs to the selected item. Without a selection, every line does. */
 export function belongs(line: Line, choice: Choice | null): boolean {
   if (choice === null) {
     return true;
@@ -42,7 +42,7 @@ export function belongs(line: Line, choice: Choice | null): boolean {
   return own[choice.kind] === choice.id;
 }
 
-/** Width of a line in pixels by the users on it: four steps, so that it seldom changes. */
+/** A line's width in pixels by its online users, in four steps so that it rarely changes. */
 export function thickness(online: number): number {
   if (online === 0) {
     return 1.25;

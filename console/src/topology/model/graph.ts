@@ -1,7 +1,7 @@
 import type { Node } from "~/api/types/cluster";
 import type { Inbound, Route } from "~/api/types/vpn";
 
-/** A worker and its entry points, as one card of the map. */
+/** A worker and its inbounds: one card on the map. */
 export interface Worker {
   node: Node;
   inbounds: readonly Inbound[];
@@ -9,7 +9,7 @@ export interface Worker {
 
 export interface RouteItem {
   route: Route;
-  /** Which of the eight route colours; by age, so that a new route changes no other's. */
+  /** The index among the eight route colours, assigned by age so that colours stay stable. */
   colour: number;
   inbounds: readonly Inbound[];
   live: number;
@@ -19,13 +19,13 @@ export interface Topology {
   masters: readonly Node[];
   workers: readonly Worker[];
   routes: readonly RouteItem[];
-  /** Inbounds that stand in no route: no user is sent to them. */
+  /** Inbounds that are in no route, so no user is sent to them. */
   loose: readonly Inbound[];
 }
 
 export const COLOURS = 8;
 
-/** What the map shows, out of the live lists. Pure. */
+/** Builds the map's model from the live lists. */
 export function topologyOf(
   nodes: readonly Node[],
   inbounds: readonly Inbound[],

@@ -3,27 +3,27 @@ import type { Box } from "./layout";
 import { SIZE } from "./size";
 
 /**
- * How a line leaves a column that others stand right of: into the gutter beside its card, down to
- * the alley below its row, along it to the exit. So it never runs behind a card.
+ * The path of a line from a worker that has more columns to its right: into the gutter beside its
+ * card, down to the alley below its row, and along that to the exit. It never runs behind a card.
  */
 export interface Detour {
-  /** Where it turns down. */
+  /** The x at which the line turns down. */
   gutter: number;
-  /** Where it turns right again. */
+  /** The y at which it turns right again. */
   alley: number;
-  /** Where the columns end. */
+  /** The x at which the columns end. */
   exit: number;
 }
 
 export interface Grid {
   boxes: ReadonlyMap<string, Box>;
-  /** By inbound; none for those of the last column. */
+  /** By inbound id; inbounds in the last column have none. */
   detours: ReadonlyMap<string, Detour>;
   right: number;
   bottom: number;
 }
 
-/** Between two lines beside each other; more than so many of them share the last place. */
+/** The gap between parallel lines. Lines beyond MOST_LINES share the last position. */
 const STEP = 5;
 const MOST_LINES = 8;
 
@@ -65,11 +65,11 @@ export function workerHeight(inbounds: number): number {
 interface Line {
   inbound: string;
   column: number;
-  /** Its place in the gutter: the upper of two lines turns down further out. */
+  /** The position in the gutter: the upper of two lines turns down further out. */
   place: number;
 }
 
-/** The lines of a row in the order of the alley, so that none crosses another there. */
+/** A row's lines, ordered so that they do not cross in the alley. */
 function linesOf(row: readonly Worker[], columns: number): Line[] {
   return row
     .slice(0, columns - 1)

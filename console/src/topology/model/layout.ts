@@ -2,7 +2,7 @@ import type { Topology } from "./graph";
 import { type Detour, placeWorkers } from "./grid";
 import { SIZE } from "./size";
 
-/** Places on the map, in its own units; x goes right, y down. */
+/** A rectangle in map units; x goes right, y down. */
 export interface Box {
   x: number;
   y: number;
@@ -16,9 +16,9 @@ export interface Layout {
   routes: ReadonlyMap<string, Box>;
   /** Where an inbound is dropped to take it out of its route. */
   loose: Box;
-  /** How lines leave the columns that others stand right of, by inbound. */
+  /** The detours around the columns of workers, by inbound id. */
   detours: ReadonlyMap<string, Detour>;
-  /** Columns of workers. */
+  /** The number of worker columns. */
   columns: number;
   headings: { masters: Box; workers: Box; routes: Box };
   width: number;
@@ -27,7 +27,7 @@ export interface Layout {
 
 const MOST_COLUMNS = 6;
 
-/** Lays the map out for a canvas: as many columns of workers as let it be drawn the largest. */
+/** Lays out the map with the number of worker columns that allows the largest zoom. */
 export function layoutFor(topology: Topology, canvas: { width: number; height: number }): Layout {
   let columns = 1;
   let best = layout(topology, 1, SIZE.lane);
@@ -35,7 +35,7 @@ export function layoutFor(topology: Topology, canvas: { width: number; height: n
   for (let count = 2; count <= Math.min(MOST_COLUMNS, topology.workers.length); count += 1) {
     const next = layout(topology, count, SIZE.lane);
     const zoom = zoomOf(next, canvas);
-    // Lines are easier to follow from fewer columns: another one must be worth it.
+    // Fewer columns are easier to read, so another one must improve the zoom clearly.
     if (zoom > bestZoom * 1.12) {
       best = next;
       bestZoom = zoom;
@@ -99,7 +99,7 @@ function column(
   );
 }
 
-/** A route stands at the middle of its inbounds, as far as its neighbours let it. */
+/** Centres each route beside its inbounds, as far as its neighbours allow. */
 function placeRoutes(topology: Topology, workers: ReadonlyMap<string, Box>, x: number) {
   const { width, height } = SIZE.route;
   const wanted = topology.routes

@@ -7,7 +7,7 @@ export const SIZE = {
   heading: 34,
   gap: 14,
   columnGap: 20,
-  /** Room for lines between the three parts: at least, and at most where there is space. */
+  /** The minimum and maximum width of the lanes between masters, workers and routes. */
   lane: 92,
   laneMost: 190,
 } as const;

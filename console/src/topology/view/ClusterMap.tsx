@@ -30,7 +30,7 @@ interface MapProps {
 
 const MARGIN = 28;
 const PANEL_WIDTH = 340;
-/** Below this zoom the small print would be grey noise: cards show their names only. */
+/** Below this zoom, small text is unreadable, so cards show only their names. */
 const FAR = 0.5;
 
 /** The live map: masters left, workers with their inbounds in the middle, routes right. */
@@ -106,7 +106,7 @@ function Canvas(props: MapProps) {
   );
 }
 
-/** Shows all of the map: at once, and again when its shape or the window's changes. */
+/** Fits the map into the view, at first and whenever the layout or the window changes size. */
 function useFit(layout: Layout, size: { width: number; height: number } | null): () => void {
   const { setViewport } = useReactFlow();
   const { width, height } = layout;

@@ -5,7 +5,7 @@ import { Sparkline } from "~/ui/Sparkline";
 import { binary, percent, rate } from "~/util/bytes";
 import styles from "./Figures.module.css";
 
-/** What a server does right now: processor, memory, traffic. Renders by itself each second. */
+/** A node's current CPU, memory and traffic. Rerenders each second. */
 export function Figures(props: { node: string }) {
   const history = useHistory(props.node);
   if (history === undefined) {

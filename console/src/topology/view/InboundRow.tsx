@@ -7,7 +7,7 @@ import { cx } from "~/util/cx";
 import styles from "./InboundRow.module.css";
 import { useOnlineOf } from "./useOnline";
 
-/** One entry point on its worker's card. `grip` is what the map lays over it to drag it by. */
+/** An inbound on its worker's card. `grip` is the drag handle that the map lays over it. */
 export function InboundRow(props: {
   inbound: Inbound;
   /** A route's colour, or undefined for an inbound in no route. */

@@ -11,7 +11,7 @@ import { Figures, Online } from "./Figures";
 import type { CardProps } from "./MasterCard";
 import { nodeState } from "./nodeState";
 
-/** A worker: how it is, what it does, and its entry points. */
+/** A worker's card: its state, metrics and inbounds. */
 export function WorkerCard(
   props: CardProps & { worker: Worker; children(inbound: Inbound): ReactNode },
 ) {

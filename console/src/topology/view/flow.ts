@@ -35,7 +35,7 @@ export function flowNodes(
   ) => {
     if (box !== undefined) {
       const { x, y, width, height } = box;
-      // Cards neither move nor are chosen as React Flow does it, yet they take clicks and drops.
+      // React Flow's dragging and selection are off, but cards still need clicks and drops.
       const style = { pointerEvents: "all" as const };
       nodes.push({ id, type, position: { x, y }, width, height, style, data } as AnyFlow);
     }
@@ -73,7 +73,7 @@ export function flowEdges(topology: Topology, layout: Layout, choice: Choice | n
     focusable: false,
     data: { line, faded: !belongs(line, choice), via: layout.detours.get(line.inbound) },
   }));
-  // Beyond one column they would run behind cards.
+  // With several columns, the lines from the master would run behind cards.
   return layout.columns > 1 ? lines : [...reins(topology), ...lines];
 }
 
@@ -101,7 +101,7 @@ export function routeId(id: string): string {
   return `route:${id}`;
 }
 
-/** The route that a drop on this card means; "" is out of any; undefined is no place to drop. */
+/** The route id for a drop on this card: "" for no route, undefined if it is not a drop target. */
 export function routeOfDrop(target: string | null): string | undefined {
   if (target === LOOSE) {
     return "";

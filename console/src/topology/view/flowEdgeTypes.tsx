@@ -55,7 +55,7 @@ function ReinEdge(props: EdgeProps<ReinFlow>) {
   );
 }
 
-/** What follows the pointer while an inbound is dragged. */
+/** The line that follows the pointer while an inbound is dragged. */
 export function DragLine(props: ConnectionLineComponentProps) {
   const { fromHandle, fromX, fromY, toX, toY, fromPosition, toPosition } = props;
   const [path] = getBezierPath({

@@ -118,7 +118,7 @@ function LooseNode({ data }: NodeProps<LooseFlow>) {
   );
 }
 
-/** The whole card takes a drop. */
+/** Makes the entire card a drop target. */
 function Drop(props: { onClick?: () => void }) {
   return (
     <Handle

@@ -3,7 +3,7 @@ import type { Tone } from "~/ui/tone";
 
 const UNKNOWN = { word: "Unknown", tone: "idle" } as const;
 
-/** The one word that matters most about a server, and its colour. */
+/** A node's most important state as one word, and its colour. */
 export function nodeState(node: Node, stale: boolean): { word: string; tone: Tone } {
   if (stale) {
     return UNKNOWN;

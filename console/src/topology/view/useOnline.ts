@@ -2,7 +2,7 @@ import { useCallback, useSyncExternalStore } from "react";
 import type { Inbound } from "~/api/types/vpn";
 import { useLive } from "~/live/hooks";
 
-/** Users on several inbounds together, right now. Renders only when the number changes. */
+/** The users online on these inbounds in total. Rerenders only when the number changes. */
 export function useOnline(inbounds: readonly Inbound[]): number {
   const { store } = useLive();
   const subscribe = useCallback((f: () => void) => store.subscribe("metrics", f), [store]);

@@ -45,7 +45,7 @@ export function Frame(props: {
   );
 }
 
-/** Whether a console that reconnects may take the keyboard: not out of a form or a menu. */
+/** Whether a reconnecting console may take the focus: not while a dialog or a menu is open. */
 export function isKeyboardFree(): boolean {
   return document.querySelector("[role=dialog][data-open], [role=menu]") === null;
 }

@@ -71,7 +71,7 @@ export class ConsoleChannel {
     }
   }
 
-  /** Called by noVNC when it cannot go on, and by the owner. */
+  /** Called by noVNC on a fatal error, and by the channel's owner. */
   close(): void {
     this.end({ why: "The connection was closed.", retry: true });
   }

@@ -4,20 +4,20 @@ import { ConsoleChannel, type ConsoleType, type Ending } from "./channel";
 
 /** Every connection is audited, so the retries are few. */
 const RETRY_MILLIS = [500, 2000, 4000, 8000, 15_000];
-/** A connection that lasted this long earns all retries again. */
+/** A connection that lasts this long resets the retry count. */
 const STABLE_MILLIS = 10_000;
 
 export interface Connection {
   open: boolean;
-  /** The state in words. */
+  /** The state as display text. */
   text: string;
-  /** Present when it will not connect again by itself. */
+  /** Set if it will not reconnect automatically. */
   reconnect?: () => void;
 }
 
 /**
  * Keeps a console connected while its virtual machine runs, across restarts and migrations.
- * `attach` must be stable; it gets each new channel and returns what undoes it.
+ * `attach` must be stable; it gets each new channel and returns a cleanup function.
  */
 export function useConnection(
   instance: Instance,
@@ -27,7 +27,7 @@ export function useConnection(
   const { id, status } = instance;
   const node = status.state === "Running" ? status.node : undefined;
   const [attempt, setAttempt] = useState(0);
-  // Being displaced outlasts a restart or a migration, after which both viewers would return.
+  // A takeover is remembered across restarts and migrations, or both viewers would reconnect.
   const [refusal, setRefusal] = useState<string>();
   const wanted = node === undefined || refusal !== undefined ? undefined : `${node}/${attempt}`;
   const [last, setLast] = useState<{ open: boolean; text: string; spent?: true }>();
