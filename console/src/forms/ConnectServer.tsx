@@ -11,13 +11,13 @@ import { parsePort, PORT_ERROR } from "./inbound";
 import { useAction } from "./useAction";
 import { useFields } from "./useFields";
 
-/** What becomes of the server. */
+/** What the SSH dialog does: add a node or create a cluster. */
 export interface Purpose {
   title: string;
   description: string;
   submit: string;
   path: ApiPath<"nodes" | "/v1/clusters">;
-  /** A cluster of its own has a name and no role. */
+  /** Whether it creates a cluster, which needs a name but no role. */
   cluster: boolean;
 }
 
@@ -41,12 +41,12 @@ const FIELDS = [
   "server.privateKey",
 ];
 
-/** Brings a server into the cluster over SSH. */
+/** Adds a server to the cluster over SSH. */
 export default function ConnectServer(props: { onClose(): void }) {
   return <Connect purpose={NODE} onClose={props.onClose} />;
 }
 
-/** Does something to a server over SSH: form, then its host key, then the stages live. */
+/** The SSH dialog: the form, then the host key confirmation, then the operation's progress. */
 export function Connect(props: { purpose: Purpose; onClose(): void }) {
   const { path, cluster } = props.purpose;
   const { store } = useLive();

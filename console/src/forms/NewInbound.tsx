@@ -130,7 +130,7 @@ function create(input: { body: BodyOf<"inbounds", "POST">; force: boolean }, req
   return call(apiPath("inbounds"), { method: "POST", query, body: input.body, requestId });
 }
 
-/** What creating it will mean for users. */
+/** Describes the new inbound's address and its effect on users. */
 function preview(
   name: string,
   address: string | undefined,

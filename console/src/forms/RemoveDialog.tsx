@@ -22,7 +22,7 @@ import { useAction } from "./useAction";
 
 const TOPOLOGY = new Set<KindName>(["nodes", "inbounds", "routes"]);
 
-/** Removes a resource after showing what goes with it. The focus starts on the harmless button. */
+/** Confirms a removal and shows what else it removes. The focus starts on the cancel button. */
 export function RemoveDialog<P extends PathFor<"DELETE">>(props: {
   kind: KindName;
   item: Meta;
@@ -32,7 +32,7 @@ export function RemoveDialog<P extends PathFor<"DELETE">>(props: {
   query?: QueryOf<P, "DELETE">;
   /** Shows the API's plan of the removal; else `children` say what goes. */
   planned?: boolean;
-  /** What is said when the resource itself stays; else it is gone. */
+  /** The success message if the resource itself remains; without it, the resource is dropped. */
   stays?: string;
   /** Why it cannot be removed yet. */
   reason?: string | undefined;

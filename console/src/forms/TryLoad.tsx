@@ -18,12 +18,12 @@ const UNITS: Record<string, string> = {
   connections: "connections",
 };
 
-/** Shows how many instances there would be with a load that one makes up; changes nothing. */
+/** Simulates scaling under a load that the user enters. It changes nothing. */
 export function TryLoad(props: {
   cluster: string;
-  /** What makes the instances busy. */
+  /** The scaling metric. */
   measure: string;
-  /** The settings to try, as the API takes them. */
+  /** The settings to simulate, in their request form. */
   settings: Omit<BodyOf<"/v1/clusters/{name}/{id}:simulate", "POST">, "load">;
 }) {
   const { cluster, measure, settings } = props;
@@ -85,7 +85,7 @@ function Course({ size, changes }: Played) {
   );
 }
 
-/** What is no number is for the API to refuse. */
+/** Text that is not a number is sent as it is, so that the API reports the error. */
 function numberOf(text: string): number {
   return text.trim() === "" || Number.isNaN(Number(text)) ? notANumber(text) : Number(text);
 }

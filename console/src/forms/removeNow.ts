@@ -4,7 +4,7 @@ import type { ApiPath } from "~/api/paths";
 import { asProblem } from "~/api/problem";
 import { tell, warn } from "~/ui/toasts";
 
-/** Removes one of a list without asking, for what is easily made again, and says how it went. */
+/** Deletes an easily recreated item without confirmation, and shows the result in a toast. */
 export async function removeNow(
   name: string,
   path: ApiPath<PathFor<"DELETE">>,

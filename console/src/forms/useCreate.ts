@@ -4,7 +4,7 @@ import type { KindName, Kinds } from "~/live/store";
 import { tell } from "~/ui/toasts";
 import { type Action, useAction } from "./useAction";
 
-/** Creates a resource, shows it at once, and says so. */
+/** Creates a resource, adds it to the live store and shows a toast. */
 export function useCreate<K extends KindName, I>(
   kind: K,
   send: (input: I, requestId: string) => Promise<Kinds[NoInfer<K>]>,

@@ -4,7 +4,7 @@ import type { ApiPath } from "~/api/paths";
 import { useItems } from "~/live/hooks";
 import { type Listed, useList } from "~/live/useList";
 
-/** No stream carries repositories and backups, so they are read again when a change has ended. */
+/** Repositories and backups have no event stream, so they are refetched when an operation ends. */
 export function useBackupList<P extends PathFor<"GET", { items: unknown[] }>>(
   path: ApiPath<P>,
 ): Listed<ItemOf<P>> {

@@ -4,7 +4,7 @@ import { callUnchecked } from "~/api/client";
 import type { AnswerOf, PathFor } from "~/api/operations";
 import type { ApiPath } from "~/api/paths";
 
-/** Reads the firewall, or a path below it. */
+/** Fetches the firewall, or a path below it. */
 export function useFirewall<P extends PathFor<"GET">>(path: ApiPath<P>) {
   return useQuery({
     queryKey: ["firewall", path],
@@ -13,7 +13,7 @@ export function useFirewall<P extends PathFor<"GET">>(path: ApiPath<P>) {
   });
 }
 
-/** Returns a function that reads everything on the page again. */
+/** Returns a function that refetches everything on the page. */
 export function useRefresh(): () => void {
   const queries = useQueryClient();
   return useCallback(() => void queries.invalidateQueries({ queryKey: ["firewall"] }), [queries]);

@@ -30,7 +30,7 @@ const STATES = {
   revoked: "Revoked",
 };
 
-/** Until when certificates are good, and new keys for all nodes. */
+/** Lists the certificates with their expiry, and starts rotations. */
 export function Certificates() {
   const { items, error } = useList(apiPath("certificates"));
   const rotate = useAction(start, () => tell("The nodes replace their keys"));

@@ -24,7 +24,7 @@ const COLUMNS: readonly Column<Image>[] = [
   { name: "State", of: ({ complete }) => (complete ? "Ready" : "Upload incomplete") },
 ];
 
-/** What instances are made from. */
+/** Lists the images that instances are created from. */
 export function Images() {
   return (
     <Parts
@@ -79,7 +79,7 @@ function send(body: ImageRequest, requestId: string) {
     : call(apiPath("images:download"), { method: "POST", body, requestId });
 }
 
-/** Has the cluster get an image; the operation is shown as it goes on. */
+/** Pulls or downloads an image and shows the operation's progress. */
 function PullImage(props: Ends) {
   const { onDone } = props;
   const { store } = useLive();

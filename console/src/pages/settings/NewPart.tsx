@@ -15,14 +15,14 @@ interface Value {
   error: string | undefined;
 }
 
-/** Asks for a name and one thing more. */
+/** A creation form with a name and one other field. */
 export function NewPart<P extends "keypairs" | "networks">(props: {
   title: string;
   submit: string;
-  /** An example of a name. */
+  /** An example name. */
   placeholder: string;
   path: ApiPath<P>;
-  /** What the API calls the other thing; left out when it is empty. */
+  /** The API name of the other field, which is omitted if it is empty. */
   field: keyof BodyOf<P, "POST"> & string;
   children(value: Value): ReactNode;
   onClose(): void;

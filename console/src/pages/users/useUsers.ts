@@ -6,7 +6,7 @@ import type { User } from "~/api/types/vpn";
 import { useItems, useLive } from "~/live/hooks";
 import { useUsersStream } from "~/live/useUsersStream";
 
-/** So many users are followed live, all of them; of more only what is looked at is fetched. */
+/** Up to this many users are all streamed. Beyond it, they are fetched page by page. */
 const MOST_FOLLOWED = 2000;
 const PAGE = 100;
 
@@ -22,7 +22,7 @@ export interface Users {
   busy: boolean;
 }
 
-/** The users that fit what is sought; the server seeks when they are many. */
+/** The users that match a search. With many users, the server does the search. */
 export function useUsers(sought: string, onSignedOut: () => void): Users {
   const self = useItems("clusters").items.find((c) => c.self);
   const total = self?.counts?.users;
@@ -48,7 +48,7 @@ export function useUsers(sought: string, onSignedOut: () => void): Users {
   };
 }
 
-/** Pages of the list. They are put where dialogs and answers of writes find and change users. */
+/** Fetches pages of users and adds them to the live store, where dialogs and writes find them. */
 function usePages(sought: string, enabled: boolean) {
   const { store, opened } = useLive();
   const asked = useInfiniteQuery({

@@ -4,7 +4,7 @@ import { type Action, useAction } from "~/forms/useAction";
 import { useLive } from "~/live/hooks";
 import { tell } from "~/ui/toasts";
 
-/** Attaches or detaches a volume, and says so. */
+/** Attaches or detaches a volume, and shows a toast. */
 export function useAttachment<I>(
   send: (input: I, requestId: string) => Promise<Volume>,
   verb: "attach" | "detach",

@@ -216,7 +216,7 @@ final class InstanceReconcilerTest {
     }
 
     @Test
-    void oneIsMadeWhenItsImageIsThereAndFollowsWhatIsWanted() {
+    void anInstanceIsCreatedOnceItsImageArrivesAndFollowsTheDesiredState() {
         want(item(true));
         assertThat(step()).isEqualTo("preparing");
         engine.delivered = true;
@@ -230,7 +230,7 @@ final class InstanceReconcilerTest {
     }
 
     @Test
-    void whatIsToBeStartedAnewIsStoppedFirst() throws InstanceException {
+    void aRestartStopsTheInstanceFirstAndIsRefusedForAStoppedOne() throws InstanceException {
         engine.delivered = true;
         want(item(true));
         step();
@@ -245,7 +245,7 @@ final class InstanceReconcilerTest {
     }
 
     @Test
-    void whoWritesTooMuchIsStoppedForAWhile() {
+    void anInstanceOverItsDiskQuotaIsStoppedTemporarily() {
         engine.delivered = true;
         Item item = item(true);
         want(item.toBuilder()
@@ -264,7 +264,7 @@ final class InstanceReconcilerTest {
     }
 
     @Test
-    void whatEndsIsStartedAgainEverMoreSlowly() {
+    void aCrashingInstanceIsRestartedWithBackoff() {
         engine.delivered = true;
         want(item(true));
         step();
@@ -281,7 +281,7 @@ final class InstanceReconcilerTest {
     }
 
     @Test
-    void aDiskIsDeletedOnlyIfTheMastersHaveLongNotNamedIt() {
+    void anUnassignedInstanceIsDeletedOnlyAfterAGracePeriodWhileConnected() {
         engine.delivered = true;
         want(item(true));
         step();
@@ -308,7 +308,7 @@ final class InstanceReconcilerTest {
     }
 
     @Test
-    void whatARestoredClusterHasForgottenIsLeftAndTold() {
+    void anInstanceUnknownToARestoredClusterIsKeptWithAWarning() {
         engine.delivered = true;
         want(item(true));
         step();
@@ -330,7 +330,7 @@ final class InstanceReconcilerTest {
     }
 
     @Test
-    void whatMastersCannotTellIsLeftAsItIs() {
+    void anAssignmentWithAnErrorLeavesTheInstanceRunning() {
         engine.delivered = true;
         want(item(true));
         step();
@@ -368,7 +368,7 @@ final class InstanceReconcilerTest {
     }
 
     @Test
-    void aSourceThatHasHandedOverStartsNothingUntilItHearsOfTheAbort() throws InstanceException {
+    void aSourceThatHasHandedOverStartsNothingUntilTheMigrationIsAborted() throws InstanceException {
         engine.delivered = true;
         engine.containers.put("a", new InstanceEngine.Container("c", false, 0));
         marks.set(migrating(2, MigrationItem.Phase.COPYING).getInstance(), InstanceMarks.Mark.SENT);
@@ -474,7 +474,7 @@ final class InstanceReconcilerTest {
     }
 
     @Test
-    void anEngineThatFailsIsSaidOfEachInstance() {
+    void anEngineFailureIsReportedOnTheInstance() {
         want(item(true));
         engine.error = "Podman is ill.";
         assertThat(step()).isEqualTo("failed");
@@ -498,7 +498,7 @@ final class InstanceReconcilerTest {
     }
 
     @Test
-    void withoutALeashNoSingletonRuns() {
+    void noSingletonRunsWithoutAWatchdog() {
         engine.delivered = true;
         want(singleton());
         step();

@@ -40,7 +40,7 @@ final class ProcessWatchdogTest {
     }
 
     @Test
-    void itRunsWhileItHoldsSomethingAndOutlivesTheAgent() throws IOException {
+    void theWatchdogRunsWhileItWatchesAContainerAndOutlivesTheAgent() throws IOException {
         ProcessWatchdog watchdog = watchdog(ProcessWatchdog.DETACHED);
         assertThat(process()).isEmpty();
         watchdog.watch("a", CONTAINER);
@@ -59,7 +59,7 @@ final class ProcessWatchdogTest {
     }
 
     @Test
-    void oneThatDiedIsStartedAgainWithinASecondOrTwo() throws IOException {
+    void aKilledWatchdogIsRestarted() throws IOException {
         ProcessWatchdog watchdog = watchdog(ProcessWatchdog.DETACHED);
         watchdog.watch("a", CONTAINER);
         assertThat(process().orElseThrow().destroyForcibly()).isTrue();
@@ -73,7 +73,7 @@ final class ProcessWatchdogTest {
     }
 
     @Test
-    void withoutItsProcessNothingIsHeld() throws IOException {
+    void watchingFailsIfTheWatchdogDoesNotRun() throws IOException {
         assertThatThrownBy(() -> watchdog(List.of("true")).watch("a", CONTAINER))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("is not running");

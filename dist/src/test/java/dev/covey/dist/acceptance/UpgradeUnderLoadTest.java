@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 final class UpgradeUnderLoadTest {
     @Test
-    void nothingIsLostAndNothingIsCut(@TempDir Path folder) {
+    void anUpgradeUnderLoadLosesNothingAndDropsNoConnection(@TempDir Path folder) {
         TestMachines.needPodman();
         TestMachines.play(machines -> new Run(machines, folder).play());
     }

@@ -22,7 +22,7 @@ final class ArchitectureTest {
     private static final String PLATFORM = "dev.covey.master.platform.";
 
     @Test
-    void theProgramIsSeen() {
+    void theRulesFindTheCompiledClasses() {
         assertThat(CompiledClasses.written()).hasSizeGreaterThan(20);
     }
 
@@ -38,7 +38,7 @@ final class ArchitectureTest {
     }
 
     @Test
-    void thePlatformKnowsNoFeature() {
+    void thePlatformDependsOnNoFeature() {
         assertThat(CompiledClasses.written()
                         .filter(type -> type.getName().startsWith(PLATFORM))
                         .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
@@ -56,7 +56,7 @@ final class ArchitectureTest {
     }
 
     @Test
-    void controllersMeetOnlyInTheStore() {
+    void controllersDoNotDependOnEachOther() {
         List<JavaClass> controllers = implementations(Controller.class);
         assertThat(controllers)
                 .isNotEmpty()
@@ -108,7 +108,7 @@ final class ArchitectureTest {
     }
 
     @Test
-    void theKeyValueMachineStandsAlone() {
+    void theKeyValuePackageUsesNoClockIoOrLibrary() {
         RuleViolations violations = new RuleViolations(
                 "pure-kv",
                 "applying an entry must give the same result on every member and in every"

@@ -110,7 +110,7 @@ class ZoneServerTest {
     }
 
     @Test
-    void theZoneLeadsToTheMastersAndToEachNode() throws IOException {
+    void theZoneResolvesTheMastersAndEachNode() throws IOException {
         assertThat(found(ZONE, org.xbill.DNS.Type.A)).containsExactly("127.0.0.1");
         assertThat(found("active." + ZONE, org.xbill.DNS.Type.A)).containsExactly("127.0.0.1");
         assertThat(found("masters." + ZONE, org.xbill.DNS.Type.A)).containsExactlyInAnyOrder("127.0.0.1", "10.0.0.2");
@@ -124,7 +124,7 @@ class ZoneServerTest {
     }
 
     @Test
-    void anElasticClusterHasTheAddressesOfItsLoadBalancersThatServe() throws IOException {
+    void anElasticClusterResolvesToItsActiveLoadBalancers() throws IOException {
         node("w2", "10.0.0.5", NodeStatus.State.READY, NodeRole.WORKER);
         ElasticSpec shop = new ElasticSpec(
                 new WorkerInstanceSpec(
@@ -160,7 +160,7 @@ class ZoneServerTest {
     }
 
     @Test
-    void nothingElseIsAnswered() throws IOException {
+    void queriesOutsideTheZoneAreRefused() throws IOException {
         for (String other : new String[] {"example.org", "example.com", "x" + ZONE}) {
             Message refused = ask(other, org.xbill.DNS.Type.A, false);
             assertThat(refused.getRcode()).as(other).isEqualTo(Rcode.REFUSED);
@@ -169,7 +169,7 @@ class ZoneServerTest {
     }
 
     @Test
-    void mutilatedPacketsAreSilentlyIgnoredAndFloodsAreCutShort() throws IOException {
+    void malformedPacketsAreIgnoredAndFloodsAreRateLimited() throws IOException {
         SeededIdGenerator chance = new SeededIdGenerator(7);
         byte[] good = Message.newQuery(Record.newRecord(Name.fromString(ZONE + "."), org.xbill.DNS.Type.A, DClass.IN))
                 .toWire();
@@ -199,7 +199,7 @@ class ZoneServerTest {
     }
 
     @Test
-    void itFollowsTheSettings() throws IOException {
+    void aPortInUseIsRefusedAndRemovingTheZoneFreesThePort() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, LOOPBACK)) {
             ProblemException refused =
                     catchThrowableOfType(ProblemException.class, () -> server.check(taken.getLocalPort()));

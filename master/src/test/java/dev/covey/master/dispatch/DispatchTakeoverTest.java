@@ -41,7 +41,7 @@ class DispatchTakeoverTest {
     }
 
     @Test
-    void an_agent_is_let_in_and_heard_while_users_are_still_being_read() {
+    void anAgentIsServedWhileUsersAreStillLoading() {
         manyUsers();
         FakeAgent agent = greeted(SetHash.EMPTY);
         someSteps();
@@ -59,7 +59,7 @@ class DispatchTakeoverTest {
     }
 
     @Test
-    void an_agent_that_has_everything_is_told_nothing() {
+    void anUpToDateAgentGetsNoAssignments() {
         manyUsers();
         FakeAgent before = greeted(SetHash.EMPTY);
         bench.settle();
@@ -73,7 +73,7 @@ class DispatchTakeoverTest {
     }
 
     @Test
-    void what_changes_meanwhile_is_told_once_all_is_read() {
+    void changesDuringLoadingAreSentAfterwards() {
         manyUsers();
         FakeAgent agent = greeted(SetHash.EMPTY);
         someSteps();
@@ -92,7 +92,7 @@ class DispatchTakeoverTest {
     }
 
     @Test
-    void who_asks_for_everything_meanwhile_gets_all_and_not_the_part_that_is_read() {
+    void aFullSetRequestedDuringLoadingIsComplete() {
         manyUsers();
         FakeAgent agent = greeted(SetHash.EMPTY);
         someSteps();
@@ -107,7 +107,7 @@ class DispatchTakeoverTest {
     }
 
     @Test
-    void traffic_of_users_who_are_not_read_yet_is_counted_and_keeps_no_heartbeat_waiting() {
+    void trafficOfUsersNotYetLoadedIsCountedAndDelaysNoHeartbeat() {
         manyUsers();
         FakeAgent agent = greeted(SetHash.EMPTY);
         someSteps();
@@ -132,7 +132,7 @@ class DispatchTakeoverTest {
     }
 
     @Test
-    void more_batches_than_may_wait_are_heard_later_and_all_counted() {
+    void batchesBeyondTheQueueLimitAreReadLaterAndAllCounted() {
         manyUsers();
         FakeAgent agent = greeted(SetHash.EMPTY);
         someSteps();
@@ -150,7 +150,7 @@ class DispatchTakeoverTest {
     }
 
     @Test
-    void a_user_whose_secret_cannot_be_opened_is_told_to_nobody_and_keeps_its_counter() {
+    void aUserWithAnUndecryptableSecretIsNotAssignedAndKeepsItsCounter() {
         bench.seed.route("a").inbound("i1", "w1", "a");
         bench.activeUser("broken", 1).activeUser("sound", 2);
         bench.store

@@ -110,7 +110,7 @@ final class InstancesControllerTest {
     }
 
     @Test
-    void oneWaitsUntilAWorkerHasRoomForIt() {
+    void anInstanceIsPendingUntilAWorkerIsAvailable() {
         instance("a");
         assertThat(status("a").why()).isEqualTo("There is no worker.");
         worker("w");
@@ -120,7 +120,7 @@ final class InstancesControllerTest {
     }
 
     @Test
-    void byDefaultItStaysWhereItsDiskIs() {
+    void byDefaultAnInstanceStaysOnItsLostWorker() {
         worker("w");
         instance("a");
         put(new ObservedInstance("w", ReportedState.ACTIVE, "").put("a"));
@@ -133,7 +133,7 @@ final class InstancesControllerTest {
     }
 
     @Test
-    void whatFailsIsToldOnce() {
+    void repeatedFailuresRaiseOneEvent() {
         worker("w");
         instance("a");
         put(new ObservedInstance("w", ReportedState.FAILED, "It ended with code 1.").put("a"));
@@ -144,7 +144,7 @@ final class InstancesControllerTest {
     }
 
     @Test
-    void anExitIsAnEventAndOutlastsTheAgentsMemory() {
+    void anExitRaisesAnEventAndStaysInTheStatus() {
         InstanceExit exit = new InstanceExit(
                 Instant.EPOCH, InstanceExit.ExitReason.OUT_OF_MEMORY, Optional.of(137), "It ran out of memory.");
         worker("w");
@@ -161,7 +161,7 @@ final class InstancesControllerTest {
     }
 
     @Test
-    void manyArePlacedInSeveralParts() {
+    void aHundredInstancesAreAllPlaced() {
         for (int i = 0; i < 60; i++) {
             worker("w" + i);
         }
@@ -193,7 +193,7 @@ final class InstancesControllerTest {
     }
 
     @Test
-    void aSingletonIsWithdrawnBeforeItIsPlacedAnew() {
+    void aSingletonIsWithdrawnBeforeItIsRescheduled() {
         worker("w");
         instance("a", InstanceClass.SINGLETON);
         put(new ObservedInstance("w", ReportedState.ACTIVE, "").put("a"));
@@ -217,7 +217,7 @@ final class InstancesControllerTest {
     }
 
     @Test
-    void aWorkerIsEmptiedOfWhatCanMove() {
+    void drainingAWorkerMovesReplicasAndSingletonsOnly() {
         worker("w");
         instance("one", InstanceClass.SINGLETON);
         instance("many", InstanceClass.REPLICA);
@@ -238,7 +238,7 @@ final class InstancesControllerTest {
     }
 
     @Test
-    void whoPrefersAWorkerComesBackToIt() {
+    void anInstanceReturnsToItsPreferredWorker() {
         worker("a");
         worker("w");
         instance("i", InstanceClass.REPLICA, new InstanceSpec.Placement("", "", "", "", "w"));
@@ -252,7 +252,7 @@ final class InstancesControllerTest {
     }
 
     @Test
-    void whatDoesNotRunOnOneWorkerIsTriedOnOthers() {
+    void aFailingReplicaIsTriedOnALimitedNumberOfWorkers() {
         worker("u");
         instance("a", InstanceClass.REPLICA);
         instance("kept", InstanceClass.KEEP);
@@ -291,7 +291,7 @@ final class InstancesControllerTest {
     }
 
     @Test
-    void theFirstWorkerBackDoesNotEndTheMinuteOfItsZone() {
+    void oneReturningWorkerDoesNotEndItsZonesGracePeriod() {
         for (String worker : List.of("w1", "w2")) {
             worker(worker);
             bench.seed.change(Type.NODE, worker, spec -> inNorth(spec));
@@ -308,7 +308,7 @@ final class InstancesControllerTest {
     }
 
     @Test
-    void whatEndsNowAndThenStays() {
+    void anInstanceThatCrashesOccasionallyIsNotMoved() {
         worker("v");
         instance("a", InstanceClass.REPLICA);
         worker("w");
@@ -334,7 +334,7 @@ final class InstancesControllerTest {
     }
 
     @Test
-    void aZoneThatFallsSilentAsAWholeIsGivenTime() {
+    void instancesOfALostZoneMoveOnlyAfterAGracePeriod() {
         for (String worker : List.of("w1", "w2")) {
             worker(worker);
             bench.seed.change(Type.NODE, worker, spec -> inNorth(spec));
@@ -351,7 +351,7 @@ final class InstancesControllerTest {
     }
 
     @Test
-    void whoIsHeardInTimeKeepsItsSingleton() {
+    void aWorkerThatReturnsInTimeKeepsItsSingleton() {
         worker("w");
         instance("a", InstanceClass.SINGLETON);
         put(new ObservedInstance("w", ReportedState.ACTIVE, "").put("a"));
@@ -364,7 +364,7 @@ final class InstancesControllerTest {
     }
 
     @Test
-    void aReplicaIsReplacedWhenThereIsRoom() {
+    void aReplicaIsReplacedOnceAWorkerHasCapacity() {
         worker("w");
         instance("a", InstanceClass.REPLICA);
         pass(20, "w");
