@@ -13,7 +13,6 @@
   <!-- A module is a deployable, or a fence around a heavy library. docs/modules.txt lists the edges. -->
   <modules>
     <module>model</module>
-    <module>kv</module>
     <module>pki</module>
     <module>runtime</module>
     <module>store</module>
@@ -67,7 +66,6 @@
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>dev.covey</groupId><artifactId>covey-model</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.covey</groupId><artifactId>covey-kv</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.covey</groupId><artifactId>covey-pki</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.covey</groupId><artifactId>covey-runtime</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.covey</groupId><artifactId>covey-runtime</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>

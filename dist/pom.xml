@@ -9,7 +9,6 @@
 
   <dependencies>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-model</artifactId></dependency>
-    <dependency><groupId>dev.covey</groupId><artifactId>covey-kv</artifactId></dependency>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-pki</artifactId></dependency>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-runtime</artifactId></dependency>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-store</artifactId></dependency>

@@ -9,7 +9,6 @@
 
   <dependencies>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-model</artifactId></dependency>
-    <dependency><groupId>dev.covey</groupId><artifactId>covey-kv</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
   </dependencies>
 

@@ -26,7 +26,7 @@ final class Affected {
             Pattern.compile("[a-z]+/src/(?:main|test)/java/(.+)\\.java");
     private static final Pattern REFERENCE = Pattern.compile("dev/covey/[A-Za-z0-9_/]+");
 
-    /** The module of each class, by the name of its outermost class, such as dev/covey/kv/Row. */
+    /** The module of each class, by the name of its outermost class, such as dev/covey/model/Key. */
     private final Map<String, String> modules = new HashMap<>();
 
     private final Map<String, Set<String>> users = new HashMap<>();

@@ -1,7 +1,7 @@
 package dev.covey.simulation;
 
-import dev.covey.kv.KeyRange;
-import dev.covey.kv.KeySpace;
+import dev.covey.runtime.keyspace.KeyRange;
+import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.master.membership.RecoveryRecord;
 import dev.covey.master.recovery.LostChange;
 import dev.covey.master.recovery.NewEpoch;

@@ -1,7 +1,7 @@
 package dev.covey.store;
 
-import dev.covey.kv.KeyRange;
-import dev.covey.kv.KeySpace;
+import dev.covey.runtime.keyspace.KeyRange;
+import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.ids.IdGenerator;

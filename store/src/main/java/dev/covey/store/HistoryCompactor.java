@@ -1,7 +1,7 @@
 package dev.covey.store;
 
-import dev.covey.kv.KeySpace;
-import dev.covey.kv.KvTransaction;
+import dev.covey.runtime.keyspace.KeySpace;
+import dev.covey.runtime.keyspace.KvTransaction;
 import dev.covey.runtime.store.RequestLog;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;

@@ -1,6 +1,6 @@
 package dev.covey.store;
 
-import dev.covey.kv.KeySpace;
+import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.runtime.store.UnavailableException;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;

@@ -1,6 +1,6 @@
 package dev.covey.store;
 
-import dev.covey.kv.KeySpace;
+import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.store.etcd.EtcdClient;
 import dev.covey.store.etcd.EtcdMirror;
 import dev.covey.store.peer.PeerNetwork;

@@ -1,9 +1,9 @@
 package dev.covey.store;
 
-import dev.covey.kv.KeyRange;
-import dev.covey.kv.KeySpace;
-import dev.covey.kv.KeyValue;
-import dev.covey.kv.KvTransaction;
+import dev.covey.runtime.keyspace.KeyRange;
+import dev.covey.runtime.keyspace.KeySpace;
+import dev.covey.runtime.keyspace.KeyValue;
+import dev.covey.runtime.keyspace.KvTransaction;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.disk.DurableFiles;

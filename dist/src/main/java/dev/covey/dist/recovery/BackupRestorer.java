@@ -5,7 +5,7 @@ import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.DirectoryLock;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.program.InstallDirectory;
-import dev.covey.kv.KeySpace;
+import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.master.backups.BackupArchive;
 import dev.covey.master.membership.RecoveryRecord;
 import dev.covey.master.recovery.NewEpoch;

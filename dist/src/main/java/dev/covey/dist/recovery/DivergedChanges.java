@@ -1,11 +1,11 @@
 package dev.covey.dist.recovery;
 
 import dev.covey.dist.program.InstallDirectory;
-import dev.covey.kv.KeyEvent;
-import dev.covey.kv.KeyRange;
-import dev.covey.kv.KeySpace;
-import dev.covey.kv.KeySpaceCommit;
-import dev.covey.kv.KeyValue;
+import dev.covey.runtime.keyspace.KeyEvent;
+import dev.covey.runtime.keyspace.KeyRange;
+import dev.covey.runtime.keyspace.KeySpace;
+import dev.covey.runtime.keyspace.KeySpaceCommit;
+import dev.covey.runtime.keyspace.KeyValue;
 import dev.covey.master.membership.RecoveryRecord;
 import dev.covey.master.recovery.LostChange;
 import dev.covey.store.OfflineStore;

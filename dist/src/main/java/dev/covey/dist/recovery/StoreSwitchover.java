@@ -3,7 +3,7 @@ package dev.covey.dist.recovery;
 import dev.covey.dist.directory.DataDirectory;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.program.InstallDirectory;
-import dev.covey.kv.KeySpace;
+import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.master.membership.RecoveryRecord;
 import dev.covey.master.recovery.NewEpoch;
 import dev.covey.model.Epoch;

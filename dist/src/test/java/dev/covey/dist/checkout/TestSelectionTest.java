@@ -65,7 +65,7 @@ final class TestSelectionTest {
     void filesThatNoClassRefersToSelectTestsByTheirPath() {
         assertThat(lines("affected_by_path console/src/main.tsx"))
                 .containsExactly("static TestSelectionTest", "console");
-        assertThat(lines("test_classes long | only $(affected_by_path README.md dev kv/pom.xml)"))
+        assertThat(lines("test_classes long | only $(affected_by_path README.md dev runtime/pom.xml)"))
                 .map(line -> line.substring(line.lastIndexOf('.') + 1))
                 .contains("DocumentedCommandsTest", "ClusterOnHostsTest", "LauncherTest");
     }

@@ -4,7 +4,7 @@ import dev.covey.dist.contact.EpochClient.EpochReply;
 import dev.covey.dist.contact.ReplicaPosition;
 import dev.covey.dist.directory.NodeFile;
 import dev.covey.dist.program.InstallDirectory;
-import dev.covey.kv.KeySpace;
+import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.model.JoinStringSpec;
 import dev.covey.model.NodeLink;
 import dev.covey.model.NodePorts;

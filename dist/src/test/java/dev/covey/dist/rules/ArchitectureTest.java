@@ -114,7 +114,7 @@ final class ArchitectureTest {
                 "applying an entry must give the same result on every member and in every"
                         + " test: no clock, no input or output, no library");
         List<String> allowed = List.of(
-                "dev.covey.kv.",
+                "dev.covey.runtime.keyspace.",
                 "java.lang.",
                 "java.util.",
                 "java.nio.",
@@ -130,7 +130,7 @@ final class ArchitectureTest {
                 "java.io.File",
                 "java.io.RandomAccessFile");
         CompiledClasses.written()
-                .filter(type -> CompiledClasses.within(type.getPackageName(), List.of("kv")))
+                .filter(type -> CompiledClasses.within(type.getPackageName(), List.of("runtime.keyspace")))
                 .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
                 .filter(use -> !startsWith(use, allowed) || startsWith(use, barred))
                 .forEach(use -> violations.add(use.getOriginClass().getName(), use.getDescription()));

@@ -1,7 +1,7 @@
 package dev.covey.master.backups;
 
-import dev.covey.kv.KeySpace;
-import dev.covey.kv.SnapshotCodec;
+import dev.covey.runtime.keyspace.KeySpace;
+import dev.covey.runtime.keyspace.SnapshotCodec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;

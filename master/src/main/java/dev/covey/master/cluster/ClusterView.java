@@ -1,8 +1,8 @@
 package dev.covey.master.cluster;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.covey.kv.Bytes;
-import dev.covey.kv.KeyRange;
+import dev.covey.runtime.keyspace.Bytes;
+import dev.covey.runtime.keyspace.KeyRange;
 import dev.covey.master.addresses.AddressView;
 import dev.covey.master.certificates.AcmeView;
 import dev.covey.master.certificates.PublicOrderHistory;

@@ -1,9 +1,9 @@
 package dev.covey.master.recovery;
 
-import dev.covey.kv.Bytes;
-import dev.covey.kv.KeyEvent;
-import dev.covey.kv.KeySpaceCommit;
-import dev.covey.kv.KeyValue;
+import dev.covey.runtime.keyspace.Bytes;
+import dev.covey.runtime.keyspace.KeyEvent;
+import dev.covey.runtime.keyspace.KeySpaceCommit;
+import dev.covey.runtime.keyspace.KeyValue;
 import dev.covey.master.files.ConfigTree;
 import dev.covey.model.AuditSpec;
 import dev.covey.model.Key;

@@ -1,6 +1,6 @@
 package dev.covey.master.recovery;
 
-import dev.covey.kv.KeySpace;
+import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.master.membership.AddMaster;
 import dev.covey.master.membership.DeleteNode;
 import dev.covey.master.membership.RecoveryRecord;

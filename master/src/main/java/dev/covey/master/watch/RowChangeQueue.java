@@ -1,7 +1,7 @@
 package dev.covey.master.watch;
 
-import dev.covey.kv.Bytes;
-import dev.covey.kv.KeyRange;
+import dev.covey.runtime.keyspace.Bytes;
+import dev.covey.runtime.keyspace.KeyRange;
 import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.Store;
 import dev.covey.runtime.store.StoreWatch;

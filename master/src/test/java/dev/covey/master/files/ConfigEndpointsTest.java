@@ -2,7 +2,7 @@ package dev.covey.master.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.kv.KeyRange;
+import dev.covey.runtime.keyspace.KeyRange;
 import dev.covey.master.recovery.LostChange;
 import dev.covey.master.wiring.ApiFixture;
 import dev.covey.master.wiring.TestApiClient;

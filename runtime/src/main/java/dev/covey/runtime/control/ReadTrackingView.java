@@ -1,6 +1,6 @@
 package dev.covey.runtime.control;
 
-import dev.covey.kv.KeySpace;
+import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.runtime.store.CommitCondition;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;

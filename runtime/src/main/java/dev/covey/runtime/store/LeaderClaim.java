@@ -1,9 +1,9 @@
 package dev.covey.runtime.store;
 
-import dev.covey.kv.Bytes;
-import dev.covey.kv.KeySpace;
-import dev.covey.kv.KeyValue;
-import dev.covey.kv.KvTransaction;
+import dev.covey.runtime.keyspace.Bytes;
+import dev.covey.runtime.keyspace.KeySpace;
+import dev.covey.runtime.keyspace.KeyValue;
+import dev.covey.runtime.keyspace.KvTransaction;
 import dev.covey.model.Epoch;
 import java.util.List;
 import java.util.Optional;

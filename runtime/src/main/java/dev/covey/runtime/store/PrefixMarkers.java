@@ -1,8 +1,8 @@
 package dev.covey.runtime.store;
 
-import dev.covey.kv.Bytes;
-import dev.covey.kv.KeyRange;
-import dev.covey.kv.KvTransaction;
+import dev.covey.runtime.keyspace.Bytes;
+import dev.covey.runtime.keyspace.KeyRange;
+import dev.covey.runtime.keyspace.KvTransaction;
 import java.util.List;
 
 /**

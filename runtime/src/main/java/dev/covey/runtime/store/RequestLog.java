@@ -1,10 +1,10 @@
 package dev.covey.runtime.store;
 
-import dev.covey.kv.Bytes;
-import dev.covey.kv.KeyRange;
-import dev.covey.kv.KeySpace;
-import dev.covey.kv.KeyValue;
-import dev.covey.kv.KvTransaction;
+import dev.covey.runtime.keyspace.Bytes;
+import dev.covey.runtime.keyspace.KeyRange;
+import dev.covey.runtime.keyspace.KeySpace;
+import dev.covey.runtime.keyspace.KeyValue;
+import dev.covey.runtime.keyspace.KvTransaction;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

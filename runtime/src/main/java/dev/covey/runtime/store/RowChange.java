@@ -1,6 +1,6 @@
 package dev.covey.runtime.store;
 
-import dev.covey.kv.KeyEvent;
+import dev.covey.runtime.keyspace.KeyEvent;
 import java.util.Optional;
 
 /**

@@ -1,6 +1,6 @@
 package dev.covey.runtime.store;
 
-import dev.covey.kv.KeyRange;
+import dev.covey.runtime.keyspace.KeyRange;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 

@@ -1,6 +1,6 @@
 package dev.covey.runtime.store;
 
-import dev.covey.kv.KeyValue;
+import dev.covey.runtime.keyspace.KeyValue;
 import java.util.Arrays;
 
 /**

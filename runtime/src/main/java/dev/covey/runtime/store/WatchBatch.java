@@ -1,6 +1,6 @@
 package dev.covey.runtime.store;
 
-import dev.covey.kv.KeySpaceCommit;
+import dev.covey.runtime.keyspace.KeySpaceCommit;
 import java.util.List;
 
 /** A notification from a store watch: changes, a bookmark or the end of the watch. */

@@ -1,8 +1,8 @@
 package dev.covey.runtime.store;
 
-import dev.covey.kv.KeyRange;
-import dev.covey.kv.KeySpace;
-import dev.covey.kv.KeySpaceCommit;
+import dev.covey.runtime.keyspace.KeyRange;
+import dev.covey.runtime.keyspace.KeySpace;
+import dev.covey.runtime.keyspace.KeySpaceCommit;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;

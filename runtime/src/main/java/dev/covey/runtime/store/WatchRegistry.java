@@ -1,8 +1,8 @@
 package dev.covey.runtime.store;
 
-import dev.covey.kv.KeyRange;
-import dev.covey.kv.KeySpace;
-import dev.covey.kv.KeySpaceCommit;
+import dev.covey.runtime.keyspace.KeyRange;
+import dev.covey.runtime.keyspace.KeySpace;
+import dev.covey.runtime.keyspace.KeySpaceCommit;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import java.util.Set;

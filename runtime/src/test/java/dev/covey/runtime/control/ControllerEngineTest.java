@@ -3,7 +3,7 @@ package dev.covey.runtime.control;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.covey.kv.Bytes;
+import dev.covey.runtime.keyspace.Bytes;
 import dev.covey.model.Epoch;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;

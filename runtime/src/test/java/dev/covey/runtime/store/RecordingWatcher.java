@@ -2,7 +2,7 @@ package dev.covey.runtime.store;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.covey.kv.KeySpaceCommit;
+import dev.covey.runtime.keyspace.KeySpaceCommit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.covey.runtime.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.kv.KeySpace;
+import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.runtime.ids.IdGenerator;
 import java.time.Instant;
 import java.util.List;

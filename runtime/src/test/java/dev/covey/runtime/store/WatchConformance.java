@@ -6,8 +6,8 @@ import static dev.covey.runtime.store.StoreTestDsl.get;
 import static dev.covey.runtime.store.StoreTestDsl.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.kv.KeyEvent;
-import dev.covey.kv.KeySpace;
+import dev.covey.runtime.keyspace.KeyEvent;
+import dev.covey.runtime.keyspace.KeySpace;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;

@@ -2,10 +2,10 @@ package dev.covey.runtime.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.kv.Bytes;
-import dev.covey.kv.KeyRange;
-import dev.covey.kv.KeySpace;
-import dev.covey.kv.KvTransaction;
+import dev.covey.runtime.keyspace.Bytes;
+import dev.covey.runtime.keyspace.KeyRange;
+import dev.covey.runtime.keyspace.KeySpace;
+import dev.covey.runtime.keyspace.KvTransaction;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.covey.simulation.store;
 
-import dev.covey.kv.KeyRange;
+import dev.covey.runtime.keyspace.KeyRange;
 import dev.covey.runtime.store.CommitOutcome;
 import dev.covey.runtime.store.LeaderClaim;
 import dev.covey.runtime.store.LeadershipState;

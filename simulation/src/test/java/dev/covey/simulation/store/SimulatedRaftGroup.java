@@ -1,6 +1,6 @@
 package dev.covey.simulation.store;
 
-import dev.covey.kv.KeySpace;
+import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.model.HostPort;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;

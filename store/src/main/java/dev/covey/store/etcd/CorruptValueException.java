@@ -1,6 +1,6 @@
 package dev.covey.store.etcd;
 
-import dev.covey.kv.Bytes;
+import dev.covey.runtime.keyspace.Bytes;
 import java.io.Serial;
 
 /** A stored value does not match its checksum. */

@@ -1,9 +1,9 @@
 package dev.covey.store.etcd;
 
 import com.google.protobuf.ByteString;
-import dev.covey.kv.KeyRange;
-import dev.covey.kv.KeyValue;
-import dev.covey.kv.KvTransaction;
+import dev.covey.runtime.keyspace.KeyRange;
+import dev.covey.runtime.keyspace.KeyValue;
+import dev.covey.runtime.keyspace.KvTransaction;
 import dev.covey.runtime.net.SocketDirectory;
 import dev.covey.store.proto.ClusterGrpc;
 import dev.covey.store.proto.KVGrpc;

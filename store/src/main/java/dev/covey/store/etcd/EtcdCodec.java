@@ -2,10 +2,10 @@ package dev.covey.store.etcd;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import dev.covey.kv.Bytes;
-import dev.covey.kv.KeyRange;
-import dev.covey.kv.KeyValue;
-import dev.covey.kv.KvTransaction;
+import dev.covey.runtime.keyspace.Bytes;
+import dev.covey.runtime.keyspace.KeyRange;
+import dev.covey.runtime.keyspace.KeyValue;
+import dev.covey.runtime.keyspace.KvTransaction;
 import dev.covey.store.proto.Rpc;
 import java.nio.ByteBuffer;
 

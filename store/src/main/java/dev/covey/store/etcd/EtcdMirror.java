@@ -1,8 +1,8 @@
 package dev.covey.store.etcd;
 
-import dev.covey.kv.KeySpace;
-import dev.covey.kv.KeyValue;
-import dev.covey.kv.KvTransaction;
+import dev.covey.runtime.keyspace.KeySpace;
+import dev.covey.runtime.keyspace.KeyValue;
+import dev.covey.runtime.keyspace.KvTransaction;
 import dev.covey.runtime.store.UnavailableException;
 import dev.covey.store.proto.Rpc;
 import io.grpc.Status;

@@ -1,7 +1,7 @@
 package dev.covey.master.platform.api;
 
-import dev.covey.kv.Bytes;
-import dev.covey.kv.KeyRange;
+import dev.covey.runtime.keyspace.Bytes;
+import dev.covey.runtime.keyspace.KeyRange;
 import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;

@@ -1,10 +1,10 @@
 package dev.covey.master.platform.command;
 
-import dev.covey.kv.Bytes;
-import dev.covey.kv.KeyEvent;
-import dev.covey.kv.KeyRange;
-import dev.covey.kv.KeySpace;
-import dev.covey.kv.KeyValue;
+import dev.covey.runtime.keyspace.Bytes;
+import dev.covey.runtime.keyspace.KeyEvent;
+import dev.covey.runtime.keyspace.KeyRange;
+import dev.covey.runtime.keyspace.KeySpace;
+import dev.covey.runtime.keyspace.KeyValue;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.runtime.store.StoreRow;

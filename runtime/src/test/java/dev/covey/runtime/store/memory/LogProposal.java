@@ -1,7 +1,7 @@
 package dev.covey.runtime.store.memory;
 
-import dev.covey.kv.KeySpace;
-import dev.covey.kv.KvTransaction;
+import dev.covey.runtime.keyspace.KeySpace;
+import dev.covey.runtime.keyspace.KvTransaction;
 import dev.covey.runtime.store.CommitOutcome;
 import dev.covey.runtime.store.LeaderClaim;
 import dev.covey.runtime.store.PreparedTransaction;

@@ -1,6 +1,6 @@
 package dev.covey.runtime.store.memory;
 
-import dev.covey.kv.KeySpace;
+import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.runtime.store.CommitOutcome;
 import dev.covey.runtime.store.LeaderClaim;
 import dev.covey.runtime.store.PreparedTransaction;

@@ -1,4 +1,4 @@
-package dev.covey.kv;
+package dev.covey.runtime.keyspace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

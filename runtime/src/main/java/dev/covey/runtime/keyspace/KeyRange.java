@@ -1,4 +1,4 @@
-package dev.covey.kv;
+package dev.covey.runtime.keyspace;
 
 /**
  * A single key or a range of keys, in etcd's notation.

@@ -1,5 +1,5 @@
 /** Tests of the package of the same name. */
 @NullMarked
-package dev.covey.kv.tree;
+package dev.covey.runtime.keyspace.tree;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package dev.covey.kv.tree;
+package dev.covey.runtime.keyspace.tree;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,4 +1,4 @@
-package dev.covey.kv.tree;
+package dev.covey.runtime.keyspace.tree;
 
 /** A callback that receives the entries of a {@link PersistentTree} in key order. */
 @FunctionalInterface

@@ -1,5 +1,5 @@
 /** Requests made at random, from a seed that is printed when a test fails. */
 @NullMarked
-package dev.covey.kv;
+package dev.covey.runtime.keyspace;
 
 import org.jspecify.annotations.NullMarked;

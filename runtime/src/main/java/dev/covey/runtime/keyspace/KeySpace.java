@@ -1,7 +1,7 @@
-package dev.covey.kv;
+package dev.covey.runtime.keyspace;
 
-import dev.covey.kv.tree.PersistentTree;
-import dev.covey.kv.tree.TreeEditor;
+import dev.covey.runtime.keyspace.tree.PersistentTree;
+import dev.covey.runtime.keyspace.tree.TreeEditor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,4 +1,4 @@
-package dev.covey.kv;
+package dev.covey.runtime.keyspace;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;

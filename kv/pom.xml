@@ -1,9 +1,0 @@
-<?xml version="1.0" encoding="UTF-8"?>
-<project xmlns="http://maven.apache.org/POM/4.0.0"
-         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
-         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
-  <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>dev.covey</groupId><artifactId>covey</artifactId><version>1.1.0-SNAPSHOT</version></parent>
-  <artifactId>covey-kv</artifactId>
-  <description>The pure multi-version key-value machine.</description>
-</project>
