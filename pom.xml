@@ -21,7 +21,8 @@
     <module>agent</module>
     <module>cli</module>
     <module>simulation</module>
-    <module>dist</module>
+    <module>node</module>
+    <module>e2e</module>
   </modules>
 
   <properties>
@@ -74,6 +75,8 @@
       <dependency><groupId>dev.covey</groupId><artifactId>covey-master</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.covey</groupId><artifactId>covey-agent</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.covey</groupId><artifactId>covey-cli</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.covey</groupId><artifactId>covey-node</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.covey</groupId><artifactId>covey-node</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
 
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${jspecify.version}</version></dependency>
       <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson.version}</version></dependency>

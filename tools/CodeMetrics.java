@@ -19,7 +19,7 @@ static final Map<String, String> PATHS =
 
 void main(String[] arguments) throws IOException {
     Path root = Path.of(arguments[0]).toRealPath();
-    List<Path> types = find(root, "[a-z]+/src/main/java/.*/[A-Z]\\w*\\.java");
+    List<Path> types = find(root, "[a-z0-9]+/src/main/java/.*/[A-Z]\\w*\\.java");
     Map<String, Long> names = types.stream().collect(groupingBy(this::name, counting()));
     long oneWord = types.stream().filter(type -> name(type).matches("[A-Z][a-z0-9]*")).count();
     System.out.printf(

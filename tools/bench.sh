@@ -19,7 +19,7 @@ build_plain_etcd() {
 
 # dev_bench [NAME...] [--quick] [-o json]
 dev_bench() {
-    local classes=$root/dist/target/test-classes package missing=() peer
+    local classes=$root/e2e/target/test-classes package missing=() peer
     for package in "${bench_packages[@]}"; do
         have dpkg-query && ! has_package "$package" && missing+=("$package")
     done
@@ -42,6 +42,6 @@ dev_bench() {
         -Djava.io.tmpdir="$root/build/bench/data" -Dcovey.app="$app" -Dcovey.root="$root" \
         -Dcovey.bench.etcd="$peer" \
         -Dcovey.bench.classes="$classes" \
-        -cp "$classes:$app/lib/*:$(cat "$root/dist/target/test.classpath")" \
-        dev.covey.bench.BenchMain "$@"
+        -cp "$classes:$app/lib/*:$(cat "$root/e2e/target/test.classpath")" \
+        dev.covey.e2e.bench.BenchMain "$@"
 }

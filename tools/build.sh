@@ -86,7 +86,7 @@ run_maven() (
 # Copies what Maven made to a folder of its own: a running program keeps the files that it opened.
 # build/app/current is the newest, and starts without this checkout's scripts: as a service, say.
 publish() {
-    local made=$root/dist/target/app all=$root/build/app old
+    local made=$root/node/target/app all=$root/build/app old
     app=$all/$(date +%Y%m%d-%H%M%S)-$$
     mkdir -p "$app" && cp -a "$made/." "$app/" && ln -s "$jdk" "$app/runtime" &&
         "$jdk/bin/java" -XX:TieredStopAtLevel=1 "$root/tools/Lift.java" \
@@ -113,13 +113,13 @@ build_all() {
     etcd=$(need_etcd) && fs=$(need_fs) || exit 1
     build_console
     say "building the program"
-    run_maven -q -Dquick -pl dist -am package >"$log" 2>&1 || {
+    run_maven -q -Dquick -pl node -am package >"$log" 2>&1 || {
         grep -E 'ERROR|BUILD' "$log" | head -n 30 >&2
         die "The program failed to build. The log is $log."
     }
     jdk=$JAVA_HOME
-    ln -sf "$etcd" "$root/dist/target/app/bin/covey-etcd"
-    ln -sf "$fs" "$root/dist/target/app/bin/covey-fs"
+    ln -sf "$etcd" "$root/node/target/app/bin/covey-etcd"
+    ln -sf "$fs" "$root/node/target/app/bin/covey-fs"
     publish
     add_xray
     # The class caches halve a master's start. The one for workers would take as long again.

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  */
 final class Affected {
     private static final Pattern SOURCE =
-            Pattern.compile("[a-z]+/src/(?:main|test)/java/(.+)\\.java");
+            Pattern.compile("[a-z0-9]+/src/(?:main|test)/java/(.+)\\.java");
     private static final Pattern REFERENCE = Pattern.compile("dev/covey/[A-Za-z0-9_/]+");
 
     /** The module of each class, by the name of its outermost class, such as dev/covey/model/Key. */

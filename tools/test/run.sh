@@ -5,9 +5,9 @@
 all_layers=(static unit conformance scenarios store acceptance console)
 
 # Checks the scripts that people start, and all that those source.
-shellcheck_all=(shellcheck -a -x covey dev .ci/run tools/gates "$root"/dist/src/main/package/bin/*
-    dist/src/main/resources/dev/covey/dist/{bundle/install,upgrade/unpack}.sh
-    dist/src/test/resources/dev/covey/dist/acceptance/block-storage.sh
+shellcheck_all=(shellcheck -a -x covey dev .ci/run tools/gates "$root"/node/src/main/package/bin/*
+    node/src/main/resources/dev/covey/node/{bundle/install,upgrade/unpack}.sh
+    e2e/src/test/resources/dev/covey/e2e/acceptance/block-storage.sh
     tools/test/{storage-guest,guest/build} "$root"/tools/test/guest/tiny/*.sh)
 
 # Maven's arguments to compile the program and its tests and to write down their class paths.
@@ -101,8 +101,8 @@ run_checks() {
 run_java() {
     local affected queue
     run_job build/java . "$maven" -B -ntp -q "${build_for_tests[@]}" || return
-    ln -sf "$etcd" dist/target/app/bin/covey-etcd
-    ln -sf "$fs" dist/target/app/bin/covey-fs
+    ln -sf "$etcd" node/target/app/bin/covey-etcd
+    ln -sf "$fs" node/target/app/bin/covey-fs
     if [ ${#changed[@]} != 0 ]; then
         affected=$("$JAVA_HOME/bin/java" tools/test/Affected.java . "${changed[@]}") ||
             fail_job build/affected "Cannot find the affected tests."

@@ -9,7 +9,7 @@ test_classes() {
         class = $0; gsub(/^.*\/java\/|\.java$/, "", class); gsub(/\//, ".", class)
         layer = $1 == "store" ? "store" : $1 == "simulation" ? "scenarios" : "unit"
         if (class ~ /Conformance/) layer = "conformance"
-        if (class ~ /\.dist\.rules\./) layer = "static"
+        if (class ~ /\.e2e\.rules\./) layer = "static"
         shared = left_out = 0
         while ((getline line < $0) > 0) {
             if (line ~ /^ *@Tag\("acceptance"/) layer = "acceptance"
@@ -73,8 +73,9 @@ affected_by_path() {
             docs/*/*) ;;
             docs/upgrading.md) echo DocumentedCommandsTest UpgradeTest UpgradeUnderLoadTest ;;
             README.md | docs/*.md) echo DocumentedCommandsTest PainsTest StableAddressTest ;;
-            covey | dev | tools/* | dist/src/main/package/*)
-                basename -s .java dist/src/test/java/dev/covey/dist/{checkout,bundle}/*Test.java
+            covey | dev | tools/* | node/src/main/package/*)
+                basename -s .java e2e/src/test/java/dev/covey/e2e/checkout/*Test.java \
+                    node/src/test/java/dev/covey/node/bundle/*Test.java
                 echo OneMachineTest PackagedTest
                 ;;
             # Every acceptance test runs the whole program; this one uses most of it.

@@ -4,7 +4,7 @@ import { told } from "./told";
 
 const target = process.env["COVEY_TEST_RESULTS"] ?? "../../target/real";
 
-// Tests against a running cluster. Each file has a Java test in dist that starts both.
+// Tests against a running cluster. Each file has a Java test in e2e that starts both.
 export default defineConfig({
   testDir: ".",
   outputDir: `${target}/traces`,

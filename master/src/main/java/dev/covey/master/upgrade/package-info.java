@@ -1,6 +1,6 @@
 /**
  * Rolling upgrades: plans them, runs them as an operation, and raises the feature level afterwards. Checking signatures
- * and replacing a node's program are in {@code dev.covey.dist.upgrade}.
+ * and replacing a node's program are in {@code dev.covey.node.upgrade}.
  */
 @NullMarked
 package dev.covey.master.upgrade;

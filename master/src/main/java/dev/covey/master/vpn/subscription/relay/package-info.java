@@ -1,7 +1,7 @@
 /**
  * Subscriptions on nodes that are not masters: the messages that they exchange with masters, both ends of that
  * exchange, and the copies that they serve while no master answers (decision 29). Listening and dialling are left to
- * {@code dist.node}.
+ * {@code node.process}.
  */
 @NullMarked
 package dev.covey.master.vpn.subscription.relay;

@@ -1,5 +1,0 @@
-/** Initializes a node's data directory by creating a cluster or joining one. What fails leaves nothing behind. */
-@NullMarked
-package dev.covey.dist.bootstrap;
-
-import org.jspecify.annotations.NullMarked;

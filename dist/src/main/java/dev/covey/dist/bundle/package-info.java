@@ -1,5 +1,0 @@
-/** Builds the package and install script that new machines get from a master by download or over SSH. */
-@NullMarked
-package dev.covey.dist.bundle;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The CLI commands that create, run, recover and remove the node on this machine. */
-@NullMarked
-package dev.covey.dist.command;
-
-import org.jspecify.annotations.NullMarked;

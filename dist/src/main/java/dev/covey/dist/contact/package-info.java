@@ -1,8 +1,0 @@
-/**
- * Clients that call the masters with the local node's certificate and stored master list instead of an administrator's
- * token.
- */
-@NullMarked
-package dev.covey.dist.contact;
-
-import org.jspecify.annotations.NullMarked;

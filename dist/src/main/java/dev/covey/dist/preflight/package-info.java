@@ -1,5 +1,0 @@
-/** Checks ports, addresses and disk space before a node is created. */
-@NullMarked
-package dev.covey.dist.preflight;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Disaster recovery on this machine: forced quorum recovery and restoring backups. A new epoch may also begin with a
- * backup. All of it works without any master running.
- */
-@NullMarked
-package dev.covey.dist.recovery;
-
-import org.jspecify.annotations.NullMarked;

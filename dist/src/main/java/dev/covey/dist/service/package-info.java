@@ -1,8 +1,0 @@
-/**
- * Keeps a node running after the operator logs out: as a systemd unit if available, otherwise under a small supervisor
- * script.
- */
-@NullMarked
-package dev.covey.dist.service;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.covey.dist.node;
-
-import org.jspecify.annotations.NullMarked;

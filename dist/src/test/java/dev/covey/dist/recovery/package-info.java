@@ -1,5 +1,0 @@
-/** Tests of forced recovery, as far as they need no machines of their own. */
-@NullMarked
-package dev.covey.dist.recovery;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The page of a machine that belongs to no cluster, and who tries to misuse it. */
-@NullMarked
-package dev.covey.dist.unjoined;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,170 @@
+package dev.covey.e2e.acceptance;
+
+import static dev.covey.e2e.acceptance.VpnTestCluster.until;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.covey.e2e.lab.LabHost;
+import dev.covey.e2e.lab.RunningProcess;
+import dev.covey.model.json.Json;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Keys, certificates and the authority are replaced under three masters and a worker, and no connection between them
+ * ends; those of a removed node do.
+ */
+@Tag("acceptance")
+@Tag("shared")
+final class CertificatesTest {
+
+    private static final Duration SHORT = Duration.ofSeconds(20);
+    private static final String DATA = "/var/lib/covey";
+
+    @Test
+    void certificatesAreRotatedWithoutAnOutage() {
+        SharedCluster.borrow(cluster -> new Told(cluster).tell());
+    }
+
+    /** What happens to four machines. */
+    private static final class Told {
+        private final SharedCluster cluster;
+        private final TestMachines machines;
+        private final LabHost one;
+        private final LabHost two;
+        private final LabHost three;
+        private final LabHost four;
+
+        Told(SharedCluster cluster) {
+            this.cluster = cluster;
+            machines = cluster.machines;
+            one = cluster.one;
+            two = cluster.two;
+            three = cluster.three;
+            four = machines.host("four", 4);
+        }
+
+        void tell() {
+            cluster.join(four, "worker");
+            until("all have shown theirs", () -> keys().size() == 4 && state("console") == 3);
+
+            Set<String> lines = lines();
+            Map<String, String> before = keys();
+            machines.covey(one, "cert rotate --all");
+            assertThat(keys().values()).doesNotContainAnyElementsOf(before.values());
+            assertThat(lines()).as("no connection ended").containsAll(lines);
+
+            machines.covey(two, "route create forwarded-with-the-new-key");
+
+            String string = machines.value(one, "join-info");
+            machines.covey(one, "cert rotate --ca");
+            assertThat(lines()).as("no connection ended").containsAll(lines);
+            assertThat(items("authority"))
+                    .extracting(i -> i.path("state").asString())
+                    .containsExactlyInAnyOrder("valid", "revoked");
+            assertThat(machines.tried(four, "join --dry-run --leave-current " + string))
+                    .contains("covey join-info");
+
+            whoWasAwayComesBack(cluster.process(three));
+            nothingStaysOpen();
+        }
+
+        /** It knows the old authority only, and the others no longer trust that one. */
+        private void whoWasAwayComesBack(RunningProcess third) {
+            third.signal("KILL");
+            third.await(SHORT);
+            until(
+                    "it is missed",
+                    () -> TestMachines.asked(one, "nodes").toString().contains("Lost"));
+            machines.covey(one, "cert rotate --ca");
+            cluster.start(three, "server");
+            until("three vote again", () -> votes() == 3);
+            machines.covey(three, "route create by-three");
+            until(
+                    "it has a new certificate",
+                    () -> items("node").stream()
+                                    .map(item -> item.path("issuer").asString())
+                                    .distinct()
+                                    .count()
+                            == 1);
+        }
+
+        /** A stranger who has the worker's key holds a connection to each port of each master. */
+        private void nothingStaysOpen() {
+            four.run("cp %s/pki/node.crt %1$s/pki/node.key /root".formatted(DATA));
+            for (LabHost master : List.of(one, two, three)) {
+                for (int port : new int[] {8443, 8444, 8445}) {
+                    hold(master, port);
+                }
+            }
+            String open = "pgrep -c openssl";
+            until("they are open", () -> four.tried(SHORT, open).strip().equals("9"));
+            machines.covey(one, "node remove four --yes --force");
+            long since = System.nanoTime();
+            until("all have ended", () -> four.tried(SHORT, open).strip().equals("0"));
+            System.out.printf(
+                    "connections of the removed node ended after %d ms%n",
+                    Duration.ofNanos(System.nanoTime() - since).toMillis());
+            assertThat(items("node"))
+                    .filteredOn(item -> item.path("name").asString().equals("four"))
+                    .allSatisfy(i -> assertThat(i.path("state").asString()).isEqualTo("revoked"));
+        }
+
+        /** As far as each protocol wants it, so that it is not ended for want of a word. */
+        private void hold(LabHost master, int port) {
+            String words = port == 8443
+                    ? "GET /healthz HTTP/1.1\\r\\nHost: x\\r\\n\\r\\n"
+                    : "PRI * HTTP/2.0\\r\\n\\r\\nSM\\r\\n\\r\\n\\0\\0\\0\\4\\0\\0\\0\\0\\0";
+            four.start(
+                    "held-%s-%d".formatted(master.name(), port),
+                    "bash -c \"{ printf '%s'; sleep 600; } | openssl s_client -quiet -connect %s:%d %s -cert /root/node.crt -key /root/node.key\""
+                            .formatted(words, master.address(), port, port == 8443 ? "" : "-alpn h2"));
+        }
+
+        private List<JsonNode> items(String use) {
+            return json("cert list")
+                    .path("items")
+                    .valueStream()
+                    .filter(item -> item.path("use").asString().equals(use))
+                    .toList();
+        }
+
+        private long state(String use) {
+            return items(use).stream()
+                    .filter(i -> i.path("state").asString().equals("valid"))
+                    .count();
+        }
+
+        private Map<String, String> keys() {
+            return items("node").stream()
+                    .collect(Collectors.toMap(
+                            item -> item.path("name").asString(),
+                            item -> item.path("keyPin").asString()));
+        }
+
+        private int votes() {
+            return TestMachines.asked(one, "masters").at("/quorum/reached").asInt();
+        }
+
+        private JsonNode json(String command) {
+            return Json.readTree(Json.utf8(machines.covey(one, command + " -o json")));
+        }
+
+        /** Agents' sessions and Raft's connections, by their ends. */
+        private Set<String> lines() {
+            Set<String> all = new TreeSet<>();
+            for (LabHost master : List.of(one, two, three)) {
+                String found = master.run(
+                        "ss -Htn state established '( sport = :8444 or sport = :8445 )' |" + " awk '{print $3, $4}'");
+                found.lines().forEach(all::add);
+            }
+            return all;
+        }
+    }
+}

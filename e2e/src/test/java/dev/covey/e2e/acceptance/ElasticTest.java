@@ -1,0 +1,206 @@
+package dev.covey.e2e.acceptance;
+
+import static dev.covey.e2e.acceptance.VpnTestCluster.until;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.covey.e2e.lab.LabHost;
+import dev.covey.e2e.lab.RunningProcess;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * A web application behind HAProxy grows with its load, becomes another version and loses an instance, while not one
+ * request fails.
+ */
+@Tag("acceptance")
+final class ElasticTest {
+
+    private static final Duration SHORT = Duration.ofSeconds(20);
+
+    @Test
+    void noRequestFailsWhileInstancesChangeOrFail() {
+        TestMachines.needPodman();
+        TestMachines.play(machines -> {
+            new Story(machines).tell();
+        });
+    }
+
+    private static final class Story {
+        private static final int CLIENTS = 3;
+
+        private final TestMachines machines;
+        private final LabHost master;
+        private final LabHost one;
+        private final LabHost two;
+        private final List<RunningProcess> clients = new ArrayList<>();
+
+        Story(TestMachines machines) {
+            this.machines = machines;
+            master = machines.host("master", 1);
+            one = machines.host("one", 2);
+            two = machines.host("two", 3);
+            PodmanSetup.prepare(one);
+            PodmanSetup.prepare(two);
+        }
+
+        void tell() {
+            TestMachines.ready(master, machines.start(master, "first", "create lab --no-worker"));
+            PodmanSetup.image(master, "/root/web.tar");
+            image("first");
+            image("second");
+            PodmanSetup.jumpImage(master, "/root/jump.tar");
+            machines.covey(master, "image import jump /root/jump.tar");
+            master.run("ssh-keygen -q -t ed25519 -N '' -f /root/key");
+            machines.covey(master, "keypair create ops --public-key /root/key.pub");
+            machines.covey(master, "network create back");
+            machines.covey(master, "flavor create small --cpu 0.1 --memory 64MiB");
+            joined(one);
+            joined(two);
+            refusesWhatCannotBe();
+            until(
+                    "the workers say what they have",
+                    () -> TestMachines.asked(master, "nodes").toString().contains("Ready"));
+            assertThat(machines.covey(
+                            master,
+                            "cluster create web --image first --flavor small --min 2"
+                                    + " --max 4 --port 8000 --instance-port 80"
+                                    + " --health-path /version --drain 10 --network back"
+                                    + " --keypair ops --bastion --bastion-image jump"
+                                    + " -- httpd -f -p 80 -h /www"))
+                    .contains("2 instances are healthy");
+            assertThat(asked(one, "version")).isEqualTo("first");
+            assertThat(asked(two, "version")).isEqualTo("first");
+
+            itsNetworkIsReachedThroughTheBastion();
+            aGuestLeavesTheWorkerWhereItsPortIsTaken();
+            load();
+            itIsReachedByTlsWhileItServes();
+            until("it has grown", () -> web().path("healthy").asInt(0) > 2);
+            assertThat(web().path("decisions").path(0).path("why").asString("")).contains("busy, more than 70 %");
+            assertThat(machines.covey(master, "cluster rollout web --image second"))
+                    .contains("instances are updated");
+            assertThat(asked(one, "version")).isEqualTo("second");
+            one.run("podman kill $(podman ps -q | head -n 1)");
+            until(
+                    "its instances are back",
+                    () -> web().path("healthy").asInt(0) == web().path("size").asInt(1));
+            assertThat(failures()).as("failed requests").isEmpty();
+            machines.covey(master, "cluster delete web --yes");
+            until(
+                    "nothing is left",
+                    () -> two.run("podman ps -aq").isBlank()
+                            && one.run("podman ps -aq").isBlank()
+                            && two.exitOf(SHORT, "curl -s -m 5 http://127.0.0.1:8000/") != 0);
+            clients.forEach(client -> client.signal("KILL"));
+        }
+
+        private void aGuestLeavesTheWorkerWhereItsPortIsTaken() {
+            RunningProcess foreign = one.start("foreign", "busybox httpd -f -p 8100 -h /usr/share");
+            until("the port is taken", () -> one.exitOf(SHORT, "curl -s -m 5 http://127.0.0.1:8100/") == 0);
+            machines.tried(
+                    master,
+                    "instance create guest --image first --flavor small --prefer one --port 8100:80"
+                            + " -- httpd -f -p 80 -h /www");
+            String ask = "curl -s -m 5 http://%s:8100/version".formatted(two.address());
+            until("the other worker runs it", () -> master.tried(SHORT, ask).contains("first"));
+            machines.covey(master, "instance delete guest --yes");
+            foreign.signal("KILL");
+        }
+
+        private void refusesWhatCannotBe() {
+            String create = "cluster create web --image first --flavor small ";
+            assertThat(machines.tried(master, create)).contains("port");
+            assertThat(machines.tried(master, create + "--port 80 --min 5 --max 2"))
+                    .contains("--max cannot be less than the minimum size");
+            assertThat(machines.tried(master, create + "--port 80 --scale-in 0.9"))
+                    .contains("--scale-in must be");
+            assertThat(machines.tried(master, create.replace("first", "none") + "--port 80"))
+                    .contains("none");
+        }
+
+        private void itsNetworkIsReachedThroughTheBastion() {
+            until(
+                    "the bastion runs",
+                    () -> web().at("/bastion/state").asString("").equals("Running"));
+            until(
+                    "somebody has got in",
+                    () -> master.tried(
+                                    SHORT,
+                                    "printf 'GET /version HTTP/1.0\\r\\n\\r\\n' | ssh -i /root/key -p %s -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null -W %s:80 root@%s"
+                                            .formatted(
+                                                    web().at("/bastion/port").asInt(),
+                                                    web().at("/instances/0/address")
+                                                            .asString(),
+                                                    web().at("/bastion/address").asString()))
+                            .contains("first"));
+        }
+
+        private void itIsReachedByTlsWhileItServes() {
+            master.run("openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2"
+                    + " -subj /CN=www.example.org -addext subjectAltName=DNS:www.example.org"
+                    + " -keyout /root/www.key -out /root/www.crt 2>/dev/null");
+            String add = "cluster domain add web www.example.org ";
+            assertThat(machines.tried(master, add)).contains("agree");
+            machines.covey(master, add + "--cert /root/www.crt --key /root/www.key");
+            for (LabHost worker : List.of(one, two)) {
+                until(
+                        worker.name() + " serves it by TLS",
+                        () -> master.tried(
+                                        SHORT,
+                                        "curl -sS -m 5 --cacert /root/www.crt --resolve www.example.org:443:%s https://www.example.org/version"
+                                                .formatted(worker.address()))
+                                .contains("first"));
+            }
+        }
+
+        private void image(String version) {
+            PodmanSetup.site(master, version);
+            machines.covey(master, "image import %1$s /root/%1$s.tar".formatted(version));
+        }
+
+        private void joined(LabHost host) {
+            String string = machines.value(master, "join-info --role worker");
+            String join = "join --node-name %s %s".formatted(host.name(), string);
+            TestMachines.ready(host, machines.start(host, "join", join));
+        }
+
+        private static String asked(LabHost worker, String path) {
+            return worker.tried(SHORT, "curl -s -m 5 http://127.0.0.1:8000/" + path)
+                    .strip();
+        }
+
+        private JsonNode web() {
+            return TestMachines.answer(master, "/v1/clusters")
+                    .path("items")
+                    .valueStream()
+                    .filter(cluster -> cluster.path("name").asString("").equals("web"))
+                    .map(cluster -> "/v1/clusters/web/" + cluster.path("id").asString())
+                    .map(path -> TestMachines.answer(master, path).path("elastic"))
+                    .findFirst()
+                    .orElseThrow();
+        }
+
+        private void load() {
+            for (int i = 0; i < CLIENTS; i++) {
+                clients.add(master.start(
+                        "load" + i,
+                        "sh -c 'while curl -fsS -m 30 -o /dev/null http://%s:8000/cgi-bin/work"
+                                        .formatted(i % 2 == 0 ? one.address() : two.address())
+                                + " 2>/root/load.%1$d; do :; done; echo $? >/root/failed.%1$d'".formatted(i)));
+            }
+        }
+
+        private String failures() {
+            return master.tried(SHORT, "tail -n 3 /root/failed.* /root/load.* 2>/dev/null")
+                    .lines()
+                    .filter(line -> !line.startsWith("==>") && !line.isBlank())
+                    .toList()
+                    .toString()
+                    .replace("[]", "");
+        }
+    }
+}

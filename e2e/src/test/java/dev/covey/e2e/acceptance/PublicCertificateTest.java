@@ -1,0 +1,186 @@
+package dev.covey.e2e.acceptance;
+
+import static dev.covey.e2e.acceptance.VpnTestCluster.until;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.covey.e2e.lab.LabHost;
+import dev.covey.e2e.lab.RunningProcess;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Masters, and load balancers, show everybody what an ACME service issued for their names. */
+@Tag("acceptance")
+@Tag("long")
+final class PublicCertificateTest {
+
+    private static final Duration SHORT = Duration.ofSeconds(20);
+    private static final String SERVICE = "--directory acme://pebble/pebble:14000";
+
+    @Test
+    void mastersServeTheCertificateThatAnAcmeServiceIssues() {
+        String pebble = TestMachines.program("pebble", "COVEY_PEBBLE");
+        TestMachines.play(machines -> {
+            new Town(machines).tell(pebble);
+        });
+    }
+
+    @Test
+    void aFormerMasterOrdersACertificateForItsOwnName() {
+        String pebble = TestMachines.program("pebble", "COVEY_PEBBLE");
+        TestMachines.play(machines -> new Town(machines).swapKeepsLinkTrusted(pebble));
+    }
+
+    private static final class Town {
+        private final TestMachines machines;
+        private final LabHost one;
+        private final LabHost two;
+        private final LabHost front;
+        private final LabHost service;
+
+        Town(TestMachines machines) {
+            this.machines = machines;
+            one = machines.host("one", 1);
+            two = machines.host("two", 2);
+            front = machines.host("front", 3);
+            service = machines.host("service", 40);
+            for (LabHost host : List.of(one, two, front, service)) {
+                host.run("printf '10.77.0.1 one.example.org\\n"
+                        + "10.77.0.2 two.example.org\\n"
+                        + "10.77.0.2 new.example.org\\n"
+                        + "10.77.0.3 shop.example.org\\n"
+                        + "10.77.0.40 pebble\\n"
+                        + "' >>/etc/hosts");
+            }
+        }
+
+        void tell(String pebble) {
+            start(pebble);
+            TestMachines.ready(one, machines.start(one, "first", "create lab --no-worker"));
+            assertThat(machines.tried(one, "cert acme --agree " + SERVICE))
+                    .contains("No master has a DNS name as its public address");
+            machines.covey(one, "node update one --public-address one.example.org");
+            join();
+            assertThat(machines.tried(one, "cert acme " + SERVICE)).contains("Add --agree");
+            machines.covey(one, "cert acme --agree --email anna@example.org " + SERVICE);
+            bothShow("Pebble", "one.example.org", "two.example.org");
+            assertThat(machines.covey(one, "cert list")).contains("provided");
+
+            machines.covey(one, "node update two --public-address new.example.org");
+            bothShow("Pebble", "one.example.org", "new.example.org");
+            assertThat(machines.covey(two, "nodes")).contains("one", "two");
+
+            machines.covey(one, "cert acme --off");
+            bothShow("covey");
+            aShopHasOneToo();
+            theShopHasAName();
+        }
+
+        void swapKeepsLinkTrusted(String pebble) {
+            start(pebble);
+            service.run(
+                    "curl -fsk --retry 5 --retry-connrefused -o /root/root.pem" + " https://127.0.0.1:15000/roots/0");
+            TestMachines.ready(one, machines.start(one, "first", "create lab --public-address one.example.org"));
+            machines.covey(one, "cert acme --agree " + SERVICE);
+            String string = machines.value(one, "join-info --role worker");
+            TestMachines.ready(two, machines.start(two, "join", "join --node-name two " + string));
+            machines.covey(one, "user create anna");
+            String fetch = "curl -fs -m 15 --cacert /root/root.pem " + machines.value(one, "user link anna");
+            until("the master is trusted", () -> service.exitOf(SHORT, fetch) == 0);
+
+            machines.swap(one, two);
+
+            assertThat(service.exitOf(SHORT, fetch.replace("-fs", "-s")))
+                    .as("trusted at once")
+                    .isZero();
+            until(
+                    "it has replaced the masters' key",
+                    () -> one.exitOf(SHORT, "cd /var/lib/covey/pki && test -e acme.pem -a ! -e" + " acme-inherited.pem")
+                            == 0);
+            until("the worker is trusted", () -> service.exitOf(SHORT, fetch) == 0);
+        }
+
+        /** Nobody runs its instances here: who leads to them answers the service. */
+        private void aShopHasOneToo() {
+            String string = machines.value(one, "join-info --role worker");
+            TestMachines.ready(front, machines.start(front, "join", "join --node-name front " + string));
+            PodmanSetup.image(one, "/root/web.tar");
+            machines.covey(one, "image import web /root/web.tar");
+            machines.covey(one, "flavor create small --memory 64MiB");
+            machines.covey(one, "cluster create shop --image web --flavor small --port 80 --no-wait");
+            until(
+                    "somebody leads to it",
+                    () -> machines.covey(one, "loadbalancer list").contains("front"));
+            String add = "cluster domain add shop ";
+            assertThat(machines.tried(one, add + "a.example.org")).contains("agree");
+            machines.covey(one, add + "nowhere.example.org --agree " + SERVICE);
+            machines.covey(one, add + "shop.example.org --agree " + SERVICE);
+            until(
+                    "the shop shows its certificate",
+                    () -> service.tried(
+                                    SHORT,
+                                    "openssl s_client -connect 10.77.0.3:443 -servername"
+                                            + " shop.example.org </dev/null 2>/dev/null |"
+                                            + " openssl x509 -noout -issuer -ext"
+                                            + " subjectAltName")
+                            .matches("(?s).*Pebble.*shop.example.org.*"));
+            until(
+                    "it says what is wrong with the other",
+                    () -> machines.covey(one, "cluster domain list shop")
+                            .contains("has no address in DNS"));
+        }
+
+        /** A real name server is told, and told again when it is gone. */
+        private void theShopHasAName() {
+            BindServer dns = BindServer.on(machines.host("dns", 53));
+            one.run("cat >/root/covey.key <<'END'\n" + dns.key() + "\nEND");
+            machines.covey(
+                    one,
+                    "address set --dns-name %s --dns-server 10.77.0.53 --tsig-key-file /root/covey.key"
+                            .formatted(BindServer.NAME));
+            dns.serves(service);
+            String name = "shop." + BindServer.NAME;
+            until(
+                    "its name leads there",
+                    () -> BindServer.addresses(service, name).equals(List.of(front.address())));
+            machines.covey(one, "cluster delete shop --yes");
+            until("its name is gone", () -> BindServer.addresses(service, name).isEmpty());
+        }
+
+        /** Its names are those in its hosts file; it tests them at once, without a pause. */
+        private void start(String pebble) {
+            Path certificates = Path.of(pebble).resolveSibling("certs");
+            service.run("""
+                    cat >/root/pebble.json <<'END'
+                    {"pebble": {"listenAddress": "0.0.0.0:14000", "httpPort": 80, "tlsPort": 443,
+                      "managementListenAddress": "127.0.0.1:15000",
+                      "certificate": "%1$s/cert.pem", "privateKey": "%1$s/key.pem",
+                      "profiles": {"default": {"description": "", "validityPeriod": 7776000}}}}
+                    END
+                    """.formatted(certificates));
+            service.start("pebble", "env PEBBLE_VA_NOSLEEP=1 " + pebble + " -config /root/pebble.json");
+            until("the service listens", () -> service.exitOf(SHORT, "echo >/dev/tcp/127.0.0.1/14000") == 0);
+        }
+
+        private void join() {
+            String string = machines.value(one, "join-info --role master");
+            RunningProcess joined =
+                    machines.start(two, "join", "join --node-name two --public-address two.example.org " + string);
+            TestMachines.ready(two, joined);
+        }
+
+        /** To who says which host it wants, as browsers do, and to who does not. */
+        private void bothShow(String issuer, String... names) {
+            for (LabHost master : List.of(one, two)) {
+                until(master.name() + " shows one by " + issuer, () -> {
+                    String shown = service.run(
+                            "openssl s_client -connect %s:8443 </dev/null 2>/dev/null | openssl x509 -noout -issuer -ext subjectAltName"
+                                    .formatted(master.address()));
+                    return shown.contains(issuer) && List.of(names).stream().allMatch(shown::contains);
+                });
+            }
+        }
+    }
+}

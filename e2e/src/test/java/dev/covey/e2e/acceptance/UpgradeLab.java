@@ -1,0 +1,162 @@
+package dev.covey.e2e.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.covey.node.bundle.PackageBuilder;
+import dev.covey.e2e.lab.BuiltProgram;
+import dev.covey.e2e.lab.LabHost;
+import dev.covey.node.fixtures.ReleaseSigner;
+import dev.covey.node.fixtures.ShellRunner;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.awaitility.Awaitility;
+
+/** Signed releases of the built program, and the commands that install and upgrade them on hosts. */
+final class UpgradeLab {
+    static final Duration BOUND = Duration.ofMinutes(12);
+
+    /** An edit for hosts with systemd, whose unit hides a checkout under /tmp. */
+    static final String COPY_LIBRARIES = "cp -rL lib copy; rm -r lib; mv copy lib; ";
+
+    final ReleaseSigner signer;
+    private final TestMachines machines;
+    private final List<LabHost> hosts = new ArrayList<>();
+
+    UpgradeLab(TestMachines machines, Path folder) {
+        this.machines = machines;
+        this.signer = ReleaseSigner.create(folder);
+    }
+
+    /**
+     * Publishes the built program under a version number. To save time, the package links to Java and the libraries,
+     * and cannot pack itself for new servers.
+     *
+     * @param edit a shell command that changes the installation in the current directory
+     */
+    Path release(String version, String edit) {
+        signer.run("""
+                app='%s' java='%s' version=%s
+                mkdir -p covey/lib covey-$version; cd covey
+                cp -a $app/bin $app/share .; rm bin/covey-bundle
+                ln -s $java runtime; ln -s $app/lib/* lib; ln -sf $COVEY_XRAY bin/xray
+                cp --remove-destination $app/lib/covey.jar lib
+                echo "Implementation-Version: $version" >../manifest
+                $java/bin/jar --update --no-compress --file lib/covey.jar --manifest ../manifest
+                %s
+                cd ..; tar -czf covey-$version/covey-linux-$(machine).tar.gz covey; rm -r covey
+                index_release covey-$version $version
+                """.formatted(BuiltProgram.home(), System.getProperty("java.home"), version, edit));
+        return signer.folder()
+                .resolve("covey-%s/covey-linux-%s.tar.gz".formatted(version, PackageBuilder.architecture()));
+    }
+
+    /** Installs a package in the layout of the install script. */
+    void install(LabHost host, Path tarball) {
+        host.run(BOUND, """
+                set -e; mkdir -p /opt/covey-first; cd /opt/covey-first
+                tar --strip-components 1 -xzf %s; touch .complete
+                touch cache # in place of the folder, so that no master spends time on packing
+                ln -s $PWD /opt/covey; ln -s /opt/covey/bin/covey /usr/local/bin/covey
+                """.formatted(tarball));
+    }
+
+    /** Copies the releases to {@code /srv} and trusts their key. */
+    void offerReleases(LabHost host) {
+        host.run(BOUND, "cd %s && cp -r covey-* release-keys.gpg /srv".formatted(signer.folder()));
+        runDocumented(host, "install -D");
+    }
+
+    void create(LabHost host) {
+        hosts.add(host);
+        run(host, "covey create lab --no-worker --service --node-name " + host.name());
+    }
+
+    void join(LabHost host, String role) {
+        hosts.add(host);
+        run(
+                host,
+                "covey join --service --node-name %s ".formatted(host.name())
+                        + machines.value(hosts.getFirst(), "join-info --role " + role));
+    }
+
+    void awaitThreeVotes() {
+        VpnTestCluster.until(
+                "three masters vote",
+                () -> TestMachines.asked(hosts.getFirst(), "masters")
+                                .at("/quorum/reached")
+                                .asInt()
+                        == 3);
+    }
+
+    LabHost active() {
+        String leader =
+                TestMachines.asked(hosts.getFirst(), "masters").path("leader").asString();
+        String name = TestMachines.asked(hosts.getFirst(), "nodes/" + leader)
+                .path("name")
+                .asString();
+        return hosts.stream()
+                .filter(host -> host.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Waits until the nodes, in the order in which they joined, run these versions. */
+    void awaitVersions(String... versions) {
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(2))
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(hosts).extracting(this::version).containsExactly(versions));
+    }
+
+    private String version(LabHost host) {
+        host.run("kill -0 $(cat /var/lib/covey/run/ready)");
+        return TestMachines.asked(hosts.getFirst(), "nodes/" + host.name())
+                .at("/status/version")
+                .asString();
+    }
+
+    String run(LabHost host, String command) {
+        ShellRunner.Result result = attempt(host, command);
+        assertThat(result.exit())
+                .as(() -> command + "\n" + result.output() + logs())
+                .isZero();
+        return result.output();
+    }
+
+    /** Runs a command that must fail, and returns its output. */
+    String refused(LabHost host, String command) {
+        ShellRunner.Result result = attempt(host, command);
+        assertThat(result.exit()).as(result.output()).isNotZero();
+        return result.output();
+    }
+
+    private static ShellRunner.Result attempt(LabHost host, String command) {
+        ShellRunner.Result result =
+                host.result(BOUND, "unset COVEY_XRAY; PATH=/usr/local/bin:$PATH; cd /srv; " + command);
+        if (command.contains("upgrade")) {
+            System.out.printf("%s$ %s%n%s", host.name(), command, result.output());
+        }
+        return result;
+    }
+
+    /** Runs the first block of docs/upgrading.md that has the text, and checks what it shows. */
+    void runDocumented(LabHost host, String text) {
+        FencedCodeBlock block = FencedCodeBlock.of(Path.of("../docs/upgrading.md")).stream()
+                .filter(each -> String.join("\n", each.body()).contains(text))
+                .findFirst()
+                .orElseThrow();
+        for (FencedCodeBlock.Shown shown : block.shown()) {
+            String output = run(host, shown.command());
+            shown.answer().forEach(line -> assertThat(output).containsPattern(FencedCodeBlock.shape(line)));
+        }
+    }
+
+    private String logs() {
+        return hosts.stream()
+                .map(host -> host.tried(BOUND, "hostname; tail -n 20 /var/log/units.log" + " /var/lib/covey/log/*"))
+                .collect(Collectors.joining("\n"));
+    }
+}

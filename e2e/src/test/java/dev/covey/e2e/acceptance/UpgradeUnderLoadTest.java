@@ -1,0 +1,139 @@
+package dev.covey.e2e.acceptance;
+
+import static dev.covey.e2e.acceptance.VpnTestCluster.until;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.covey.node.bundle.PackageBuilder;
+import dev.covey.e2e.lab.BuiltProgram;
+import dev.covey.e2e.lab.LabHost;
+import dev.covey.e2e.lab.RunningProcess;
+import dev.covey.pki.secretfile.SecretFile;
+import dev.covey.runtime.task.TaskRunner;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Three masters and two workers go to a later build of this checkout and back, first together and then node by node,
+ * while clients write, download through the VPN and send HTTP requests.
+ */
+@Tag("acceptance")
+@Tag("long")
+final class UpgradeUnderLoadTest {
+    @Test
+    void anUpgradeUnderLoadLosesNothingAndDropsNoConnection(@TempDir Path folder) {
+        TestMachines.needPodman();
+        TestMachines.play(machines -> new Run(machines, folder).play());
+    }
+
+    private static final class Run {
+        private final TestMachines machines;
+        private final UpgradeLab lab;
+        private final Path first;
+        private final SoakCluster cluster;
+        private final List<LabHost> masters;
+        private final List<LabHost> nodes;
+
+        Run(TestMachines machines, Path folder) {
+            this.machines = machines;
+            lab = new UpgradeLab(machines, folder);
+            first = new PackageBuilder(BuiltProgram.home(), folder).tarball().file();
+            // Copies of the daemons make this a package of many chunks.
+            lab.release(
+                    "1.2.0",
+                    UpgradeLab.COPY_LIBRARIES + "for p in xray covey-etcd; do cp -L bin/$p $p; mv $p bin; done");
+            cluster = new SoakCluster(machines, List.of("one", "two"));
+            masters = List.of(cluster.master, machines.host("second", 5), machines.host("third", 6));
+            nodes = Stream.concat(masters.stream(), cluster.workers.stream()).toList();
+        }
+
+        void play() {
+            start();
+            CountingWriter writer =
+                    new CountingWriter(masters, machines.value(cluster.master, "token create writer --role admin"));
+            RunningProcess traffic = machines.startClass(cluster.client, SoakClient.class, "");
+            until(
+                    "traffic flows",
+                    () -> traffic.output().contains("xray ok")
+                            && traffic.output().contains("sing-box ok"));
+            List<String> daemons = daemons();
+            try (TaskRunner tasks = new TaskRunner("writer")) {
+                var _ = tasks.every(Duration.ofMillis(200), writer::step);
+                step("1.1.0", writer, () -> {});
+                cluster.workers.forEach(worker -> worker.run("rm -r /srv/covey-*"));
+                step("1.2.0", writer, () -> lab.runDocumented(cluster.master, "--plan"));
+                step("1.1.0", writer, () -> lab.runDocumented(cluster.master, "upgrade --back"));
+                cluster.workers.forEach(lab::offerReleases);
+                step("1.2.0", writer, () -> eachNode("upgrade local --from"));
+                step("1.1.0", writer, () -> eachNode("upgrade local --back"));
+            }
+            assertThat(daemons()).as("the daemons' process ids").isEqualTo(daemons);
+            verify(traffic);
+            lab.install(cluster.client, lab.release("1.0.9", ""));
+            assertThat(lab.refused(
+                            cluster.client, "covey join " + machines.value(cluster.master, "join-info --role worker")))
+                    .contains("feature level 1");
+        }
+
+        private void start() {
+            masters.getLast().startSystemd();
+            cluster.workers.getFirst().startSystemd();
+            nodes.forEach(host -> lab.install(host, first));
+            nodes.forEach(lab::offerReleases);
+            lab.create(cluster.master);
+            masters.stream().skip(1).forEach(host -> lab.join(host, "master"));
+            masters.stream().skip(1).forEach(host -> cluster.covey("node drain " + host.name()));
+            cluster.workers.forEach(SoakCluster::prepare);
+            cluster.workers.forEach(host -> lab.join(host, "worker"));
+            lab.awaitThreeVotes();
+            cluster.deploy();
+            // Clients keep using every load balancer, also while its agent is away.
+            until("both load balancers serve", () -> cluster.offeredBalancers().size() == 2);
+            SecretFile.write(cluster.client.path(SoakClient.BALANCERS), String.join("\n", cluster.offeredBalancers()));
+        }
+
+        private void eachNode(String command) {
+            LabHost active = lab.active();
+            nodes.stream()
+                    .sorted(Comparator.comparing(active::equals))
+                    .forEach(host -> lab.runDocumented(host, command));
+        }
+
+        private void step(String version, CountingWriter writer, Runnable change) {
+            long begun = System.nanoTime();
+            change.run();
+            lab.awaitVersions(version, version, version, version, version);
+            long writes = writer.acknowledged();
+            until("writes continue", () -> writer.acknowledged() > writes);
+            masters.forEach(writer::verify);
+            System.out.printf(
+                    "at %s after %d s, %d writes so far%n",
+                    version, Duration.ofNanos(System.nanoTime() - begun).toSeconds(), writer.acknowledged());
+        }
+
+        private List<String> daemons() {
+            String command = "pgrep -f '[/]core/config.json|[h]aproxy.cfg|bin/[c]onmon'";
+            return cluster.workers.stream().map(worker -> worker.run(command)).toList();
+        }
+
+        private void verify(RunningProcess traffic) {
+            cluster.client.run("touch /root/stop");
+            cluster.internet.run(": < /dev/tcp/127.0.0.1/82");
+            assertThat(traffic.await(Duration.ofMinutes(2))).isZero();
+            assertThat(traffic.output().lines().filter(line -> !line.endsWith(" ok")))
+                    .as(cluster::logs)
+                    .isEmpty();
+            System.out.println(
+                    traffic.output().lines().collect(Collectors.groupingBy(line -> line, Collectors.counting())));
+            until("all bytes are counted", () -> cluster.bytesCounted() >= cluster.bytesServed());
+            System.out.printf("bytes served %,d, counted %,d%n", cluster.bytesServed(), cluster.bytesCounted());
+            assertThat(cluster.bytesCounted()).isEqualTo(cluster.bytesServed());
+        }
+    }
+}

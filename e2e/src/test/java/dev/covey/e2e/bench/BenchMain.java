@@ -1,0 +1,85 @@
+package dev.covey.e2e.bench;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Measures: {@code [NAME...] [--quick] [-o json]}. */
+public final class BenchMain {
+
+    private static final List<String> ALL = List.of(
+            "start",
+            "store",
+            "failover",
+            "membership",
+            "subscriptions",
+            "scheduler",
+            "elastic",
+            "rollout",
+            "files",
+            "migration");
+
+    /** A part of another by itself. */
+    private static final String INSTANCE = "failover/instance";
+
+    private BenchMain() {}
+
+    /** What to measure, or nothing for all; then the options. */
+    public static void main(String[] arguments) throws IOException {
+        List<String> words = new ArrayList<>(List.of(arguments));
+        boolean json = words.remove("json") && words.remove("-o");
+        BenchReport report = new BenchReport(words.remove("--quick"), json);
+        if (!words.stream().allMatch(word -> ALL.contains(word) || word.equals(INSTANCE))) {
+            System.err.println("Give any of " + ALL + ", --quick, -o json; not " + words);
+
+            System.exit(2);
+        }
+        if (!PlainEtcd.isInstalled()) {
+            report.say("etcd and its benchmark could not be built: our figures alone.");
+        }
+        // A measurement that fails or is interrupted leaves no servers behind.
+        Runtime.getRuntime().addShutdownHook(new Thread(BenchMain::killServers));
+        String peer = "";
+        for (String name : words.isEmpty() ? ALL : words) {
+            if (!peer.equals(peerOf(name))) {
+                peer = peerOf(name);
+                report.say(BenchResult.header(peer));
+            }
+            measure(name, report);
+        }
+        report.end();
+        System.exit(0);
+    }
+
+    private static String peerOf(String benchmark) {
+        return benchmark.equals("migration") ? "QEMU" : "etcd";
+    }
+
+    private static void killServers() {
+        ProcessHandle.current()
+                .descendants()
+                .filter(process -> process.info().command().orElse("").matches(".*(java|etcd|xray)"))
+                .forEach(ProcessHandle::destroyForcibly);
+    }
+
+    private static void measure(String name, BenchReport report) throws IOException {
+        switch (name) {
+            case "store" -> new StoreBench(report).run();
+            case "failover" -> {
+                new FailoverBench(report).run();
+                new InstanceBench(report).run();
+            }
+            case INSTANCE -> new InstanceBench(report).run();
+            case "membership" -> new MembershipBench(report).run();
+            case "elastic" -> new ElasticBench(report).growth();
+            case "rollout" -> new ElasticBench(report).rollouts();
+            case "scheduler" -> new SchedulerBench(report).run();
+
+            case "files" -> new ConfigFilesBench(report).run();
+            case "migration" -> new MigrationBench(report).run();
+            case "start" -> new StartBench(report).run();
+            case "subscriptions" -> new SubscriptionBench(report).run();
+            default -> throw new IllegalArgumentException(name);
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package dev.covey.e2e.bench;
+
+import java.util.Locale;
+
+/**
+ * What a figure should be.
+ *
+ * @param of what is compared with the bound: our figure, or its ratio to the peer's
+ * @param least whether the bound is the least; else it is the most
+ */
+record BenchTarget(Of of, boolean least, double bound) {
+
+    enum Of {
+        OURS,
+        RATIO
+    }
+
+    static BenchTarget atMost(double bound) {
+        return new BenchTarget(Of.OURS, false, bound);
+    }
+
+    static BenchTarget atLeast(double bound) {
+        return new BenchTarget(Of.OURS, true, bound);
+    }
+
+    static BenchTarget ratioAtLeast(double bound) {
+        return new BenchTarget(Of.RATIO, true, bound);
+    }
+
+    static BenchTarget ratioAtMost(double bound) {
+        return new BenchTarget(Of.RATIO, false, bound);
+    }
+
+    /** The aim in words, and whether it is missed. */
+    String line(BenchResult result) {
+        double found = switch (of) {
+            case OURS -> result.ours();
+            case RATIO -> result.ratio().orElse(bound);
+        };
+        boolean met = least ? found >= bound : found <= bound;
+        String number = bound == (long) bound ? Long.toString((long) bound) : dotted();
+        return (least ? ">= " : "<= ") + number + (of == Of.RATIO ? "x" : "") + (met ? "" : "  MISSED");
+    }
+
+    private String dotted() {
+        return String.format(Locale.ROOT, "%.1f", bound);
+    }
+}

@@ -1,0 +1,86 @@
+package dev.covey.e2e.bench;
+
+import dev.covey.cli.client.CliException;
+import dev.covey.node.fixtures.ShellRunner;
+import dev.covey.runtime.task.TaskRunner;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Measures the longest pause, and the failed requests, of a client that writes through one standby while something
+ * happens to another master.
+ */
+final class FailoverBench {
+
+    private static final int WRITES_AROUND = 30;
+
+    private final BenchReport report;
+    private final AtomicLong written = new AtomicLong();
+    private final AtomicLong failed = new AtomicLong();
+    private final AtomicLong longestNanos = new AtomicLong();
+    private volatile long writtenAt = System.nanoTime();
+
+    FailoverBench(BenchReport report) {
+        this.report = report;
+    }
+
+    void run() throws IOException {
+        try (ThreeMasters masters = new ThreeMasters();
+                TaskRunner tasks = new TaskRunner("client")) {
+            Runnable writer = masters.writer(1, "anna");
+            tasks.every(Duration.ofMillis(10), () -> write(writer));
+            measure(masters, "standby-kill", 2000, () -> masters.java(2).destroyForcibly(), () -> masters.restart(2));
+            measure(masters, "transfer", 2000, () -> masters.transferTo(2), () -> {});
+            measure(masters, "stop", 2000, () -> masters.java(0).destroy(), () -> masters.restart(0));
+            measure(masters, "kill", 2000, () -> masters.java(0).destroyForcibly(), () -> masters.restart(0));
+            measure(
+                    masters,
+                    "freeze",
+                    5000,
+                    () -> ShellRunner.must("kill", "-STOP", "" + masters.java(0).pid()),
+                    () -> ShellRunner.must("kill", "-CONT", "" + masters.java(0).pid()));
+        }
+    }
+
+    private void write(Runnable writer) {
+        try {
+            writer.run();
+            long now = System.nanoTime();
+            longestNanos.accumulateAndGet(now - writtenAt, Math::max);
+            writtenAt = now;
+            written.incrementAndGet();
+        } catch (CliException e) {
+            failed.incrementAndGet();
+        }
+    }
+
+    private void measure(ThreeMasters masters, String name, int aimMillis, Runnable fault, Runnable repair) {
+        List<Double> pauses = new ArrayList<>();
+        long errors = 0;
+        for (int i = 0; i < report.times(3, 7); i++) {
+            masters.settle();
+            awaitWrites();
+            longestNanos.set(0);
+            failed.set(0);
+            fault.run();
+            awaitWrites();
+            repair.run();
+            awaitWrites();
+            pauses.add(longestNanos.get() / 1e6);
+            errors += failed.get();
+        }
+        report.tell(BenchResult.free(name + "/pause", BenchReport.middle(pauses), "ms"));
+        report.tell(
+                BenchResult.alone(name + "/worst-pause", Collections.max(pauses), "ms", BenchTarget.atMost(aimMillis)));
+        report.tell(BenchResult.free(name + "/errors", (double) errors, ""));
+    }
+
+    private void awaitWrites() {
+        long before = written.get();
+        TwoNetworkLab.until(() -> written.get() > before + WRITES_AROUND);
+    }
+}

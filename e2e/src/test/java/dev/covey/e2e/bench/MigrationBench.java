@@ -1,0 +1,22 @@
+package dev.covey.e2e.bench;
+
+import dev.covey.e2e.acceptance.MigrationComparison;
+import java.util.Optional;
+import java.util.OptionalDouble;
+
+/** Measures what a client notices of a live migration, beside QEMU alone, driven over QMP. */
+record MigrationBench(BenchReport report) {
+
+    void run() {
+
+        MigrationComparison longest = MigrationComparison.run(report.times(1, 10));
+        report.tell(new BenchResult(
+                "migration/bridged",
+                (double) longest.bridgedWait(),
+                OptionalDouble.of((double) longest.plainWait()),
+                "ms",
+                Optional.empty()));
+        report.tell(BenchResult.free("migration/private-network", (double) longest.routedWait(), "ms"));
+        report.tell(BenchResult.free("migration/pause", (double) longest.pause(), "ms"));
+    }
+}

@@ -1,0 +1,165 @@
+package dev.covey.e2e.checkout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** How ./dev test runs jobs and what it ends with. */
+final class TestJobsTest {
+
+    private static final String GREEN = "run_tests unit/a . cp green.xml $results/unit/a\n";
+
+    /** Fails the first time only. */
+    private static final String FLAKY = """
+            run_tests unit/a . sh -c '[ -e tried ] && exec cp green.xml $0
+                touch tried; cp red.xml $0; exit 1' $results/unit/a
+            """;
+
+    @TempDir
+    Path root;
+
+    @BeforeEach
+    void writeReports() throws IOException {
+        Files.writeString(
+                root.resolve("green.xml"),
+                "<testsuite>\n  <testcase classname=\"a.test.ts\" name=\"x\" time=\"30\"/>\n");
+        Files.writeString(root.resolve("red.xml"), """
+                <testsuite name="JUnit Jupiter">
+                <testcase name="passes" classname="a.B" time="1,200.5">
+                <system-out><![CDATA[
+                <failure message="only quoted"/>
+                ]]></system-out>
+                </testcase>
+                <testcase name="breaks" classname="a.B" time="1">
+                <failure message="1 &lt; 2" type="x"><![CDATA[x: no
+                <testcase name="quoted" classname="a.B"/>
+                ]]></failure>
+                </testcase>
+                <testcase name="throws" classname="a.C" time="2">
+                <error message="no" type="x"/>
+                </testcase>
+                <testcase name="skips" classname="a.C" time="0">
+                <skipped><![CDATA[org.opentest4j.TestAbortedException: needs root
+                ]]></skipped>
+                </testcase>
+                </testsuite>
+                """);
+    }
+
+    @Test
+    void theSummaryNamesSlowClassesLayersAndEachTestThatDidNotPass() {
+        BashRunner.Result result = run("""
+                        mkdir -p $results/{unit/a,unit/b,console/c} && cd $results
+                        cp $root/red.xml unit/a && cp $root/green.xml console/c
+                        echo 1 5 >unit/a/result; echo 0 6 >unit/b/result; echo 0 7 >console/c/result
+                        summary 61
+                        """);
+
+        assertThat(result.out()).isEqualTo("""
+                        Slowest classes, in seconds:
+                           1201  a.B
+                             30  a.test.ts
+                              2  a.C
+                        Seconds of each layer, summed over jobs that ran side by side:
+                             11  unit
+                              7  console
+                        The run took 1 min 1 s.
+                        skipped: a.C.skips: needs root
+                        failed: a.B.breaks: 1 < 2
+                        failed: a.C.throws: no
+                        2 passed, 2 failed, 1 skipped
+                        """);
+        assertThat(result.exit()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "run_tests unit/b . false",
+                "run_tests unit/b . true",
+                "run_job unit/b . no-such-program",
+                "job_limit_seconds=0.1 run_tests unit/b . sleep 600",
+                "plan_jobs unit/b"
+            })
+    void aJobThatCrashesHangsOrReportsNothingTurnsTheRunRed(String job) {
+        BashRunner.Result result = run(GREEN + job + "; summary 1");
+
+        assertThat(result.out()).contains("failed: unit/b").endsWith("1 passed, 1 failed, 0 skipped\n");
+        assertThat(result.exit()).isEqualTo(1);
+    }
+
+    @Test
+    void aJobThatCannotRunHereIsReportedAsSkipped() {
+        assertThat(run(GREEN + "skip_job a/b 'needs c'; summary 1").out())
+                .endsWith("skipped: a/b.all: needs c\n1 passed, 0 failed, 1 skipped\n");
+    }
+
+    @Test
+    void aJobLeavesNoChildBehind() {
+        // cat ends only when the last process that holds the pipe has ended.
+        assertThat(run("run_job a/b . sh -c 'sleep 600 &' 3>&1 | cat").out()).startsWith("ok");
+    }
+
+    @Test
+    void aRunWithoutTestsIsRed() {
+        assertThat(run("summary 1").exit()).isEqualTo(1);
+    }
+
+    @Test
+    void aRunOverTwentyMinutesWarnsAndStaysGreen() {
+        assertThat(run(GREEN + "summary 1200").out()).doesNotContain("WARNING");
+        BashRunner.Result slow = run("summary 1201");
+
+        assertThat(slow.out()).contains("WARNING").endsWith("!\n1 passed, 0 failed, 0 skipped\n");
+        assertThat(slow.exit()).isZero();
+    }
+
+    @Test
+    void aFlakyTestFailsOnADevelopersMachine() {
+        assertThat(run(FLAKY + "summary 1").exit()).isEqualTo(1);
+    }
+
+    @Test
+    void continuousIntegrationRetriesAFlakyTestAndNamesIt() {
+        BashRunner.Result result = run("CI=true\n" + FLAKY + "summary 1");
+
+        assertThat(result.out()).contains("flaky: a.B.breaks: 1 < 2");
+        assertThat(result.exit()).isZero();
+    }
+
+    @Test
+    void stoppingARunStopsItsJobs() throws IOException {
+        BashRunner.Result result = run("""
+                        mkfifo $root/started
+                        in_background run_job a/b . sh -c 'echo $$ >started; exec sleep 600'
+                        cat $root/started >$root/pid
+                        stop_jobs
+                        """);
+
+        assertThat(result.exit()).isEqualTo(130);
+        long pid = Long.parseLong(Files.readString(root.resolve("pid")).strip());
+        assertThat(ProcessHandle.of(pid)).isEmpty();
+    }
+
+    private BashRunner.Result run(String script) {
+        return BashRunner.withTools(root, Map.of("CI", ""), script);
+    }
+
+    @Test
+    void theScriptsThatDevSourcesDoNotReplaceEachOthersFunctions() {
+        String names = "grep -rhoE --include='*.sh' '^[a-z_0-9]+[(][)]' \"$0\"/tools";
+        assertThat(BashRunner.run(Map.of(), "bash", "-c", names, BashRunner.ROOT.toString())
+                        .out()
+                        .lines())
+                .contains("dev_test()")
+                .doesNotHaveDuplicates();
+    }
+}

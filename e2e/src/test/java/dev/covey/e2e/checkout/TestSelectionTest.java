@@ -1,0 +1,79 @@
+package dev.covey.e2e.checkout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Which classes of this checkout ./dev test runs, and in which order. */
+final class TestSelectionTest {
+
+    /** StorageGuestTest starts these classes. */
+    private static final String RUN_IN_A_GUEST = "dev.covey.agent.volume.(LvmThin|Zfs|Nfs)Conformance";
+
+    @Test
+    void everyConcreteClassWithTestsIsInExactlyOneJob() {
+        List<String> withTests = lines("""
+                        grep -rlE '^ *@(Parameterized|Repeated)?Test|extends [A-Za-z]*Conform' \\
+                            [a-z]*/src/test/java | xargs grep -L '^[a-z ]*abstract class' |
+                            sed 's:.*/java/::; s/.java$//' | tr / .
+                        """);
+
+        assertThat(lines("test_classes none | as_jobs | cut -d' ' -f3- | tr ' ' '\\n'"))
+                .hasSizeGreaterThan(100)
+                .containsExactlyInAnyOrderElementsOf(withTests.stream()
+                        .filter(name -> !name.matches(RUN_IN_A_GUEST))
+                        .toList());
+    }
+
+    @Test
+    void aClassIsLeftOutOnlyIfAllOfItIsLong() {
+        assertThat(lines("test_classes long | only DockerTest RandomStoryTest"))
+                .containsExactly("scenarios/simulation simulation" + " dev.covey.simulation.chance.RandomStoryTest");
+    }
+
+    @Test
+    void theGuideListsEveryClassWithALongTest() throws IOException {
+        List<String> tagged = lines("grep -rl '^ *@Tag(\"long' [a-z]*/src/test | xargs basename -s .java");
+
+        assertThat(Files.readString(BashRunner.ROOT.resolve("docs/testing.md"))).contains(tagged);
+    }
+
+    @Test
+    void newJobsStartFirstAndThenTheSlowest(@TempDir Path directory) throws IOException {
+        Path earlier = Files.writeString(directory.resolve("results"), "fast 0 9\nslow 0 80\n");
+
+        assertThat(lines("printf '%s\\n' fast new slow | slowest_first " + earlier))
+                .containsExactly("new", "slow", "fast");
+    }
+
+    @Test
+    void aChangedClassSelectsTheTestsThatReachIt() {
+        assertThat(lines("$JAVA_HOME/bin/java -XX:TieredStopAtLevel=1"
+                        + " tools/test/Affected.java ."
+                        + " cli/src/main/java/dev/covey/cli/output/TextTable.java"))
+                .contains("dev.covey.cli.output.TextTableTest", "dev.covey.cli.AnswersTest")
+                .noneMatch(test -> test.startsWith("dev.covey.master."));
+    }
+
+    @Test
+    void filesThatNoClassRefersToSelectTestsByTheirPath() {
+        assertThat(lines("affected_by_path console/src/main.tsx"))
+                .containsExactly("static TestSelectionTest", "console");
+        assertThat(lines("test_classes long | only $(affected_by_path README.md dev runtime/pom.xml)"))
+                .map(line -> line.substring(line.lastIndexOf('.') + 1))
+                .contains("DocumentedCommandsTest", "ClusterOnHostsTest", "LauncherTest");
+    }
+
+    private static List<String> lines(String script) {
+        Map<String, String> java = Map.of("JAVA_HOME", System.getProperty("java.home"));
+        BashRunner.Result result = BashRunner.withTools(BashRunner.ROOT, java, "cd \"$root\"\n" + script);
+        assertThat(result.err()).isEmpty();
+        return result.out().lines().toList();
+    }
+}

@@ -1,0 +1,73 @@
+package dev.covey.e2e.lab;
+
+import dev.covey.node.fixtures.FreePorts;
+import dev.covey.node.fixtures.ShellRunner;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
+
+/** A node on this machine itself, on loopback: for what can only be reached from here. */
+public final class LocalTestNode implements AutoCloseable {
+
+    private static final Duration BOUND = Duration.ofMinutes(5);
+
+    private final Path folder;
+    private @Nullable RunningProcess node;
+
+    /** Keeps its data in an empty folder. */
+    public LocalTestNode(Path folder) {
+        this.folder = folder;
+    }
+
+    /** Starts a node and waits until it is ready. */
+    public void start(String arguments) {
+        int base = FreePorts.block();
+        String options =
+                " --port-base %d --listen 127.0.0.1 --link0 127.0.0.1 --public-address 127.0.0.1".formatted(base);
+        Path log = folder.resolve("node.log");
+        try {
+            Process process = new ProcessBuilder(command(arguments + options))
+                    .redirectErrorStream(true)
+                    .redirectOutput(log.toFile())
+                    .start();
+            process.getOutputStream().close();
+            RunningProcess started = new RunningProcess(process, log);
+            node = started;
+            Awaitility.await("the node is ready")
+                    .atMost(BOUND)
+                    .until(() -> started.output().contains("The node is ready."));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private List<String> command(String arguments) {
+        return List.of(
+                "bash",
+                "-c",
+                "exec env %s COVEY_DATA_DIR=%s/data %s/bin/covey %s"
+                        .formatted(BuiltProgram.environment(), folder, BuiltProgram.home(), arguments));
+    }
+
+    /** Runs a command that must succeed; returns what it prints. */
+    public String run(String arguments) {
+        List<String> command = command(arguments + " 2>/dev/null");
+        return ShellRunner.run(BOUND, command).orThrow(command);
+    }
+
+    /** Runs a command whatever comes of it. */
+    public String tried(String arguments) {
+        return ShellRunner.run(BOUND, command(arguments)).output();
+    }
+
+    @Override
+    public void close() {
+        if (node != null) {
+            node.close();
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** Initializes a node's data directory by creating a cluster or joining one. What fails leaves nothing behind. */
+@NullMarked
+package dev.covey.node.bootstrap;
+
+import org.jspecify.annotations.NullMarked;

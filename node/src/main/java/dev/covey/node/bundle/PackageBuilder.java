@@ -1,0 +1,245 @@
+package dev.covey.node.bundle;
+
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.disk.DurableFiles;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Packages the running Covey installation for other machines and caches the tarball. Nodes that share the installation
+ * share the cache. Thread-safe; callers block during packaging (about 30 s on two cores).
+ */
+public final class PackageBuilder {
+    private static final Logger LOG = LoggerFactory.getLogger(PackageBuilder.class);
+    private static final long MINUTES_TO_PACK = 10;
+    private static final long ROOM_TO_PREPARE = 1L << 30;
+
+    /** URLs that are safe inside the script's single quotes. */
+    private static final Pattern URL = Pattern.compile("https?://[A-Za-z0-9._~:/\\[\\]-]+");
+
+    private final Path home;
+    private final Path folder;
+    private final Path cacheDirectory;
+    private @Nullable PackageTarball made;
+    private @Nullable PackageTarball other;
+    private String otherStamp = "";
+    private volatile Optional<Process> packing = Optional.empty();
+
+    /**
+     * Creates a packager without building anything.
+     *
+     * @param home the installation directory: {@code bin}, {@code lib}, {@code share}
+     * @param folder holds packages for other architectures, and the cache if {@code home} is read-only; need not exist
+     */
+    public PackageBuilder(Path home, Path folder) {
+        this.home = home;
+        this.folder = folder;
+        this.cacheDirectory = Files.isWritable(home) ? home.resolve("cache") : folder;
+    }
+
+    /**
+     * The packed program.
+     *
+     * @throws ProblemException {@link Problem.Failed} if it cannot be packed here
+     */
+    public synchronized PackageTarball tarball() {
+        PackageTarball known = made;
+        if (known == null || !Files.isReadable(known.file())) {
+            try {
+                Path file = packed();
+                known = new PackageTarball(file, sha256(file), architecture());
+            } catch (IOException e) {
+                throw failed(String.valueOf(e.getMessage()));
+            }
+            made = known;
+        }
+        return known;
+    }
+
+    /**
+     * Returns the package for an architecture. The local one is built here; others must be built with {@code ./dev
+     * package} and copied into the folder.
+     *
+     * @param architecture the Debian architecture name
+     */
+    public synchronized Optional<PackageTarball> tarball(String architecture) {
+        if (architecture.equals(architecture())) {
+            return Optional.of(tarball());
+        }
+        Path file = folder.resolve("covey-linux-" + architecture + ".tar.gz");
+        try {
+            String stamp = file + " " + Files.size(file) + " " + Files.getLastModifiedTime(file);
+            if (!stamp.equals(otherStamp)) {
+                other = new PackageTarball(file, sha256(file), architecture);
+                otherStamp = stamp;
+            }
+            return Optional.ofNullable(other);
+        } catch (IOException e) {
+            return Optional.empty(); // no package for this architecture
+        }
+    }
+
+    /** Builds the package in advance if there is enough free disk space. */
+    public void prepare() {
+        try {
+            DurableFiles.createDirectories(cacheDirectory);
+            if (cacheDirectory.toFile().getUsableSpace() >= ROOM_TO_PREPARE) {
+                packed();
+            }
+        } catch (IOException | ProblemException e) {
+            LOG.warn("Cannot package the program for other servers yet: {}", e.getMessage());
+        }
+    }
+
+    /** Stops a running build, which would otherwise outlive this process. */
+    public void stop() {
+        packing.ifPresent(process -> {
+            List<ProcessHandle> all = process.descendants().toList();
+            process.destroy();
+            all.forEach(ProcessHandle::destroy);
+        });
+    }
+
+    /** Digests by architecture, for the script; empty for a package that is not there. */
+    private String digest(String architecture) {
+        return tarball(architecture).map(PackageTarball::sha256).orElse("");
+    }
+
+    /**
+     * Returns the install script for a new machine. It embeds the package digest, so the package can be downloaded over
+     * an untrusted connection.
+     *
+     * @param folderUrl the URL of the folder with {@code covey-linux-ARCHITECTURE.tar.gz}
+     */
+    public String installScript(String folderUrl) {
+        if (!URL.matcher(folderUrl).matches()) {
+            throw new ProblemException(new Problem.Invalid("folderUrl", "an http or https URL", folderUrl));
+        }
+        try (InputStream template = PackageBuilder.class.getResourceAsStream("install.sh")) {
+            byte[] text = Objects.requireNonNull(template).readAllBytes();
+            return new String(text, StandardCharsets.UTF_8)
+                    .replace("@URL@", folderUrl)
+                    .replace("@AMD64@", digest("amd64"))
+                    .replace("@ARM64@", digest("arm64"));
+        } catch (IOException e) {
+            throw failed(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private synchronized Path packed() throws IOException {
+        String architecture = architecture();
+        Path file = cacheDirectory.resolve("covey-linux-" + architecture + "-" + fingerprint() + ".tar.gz");
+        DurableFiles.createDirectories(cacheDirectory);
+        try (FileChannel turn = FileChannel.open(cacheDirectory.resolve("packing"), CREATE, WRITE);
+                FileLock _ = turn.lock()) {
+            if (!Files.isReadable(file)) {
+                removeOlder();
+                pack(file);
+            }
+        }
+        return file;
+    }
+
+    private void pack(Path file) throws IOException {
+        Path said = Files.createTempFile("covey-bundle", ".log");
+        try {
+            String packer = home.resolve("bin/covey-bundle").toString();
+            ProcessBuilder builder = new ProcessBuilder("nice", packer, file.toString())
+                    .redirectErrorStream(true)
+                    .redirectOutput(said.toFile());
+            builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+            Process process = builder.start();
+            packing = Optional.of(process);
+            process.getOutputStream().close();
+            if (!process.waitFor(MINUTES_TO_PACK, TimeUnit.MINUTES)) {
+                process.destroy();
+                throw failed("it took longer than " + MINUTES_TO_PACK + " minutes");
+            }
+            if (process.exitValue() != 0) {
+                throw failed(Files.readString(said).strip());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw failed("it was interrupted");
+        } finally {
+            Files.deleteIfExists(said);
+        }
+    }
+
+    private void removeOlder() throws IOException {
+        try (Stream<Path> files = Files.list(cacheDirectory)) {
+            for (Path file : files.filter(PackageBuilder::isOurs).toList()) {
+                Files.delete(file);
+            }
+        }
+    }
+
+    private static boolean isOurs(Path file) {
+        String name = Objects.requireNonNull(file.getFileName()).toString();
+        return name.startsWith("covey-linux-" + architecture() + "-") && name.endsWith(".tar.gz");
+    }
+
+    /** Returns a cheap fingerprint of the installation from its real path and file metadata. */
+    private String fingerprint() throws IOException {
+        MessageDigest digest = newDigest();
+        Path real = home.toRealPath();
+        digest.update(real.toString().getBytes(StandardCharsets.UTF_8));
+        try (Stream<Path> files = Files.list(real.resolve("lib"))) {
+            for (Path file : files.sorted().toList()) {
+                String line = file + " " + Files.size(file) + " " + Files.getLastModifiedTime(file);
+                digest.update(line.getBytes(StandardCharsets.UTF_8));
+            }
+        }
+        return HexFormat.of().formatHex(digest.digest(), 0, 8);
+    }
+
+    /** Returns a file's SHA-256 in hexadecimal. */
+    public static String sha256(Path file) throws IOException {
+        MessageDigest digest = newDigest();
+        try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
+            in.transferTo(java.io.OutputStream.nullOutputStream());
+        }
+        return HexFormat.of().formatHex(digest.digest());
+    }
+
+    private static MessageDigest newDigest() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e); // every Java has it
+        }
+    }
+
+    /** Returns the Debian name of this machine's architecture. */
+    public static String architecture() {
+        String name = System.getProperty("os.arch");
+        return name.equals("aarch64") ? "arm64" : name;
+    }
+
+    private static ProblemException failed(String why) {
+        return new ProblemException(
+                new Problem.Failed("package_failed", "Cannot package the program for other machines: " + why));
+    }
+}

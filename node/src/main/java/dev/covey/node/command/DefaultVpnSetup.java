@@ -1,0 +1,90 @@
+package dev.covey.node.command;
+
+import dev.covey.cli.client.ApiClient;
+import dev.covey.cli.client.CliException;
+import dev.covey.node.preflight.PreflightChecks;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.HostPort;
+import dev.covey.model.NodePorts;
+import dev.covey.model.json.Json;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Creates the first route, inbound and user for {@code covey up}. Each step is left out when the thing is there, so
+ * that steps which failed can be taken again.
+ */
+final class DefaultVpnSetup {
+
+    /** The name of the default route. */
+    static final String ROUTE = "default";
+
+    /** The name of the first user. */
+    static final String USER = "first";
+
+    private static final String API = "/v1/clusters/self";
+    private static final int HTTPS = 443;
+
+    private final ApiClient client;
+    private final List<String> remarks = new ArrayList<>();
+
+    DefaultVpnSetup(ApiClient client) {
+        this.client = client;
+    }
+
+    /** Returns warnings for the user. */
+    List<String> remarks() {
+        return remarks;
+    }
+
+    /** Creates the missing resources. A failed masquerade check only adds a warning. */
+    void create(String node, String masquerade, int port) {
+        JsonNode routes = list("routes");
+        if (routes.isEmpty()) {
+            client.post(API + "/routes", Json.object().put("name", ROUTE));
+        }
+        if (list("inbounds").isEmpty()) {
+            inbound(node, masquerade, port, routes.path(0).path("name").asString(ROUTE));
+        }
+        if (list("users").isEmpty()) {
+            client.post(API + "/users", Json.object().put("name", USER));
+        }
+    }
+
+    private void inbound(String node, String masquerade, int port, String route) {
+        ObjectNode body = Json.object();
+        body.put("name", "inbound-1").put("node", node).put("masquerade", masquerade);
+        body.put("port", port).put("route", route);
+        try {
+            client.post(API + "/inbounds", body);
+        } catch (CliException exception) {
+            remarks.add("The masquerade site failed its check: %s The inbound is made, but"
+                            .formatted(exception.getMessage())
+                    + " nobody can connect until the site answers: the cluster will be"
+                    + " Degraded. Choose another with 'covey inbound update inbound-1"
+                    + " --masquerade HOST'.");
+            client.post(API + "/inbounds?force=true", body);
+        }
+    }
+
+    private JsonNode list(String what) {
+        return client.get(API + "/" + what).json().path("items");
+    }
+
+    /** Validates the inbound options before anything is created. */
+    static void check(String masquerade, @Nullable Integer port) {
+        HostPort.parse("--masquerade", masquerade, HTTPS);
+        if (port != null) {
+            FieldChecks.port("--inbound-port", port);
+        }
+    }
+
+    /** Returns 443 if it is free and the port base is the default, otherwise the base's inbound port. */
+    static int port(String listen, NodePorts ports) {
+        boolean usual = ports.equals(NodePorts.at(NodePorts.DEFAULT_BASE));
+        return usual && PreflightChecks.free(listen, HTTPS) ? HTTPS : ports.inbound();
+    }
+}

@@ -1,0 +1,172 @@
+package dev.covey.node.command;
+
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ExitCode;
+import dev.covey.cli.command.GlobalOptions;
+import dev.covey.node.bootstrap.NodeJoiner;
+import dev.covey.node.bootstrap.NodePlan;
+import dev.covey.node.directory.DataDirectory;
+import dev.covey.node.directory.NodeFile;
+import dev.covey.node.program.BuildVersion;
+import dev.covey.node.witness.WitnessSlot;
+import dev.covey.model.HostPort;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.json.Json;
+import dev.covey.pki.join.JoinString;
+import dev.covey.runtime.time.Clock;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The {@code covey join} command. */
+@Command(name = "join", description = "Joins a cluster with a join string and runs the node.")
+class JoinCommand implements Runnable {
+
+    private static final int LONGEST = 16 * 1024;
+
+    @Mixin
+    GlobalOptions connection = new GlobalOptions();
+
+    @Mixin
+    NodeOptions options = new NodeOptions();
+
+    @Parameters(paramLabel = "STRING", description = "The join string; '-' reads it from standard input.")
+    String string = "";
+
+    @Option(names = "--dry-run", description = "Run all checks without joining.")
+    boolean dryRun;
+
+    @Option(names = "--leave-current", description = "Move this machine's current node data aside first.")
+    boolean leaveCurrent;
+
+    @Option(names = "--service", description = "Run as a background service.")
+    boolean service;
+
+    @Override
+    public void run() {
+        JoinString parsed = JoinString.parse(string.equals("-") ? fromInput() : string);
+        check(parsed);
+        DataDirectory here = new DataDirectory(connection.dataDirectory());
+        Optional<WitnessSlot> slot = leaveCurrent ? Optional.empty() : WitnessSlot.beside(here, parsed);
+        DataDirectory directory = slot.map(WitnessSlot::directory).orElse(here);
+        slot.map(WitnessSlot::portBase).ifPresent(options::offerPorts);
+        if (!leaveCurrent && resumed(directory, parsed, slot.isPresent())) {
+            return;
+        }
+        List<String> known = leaveCurrent ? List.of() : occupied(directory);
+        NodePlan plan = options.plan();
+        NodeJoiner joiner = new NodeJoiner(Clock.system(), BuildVersion.text(), connection.output()::note);
+
+        if (dryRun) {
+            tellOf(joiner.check(parsed, directory, plan, known));
+            return;
+        }
+        if (leaveCurrent && directory.inUse()) {
+            directory.lock().close(); // refuses while a node runs from it
+            connection.output().note("The previous node's data is kept in " + directory.moveAside());
+        }
+        if (directory.unfinished() && !directory.isRetired()) {
+            connection.output().note("Resuming an interrupted join.");
+        }
+        NodeFile node = joined(joiner, parsed, directory, plan);
+        connection.output().note("Joined cluster '%s' as '%s'.".formatted(node.clusterName(), node.name()));
+        if (slot.isPresent()) {
+            awaitExtraWitness(here, directory);
+        } else {
+            run(directory, node);
+        }
+    }
+
+    /** Finishes a join that is repeated after it succeeded; returns false for any other. */
+    private boolean resumed(DataDirectory directory, JoinString parsed, boolean secondary) {
+        NodeFile node = RepeatedJoin.find(directory, parsed, options.nodeName).orElse(null);
+        if (node == null) {
+            return false;
+        }
+        String joined =
+                "This machine has joined cluster '%s' as '%s' already.".formatted(node.clusterName(), node.name());
+        if (dryRun || secondary || (directory.holder().isPresent() && !service)) {
+            connection
+                    .output()
+                    .done(
+                            Json.object().put("node", node.name()).put("id", node.nodeId()),
+                            joined + " Check it with 'covey status'.");
+        } else {
+            connection.output().note(joined);
+            run(directory, node);
+        }
+        return true;
+    }
+
+    private void tellOf(HostPort master) {
+        connection
+                .output()
+                .done(
+                        Json.object().put("master", master.toString()),
+                        "All checks pass; " + master + " would handle the join.");
+    }
+
+    private void run(DataDirectory directory, NodeFile node) {
+        if (!service) {
+            NodeRunner.run(directory, () -> NodeRunner.ready(connection.output(), directory));
+            return;
+        }
+        connection.output().note(NodeRunner.serve(directory, false));
+        NodeRunner.ready(connection.output(), directory);
+        if (!connection.output().isMachineReadable()) {
+            connection.output().value(node.nodeId());
+        }
+    }
+
+    /** Waits for an additional witness, which runs in the existing witness's process. */
+    private void awaitExtraWitness(DataDirectory first, DataDirectory other) {
+        if (first.holder().isPresent()) {
+            NodeRunner.awaitReady(other);
+            NodeRunner.ready(connection.output(), other);
+        } else {
+            connection.output().note("The node starts when this machine's existing witness starts.");
+        }
+    }
+
+    /** Refuses a join string that is not meant for this command. */
+    void check(JoinString string) {}
+
+    private static NodeFile joined(NodeJoiner joiner, JoinString string, DataDirectory directory, NodePlan plan) {
+        try {
+            return joiner.join(string, directory, plan);
+        } catch (ProblemException e) {
+            if (e.problem().code().equals(NodeJoiner.UNANSWERED)) {
+                throw new CliException(ExitCode.UNKNOWN, e.problem().message());
+            }
+            throw e;
+        }
+    }
+
+    /** Fails if the directory already holds a node; in a dry run, returns the error instead. */
+    private List<String> occupied(DataDirectory directory) {
+        try {
+            NodeRunner.requireNoNode(directory);
+            return List.of();
+        } catch (ProblemException e) {
+            if (!dryRun) {
+                throw e;
+            }
+            return List.of(e.problem().message());
+        }
+    }
+
+    private static String fromInput() {
+        try {
+            return new String(System.in.readNBytes(LONGEST), StandardCharsets.UTF_8).strip();
+        } catch (IOException e) {
+            throw new ProblemException(
+                    new Problem.Malformed("join_string_empty", "There is no join string on standard input."));
+        }
+    }
+}

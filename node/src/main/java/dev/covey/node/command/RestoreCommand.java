@@ -1,0 +1,143 @@
+package dev.covey.node.command;
+
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ExitCode;
+import dev.covey.cli.command.BucketOptions;
+import dev.covey.cli.command.GlobalOptions;
+import dev.covey.cli.command.PassphraseOption;
+import dev.covey.cli.output.OutputPrinter;
+import dev.covey.node.bootstrap.NodePlan;
+import dev.covey.node.directory.DataDirectory;
+import dev.covey.node.directory.NodeFile;
+import dev.covey.node.recovery.BackupRestorer;
+import dev.covey.node.recovery.CopiedDirectory;
+import dev.covey.node.recovery.FetchedBackup;
+import dev.covey.master.backups.BackupArchive;
+import dev.covey.master.backups.S3Credentials;
+import dev.covey.master.firewall.StoredFirewall;
+import dev.covey.model.BackupSchedule;
+import dev.covey.model.NodeRole;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.store.KeySpaceView;
+import dev.covey.runtime.time.Clock;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The {@code covey backup restore} command. */
+@Command(
+        name = "restore",
+        description = {
+            "Restores a cluster from a backup on an empty machine.",
+            "This machine replaces the master that wrote the backup. The old masters are excluded" + " permanently."
+        })
+final class RestoreCommand implements Runnable {
+
+    @Mixin
+    GlobalOptions connection = new GlobalOptions();
+
+    @Mixin
+    NodeOptions options = new NodeOptions();
+
+    @Mixin
+    PassphraseOption passphrase = new PassphraseOption();
+
+    @Mixin
+    BucketOptions bucket = new BucketOptions();
+
+    @Parameters(
+            paramLabel = "PLACE",
+            arity = "0..1",
+            description = "Backup file, or a directory or s3://BUCKET/PREFIX to take the newest backup" + " from.")
+    String from = "";
+
+    @Option(
+            names = "--from-dir",
+            paramLabel = "DIR",
+            description = "Restore from a copy of a stopped single master's data directory instead.")
+    @Nullable
+    Path copy;
+
+    @Option(names = "--service", description = "Run as a background service.")
+    boolean service;
+
+    private final Clock clock = Clock.system();
+
+    @Override
+    public void run() {
+        DataDirectory directory = new DataDirectory(connection.dataDirectory());
+        NodeRunner.requireNoNode(directory);
+        if (!directory.isRetired()) {
+            directory.checkEmpty();
+        }
+        OutputPrinter output = connection.output();
+        BackupArchive archive = archive(directory, output);
+        BackupRestorer restorer = new BackupRestorer(directory, clock, IdGenerator.secure());
+        NodePlan plan = options.plan(BackupRestorer.formerAddress(archive));
+        NodePlan.check(plan.faults(directory.root(), Set.of(NodeRole.MASTER), clock.instant()));
+        NodeFile node = restorer.restore(archive, plan);
+        output.note("Cluster '%s' restored to its state at %s. This machine is its node '%s', at %s."
+                .formatted(
+                        node.clusterName(),
+                        archive.origin().savedAt().truncatedTo(ChronoUnit.SECONDS),
+                        node.name(),
+                        node.publicAddress()));
+        output.note("If a worker does not reconnect, run this on it: covey reconnect "
+                + node.links().getFirst().address());
+        output.note("If the cluster was deleted, join its workers again with 'covey join' instead.");
+        if (StoredFirewall.read(new KeySpaceView(archive.state())).isEnabled()) {
+            output.note("The backup's firewall rules apply to this machine at once. Keep this session"
+                    + " open and try a new login. If it fails, run 'covey firewall stop'.");
+        }
+        if (service) {
+            output.note(NodeRunner.serve(directory, false));
+            ready(directory, node);
+        } else {
+            NodeRunner.run(directory, () -> ready(directory, node));
+        }
+    }
+
+    private void ready(DataDirectory directory, NodeFile node) {
+        options.syncToCluster(NodeRunner.client(directory), node);
+        NodeRunner.ready(connection.output(), directory);
+    }
+
+    private BackupArchive archive(DataDirectory directory, OutputPrinter output) {
+        if (from.isEmpty() == (copy == null)) {
+            throw new CliException(ExitCode.USAGE, "Give either a PLACE or --from-dir.");
+        }
+        if (copy != null) {
+            output.note("Reading " + copy);
+            return new CopiedDirectory(new DataDirectory(copy)).read();
+        }
+        String secret = passphrase.need();
+        try (FetchedBackup fetched = FetchedBackup.of(from, access(), directory.root(), clock)) {
+            output.note("Reading " + fetched.name());
+            return BackupArchive.read(fetched.file(), secret);
+        }
+    }
+
+    private Optional<S3Credentials> access() {
+        if (!from.startsWith(BackupSchedule.BUCKET)) {
+            return Optional.empty();
+        }
+        String region = bucket.region().orElse(BackupSchedule.DEFAULT_REGION);
+        return Optional.of(new S3Credentials(
+                URI.create(bucket.endpoint().orElse(BackupSchedule.endpoint(region))),
+                region,
+                bucket.accessKey().orElseThrow(() -> missing("AWS_ACCESS_KEY_ID")),
+                bucket.secretKey().orElseThrow(() -> missing("AWS_SECRET_ACCESS_KEY"))));
+    }
+
+    private static CliException missing(String variable) {
+        return new CliException(
+                ExitCode.USAGE, "The bucket requires an access key. Set " + variable + ".");
+    }
+}

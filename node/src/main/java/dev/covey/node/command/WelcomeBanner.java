@@ -1,0 +1,172 @@
+package dev.covey.node.command;
+
+import dev.covey.cli.client.ApiClient;
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.output.OutputPrinter;
+import dev.covey.cli.output.TerminalQrCode;
+import dev.covey.node.directory.NodeFile;
+import dev.covey.node.preflight.ProvidedCertificate;
+import dev.covey.model.HostPort;
+import dev.covey.model.NodeLink;
+import dev.covey.model.json.Json;
+import dev.covey.runtime.task.TaskRunner;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Prints the console address, client links and join command after {@code covey up} starts a cluster. */
+final class WelcomeBanner {
+
+    private static final int LINK_TRIES = 150;
+    private static final String INDENT = " ".repeat(17);
+    private static final String API = "/v1/clusters/self";
+
+    private final ApiClient client;
+    private final OutputPrinter output;
+    private final ObjectNode said = Json.object();
+
+    WelcomeBanner(ApiClient client, OutputPrinter output) {
+        this.client = client;
+        this.output = output;
+    }
+
+    /** Prints the summary. {@code password} is the hint for the first login. */
+    void print(NodeFile node, String password) {
+        said.put("cluster", node.clusterName()).put("node", node.name());
+        lines("", "Cluster '%s' runs on '%s'.".formatted(node.clusterName(), node.name()));
+        // The node's file keeps the addresses that it was created with.
+        JsonNode own = client.get(API + "/nodes/" + node.nodeId()).json();
+        row("console", "Console", console(node, own.path("publicAddress").asString()));
+        NodeLink link = Json.read(own.at("/links/0"), NodeLink.class);
+        link.local().ifPresent(host -> row("privateConsole", "  (private)", console(node, host)));
+        link.ipv6().ifPresent(host -> row("ipv6Console", "  (IPv6)", console(node, host)));
+        if (!password.isEmpty()) {
+            row("login", "Log in as", "admin, " + password);
+        }
+        firstUser(node);
+        joinCommand();
+        ports(node);
+        if (output.isMachineReadable()) {
+            output.document(said);
+        }
+    }
+
+    /** A user has links once a worker serves an inbound; that takes a moment after the start. */
+    private JsonNode links(String user) {
+        String path = API + "/users/" + ApiClient.encodeSegment(user) + "/link";
+        JsonNode links = client.get(path).json();
+        for (int i = 0; i < LINK_TRIES && links.path("links").isEmpty() && mayBecomeActive(); i++) {
+            TaskRunner.pause(Duration.ofMillis(200));
+            links = client.get(path).json();
+        }
+        if (links.path("links").isEmpty()) {
+            output.note("No worker serves an inbound yet; see 'covey inbound list'.");
+            firstInbounds()
+                    .map(inbound -> inbound.at("/status/why").asString(""))
+                    .filter(why -> !why.isEmpty())
+                    .findFirst()
+                    .ifPresent(output::note);
+        }
+        return links;
+    }
+
+    /** Waiting does not bring a masquerade site back. */
+    private boolean mayBecomeActive() {
+        return firstInbounds()
+                .anyMatch(inbound -> !inbound.at("/status/reason").asString("").equals("masqueradeDown"));
+    }
+
+    private Stream<JsonNode> firstInbounds() {
+        return client.get(API + "/inbounds?limit=10").json().path("items").valueStream();
+    }
+
+    private void firstUser(NodeFile node) {
+        // Any other user is somebody's account, whose links must not be printed unasked.
+        String name = DefaultVpnSetup.USER;
+        if (!client.list(API + "/users?q=" + name).findValuesAsString("name").contains(name)) {
+            return;
+        }
+        JsonNode links = links(name);
+        String link = links.at("/links/0/link").asString("");
+        String subscription = links.path("subscriptionUrl").asString("");
+        boolean trusted = trusted(node);
+        if (trusted) {
+            row("subscriptionUrl", "Subscription", subscription);
+            lines(TerminalQrCode.lines(subscription));
+        } else if (!link.isEmpty()) {
+            row("link", "Client link", link);
+            lines(TerminalQrCode.lines(link));
+            lines(INDENT + why(node));
+        }
+        if (!trusted) {
+            row("subscriptionUrl", "Subscription", subscription);
+        } else if (!link.isEmpty()) {
+            row("link", "Client link", link);
+        }
+    }
+
+    /** Apps fetch a subscription only from a server whose certificate they trust. */
+    private static boolean trusted(NodeFile node) {
+        return node.certificate()
+                .flatMap(file ->
+                        node.certificateKey().map(key -> ProvidedCertificate.trusted(Path.of(file), Path.of(key))))
+                .orElse(false);
+    }
+
+    private static String why(NodeFile node) {
+        String why = node.certificate()
+                .map(file -> "they do not trust the certificate " + file)
+                .orElse("its certificate is the cluster's own; set --tls-cert and --tls-key" + " to fix this");
+        return "Apps accept this link, but not the subscription below: " + why + ".";
+    }
+
+    private void joinCommand() {
+        try {
+            JsonNode made = client.post(
+                            API + "/join-strings",
+                            Json.object().put("role", "worker").put("ttlSeconds", 3600))
+                    .json();
+            row("joinCommand", "Add a server", made.path("command").asString(""));
+            lines(INDENT + "(on the new server, as root, within an hour; more: covey join-info)");
+        } catch (CliException exception) {
+            row("joinCommand", "Add a server", "covey join-info");
+        }
+    }
+
+    private void ports(NodeFile node) {
+        TreeSet<Integer> open =
+                new TreeSet<>(List.of(node.ports().https(), node.ports().agents()));
+        open.add(node.ports().raft());
+        for (JsonNode inbound : client.get(API + "/inbounds").json().path("items")) {
+            if (inbound.path("node").asString("").equals(node.nodeId())) {
+                open.add(inbound.path("port").asInt());
+            }
+        }
+        open.forEach(said.putArray("ports")::add);
+        String all = String.join(", ", open.stream().map(String::valueOf).toList());
+        lines("  %-14s %s (TCP)".formatted("Ports to open", all));
+    }
+
+    private void row(String key, String name, String value) {
+        said.put(key, value);
+        lines("  %-14s %s".formatted(name, value).stripTrailing());
+    }
+
+    private void lines(String... lines) {
+        lines(List.of(lines));
+    }
+
+    private void lines(List<String> lines) {
+        if (!output.isMachineReadable()) {
+            output.lines(lines);
+        }
+    }
+
+    private static String console(NodeFile node, String host) {
+        return "https://" + new HostPort(host, node.ports().https());
+    }
+}

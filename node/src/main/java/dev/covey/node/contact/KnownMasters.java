@@ -1,0 +1,156 @@
+package dev.covey.node.contact;
+
+import dev.covey.node.directory.DataDirectory;
+import dev.covey.model.HostPort;
+import dev.covey.model.NodePorts;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.pki.identity.IdentityDirectory;
+import dev.covey.pki.identity.NodeIdentity;
+import dev.covey.pki.secretfile.SecretFile;
+import dev.covey.pki.tls.HttpsTrustManager;
+import dev.covey.pki.tls.ReloadableCredentials;
+import dev.covey.pki.tls.ReloadingKeyManager;
+import dev.covey.pki.tls.TlsContexts;
+import dev.covey.wire.MastersList;
+import dev.covey.wire.v1.Master;
+import dev.covey.wire.v1.Masters;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/** Reads this node's stored list of masters and calls them over HTTPS with its certificate. Blocks; not thread-safe. */
+public final class KnownMasters {
+
+    private static final int LARGEST_LIST = 1 << 20;
+    private static final int LARGEST_ANSWER = 1 << 20;
+    private static final Duration CONNECT = Duration.ofSeconds(20);
+    private static final Duration ANSWER = Duration.ofSeconds(20);
+
+    private final DataDirectory directory;
+    private final InstantSource clock;
+
+    /** The masters that a node knows. */
+    public KnownMasters(DataDirectory directory, InstantSource clock) {
+        this.directory = directory;
+        this.clock = clock;
+    }
+
+    /**
+     * A master in the list.
+     *
+     * @param https its API endpoint
+     * @param agents its agent endpoints, best link first
+     */
+    public record Known(String id, HostPort https, List<HostPort> agents) {}
+
+    /**
+     * Returns all masters at the addresses that this machine reaches them at, starting with the last known active one.
+     */
+    public List<Known> all() {
+        ChosenAddresses chosen = new ChosenAddresses(directory);
+        return SecretFile.readText(directory.masters(), LARGEST_LIST)
+                .map(MastersList::parse)
+                .map(list -> list.getMastersList().stream())
+                .stream()
+                .flatMap(masters -> masters)
+                .sorted(Comparator.comparing(master -> !master.getActive()))
+                .map(master -> known(master, chosen))
+                .toList();
+    }
+
+    private static Known known(Master master, ChosenAddresses chosen) {
+        UnaryOperator<HostPort> route =
+                at -> new HostPort(chosen.host(master.getId(), MastersList.link(master, at.host())), at.port());
+        int https = NodePorts.at(NodePorts.DEFAULT_BASE).https();
+        return new Known(
+                master.getId(),
+                route.apply(HostPort.parse("https", master.getHttps(), https)),
+                MastersList.addresses(master).stream().map(route).toList());
+    }
+
+    /**
+     * Points all stored masters at one new address. The server there must still authenticate as one of them, and its
+     * list then replaces this one.
+     *
+     * @param agents the agent endpoint
+     */
+    public void moved(HostPort agents) {
+        String text =
+                SecretFile.readText(directory.masters(), LARGEST_LIST).orElseThrow(() -> missing(directory.masters()));
+        Masters list = MastersList.parse(text);
+        Masters.Builder moved = Masters.newBuilder();
+        for (Master master : list.getMastersList()) {
+            moved.addMasters(master.toBuilder()
+                    .clearAddresses()
+                    .addAddresses(agents.toString())
+                    .build());
+        }
+        SecretFile.write(directory.masters(), MastersList.text(moved.build()));
+    }
+
+    private static ProblemException missing(Path file) {
+        return new ProblemException(new Problem.Failed(
+                "masters_missing", "%s is missing. Join this machine again.".formatted(file)));
+    }
+
+    /** Loads this node's key and certificates from disk. */
+    public NodeIdentity identity() {
+        return new IdentityDirectory(directory.pki())
+                .load()
+                .orElseThrow(() -> new ProblemException(new Problem.Failed(
+                        "identity_missing",
+                        "The node's key and certificate are missing from %s.".formatted(directory.pki())
+                                + " Restore the directory, or join this machine again.")));
+    }
+
+    /** Sends a request without a body to one master, under this node's certificate. */
+    public HttpResponse<byte[]> send(Known master, String method, String path) throws IOException {
+        try (HttpClient client = client()) {
+            return client.send(
+                    HttpRequest.newBuilder(uri(master.https(), path))
+                            .timeout(ANSWER)
+                            .method(method, HttpRequest.BodyPublishers.noBody())
+                            .build(),
+                    HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), LARGEST_ANSWER));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", e);
+        }
+    }
+
+    /** Creates a client that presents this node's certificate. */
+    HttpClient client() {
+        NodeIdentity identity = identity();
+        var trust = HttpsTrustManager.ofServers(identity::authorities, clock);
+        var keys = new ReloadingKeyManager(new ReloadableCredentials(identity.credentials()));
+        return HttpClient.newBuilder()
+                .sslContext(TlsContexts.context(keys, trust))
+                .sslParameters(TlsContexts.clusterClient())
+                .version(HttpClient.Version.HTTP_1_1)
+                .connectTimeout(CONNECT)
+                .build();
+    }
+
+    /** Builds the URI from the IP address, because a host name would override the cluster's SNI name. */
+    public static URI uri(HostPort master, String path) throws IOException {
+        String address = InetAddress.getByName(master.host()).getHostAddress();
+        return URI.create("https://" + new HostPort(address, master.port()) + path);
+    }
+
+    /** Describes a connection failure for users. */
+    public static String reason(IOException e) {
+        return TlsContexts.problem(e)
+                .map(Problem::message)
+                .orElseGet(() -> e.getMessage() == null ? "no connection" : e.getMessage());
+    }
+}

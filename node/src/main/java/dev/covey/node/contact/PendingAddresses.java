@@ -1,0 +1,69 @@
+package dev.covey.node.contact;
+
+import dev.covey.node.directory.DataDirectory;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.NodeLink;
+import dev.covey.model.json.Json;
+import dev.covey.pki.secretfile.SecretFile;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The changes of addresses that a master has recorded without quorum. Each node has a file of its own, so that the
+ * command and the running node need no lock. Blocks on the disk; thread-safe.
+ */
+public record PendingAddresses(DataDirectory directory) {
+
+    private static final int MAX_BYTES = 64 << 10;
+    private static final String SUFFIX = ".json";
+
+    /**
+     * The new links of one node.
+     *
+     * @param previous the links to replace; the change is void once the node has others
+     */
+    public record Change(String node, List<NodeLink> previous, List<NodeLink> links) {
+
+        public Change {
+            FieldChecks.id("node", node);
+        }
+    }
+
+    /** Records a change, in place of an earlier one for the same node. */
+    public void put(Change change) {
+        SecretFile.ensurePrivateDirectory(directory.pendingAddresses());
+        SecretFile.write(file(change.node()), Json.bytes(change));
+    }
+
+    /** Forgets the change for a node. */
+    public void remove(String node) {
+        SecretFile.delete(file(node));
+    }
+
+    /** Returns all changes by node id. */
+    public Map<String, Change> all() {
+        Map<String, Change> all = new TreeMap<>();
+        try (Stream<Path> files = Files.list(directory.pendingAddresses())) {
+            files.filter(file -> file.toString().endsWith(SUFFIX))
+                    .flatMap(file -> SecretFile.read(file, MAX_BYTES).stream())
+                    .map(json -> Json.read(json, Change.class))
+                    .forEach(change -> all.put(change.node(), change));
+        } catch (NoSuchFileException e) {
+            // Nothing was ever recorded.
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return all;
+    }
+
+    private Path file(String node) {
+        return directory.pendingAddresses().resolve(node + SUFFIX);
+    }
+}

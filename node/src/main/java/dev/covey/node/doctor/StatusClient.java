@@ -1,0 +1,91 @@
+package dev.covey.node.doctor;
+
+import dev.covey.cli.client.ApiReply;
+import dev.covey.cli.client.ApiTarget;
+import dev.covey.cli.client.SingleRequest;
+import dev.covey.cli.client.UnixSocket;
+import dev.covey.node.directory.DataDirectory;
+import dev.covey.model.HostPort;
+import dev.covey.model.ProblemException;
+import dev.covey.pki.identity.NodeIdentity;
+import dev.covey.pki.tls.MasterTrustManager;
+import dev.covey.pki.tls.ReloadableCredentials;
+import dev.covey.pki.tls.ReloadingKeyManager;
+import dev.covey.pki.tls.TlsContexts;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.time.InstantSource;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Asks one master for its status. The time-out counts only waiting for the master, so the slow start of this process
+ * does not make a master look dead. Safe from any thread.
+ *
+ * @param probe whether the master also tests the ports of the other members
+ */
+record StatusClient(InstantSource clock, Duration timeout, boolean probe) {
+
+    /** The time for a TCP connection, and for a master to have its view confirmed. */
+    Duration step() {
+        return Duration.ofMillis(Math.min(3000, timeout.toMillis() * 2 / 5));
+    }
+
+    /** Asks the master on this machine through its Unix socket. */
+    MasterReply ask(DataDirectory directory) {
+        String token = ApiTarget.local(directory.root()).map(ApiTarget::token).orElse("");
+        try {
+            return request(UnixSocket.open(directory.apiSocket(), millis(timeout)), token);
+        } catch (SocketTimeoutException e) {
+            return new MasterReply.TimedOut();
+        } catch (IOException | ProblemException e) {
+            return new MasterReply.Unreachable();
+        }
+    }
+
+    /** Asks with this node's certificate. It ignores dates, as members do among themselves. */
+    MasterReply ask(String master, HostPort address, NodeIdentity identity) {
+        Socket tcp = new Socket(java.net.Proxy.NO_PROXY);
+        try (tcp) {
+            tcp.connect(new InetSocketAddress(address.host(), address.port()), millis(step()));
+            tcp.setTcpNoDelay(true);
+            tcp.setSoTimeout(millis(timeout));
+            SSLContext context = TlsContexts.context(
+                    new ReloadingKeyManager(new ReloadableCredentials(identity.credentials())),
+                    new MasterTrustManager(identity::authorities, master::equals));
+            SSLSocket tls =
+                    (SSLSocket) context.getSocketFactory().createSocket(tcp, address.host(), address.port(), true);
+            tls.setSSLParameters(TlsContexts.clusterClient());
+            tls.startHandshake();
+            return request(tls, "");
+        } catch (IOException | ProblemException e) {
+            if (!tcp.isConnected()) {
+                return new MasterReply.Unreachable();
+            }
+            return e instanceof SocketTimeoutException
+                    ? new MasterReply.TimedOut()
+                    : new MasterReply.Rejected(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private MasterReply request(Socket socket, String token) throws IOException {
+        ApiReply reply =
+                SingleRequest.get(socket, "/v1/status?probe=" + probe + "&waitMillis=" + step().toMillis(), token);
+        long now = clock.millis();
+        JsonNode body = reply.json();
+        return reply.status() == 200
+                ? new MasterReply.Answered(
+                        body,
+                        Duration.ofMillis(body.path("clockMillis").asLong(now) - now)
+                                .abs())
+                : new MasterReply.Rejected(body.path("detail").asString("HTTP " + reply.status()));
+    }
+
+    private static int millis(Duration time) {
+        return Math.toIntExact(time.toMillis());
+    }
+}

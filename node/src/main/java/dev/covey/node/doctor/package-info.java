@@ -1,0 +1,9 @@
+/**
+ * Diagnoses the cluster from any node, for {@code covey status} and {@code covey doctor}. {@code Observer} asks all
+ * masters at once, {@code Diagnosis} draws the conclusions, and {@code covey status}, {@code nodes}, {@code quorum
+ * show} and {@code doctor} print parts of that one result. Nothing here changes anything.
+ */
+@NullMarked
+package dev.covey.node.doctor;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,114 @@
+package dev.covey.node.process;
+
+import dev.covey.agent.session.AgentCertificates;
+import dev.covey.pki.ca.SigningRequest;
+import dev.covey.pki.identity.NodeIdentity;
+import dev.covey.pki.identity.RenewalSchedule;
+import dev.covey.pki.x509.PemCodec;
+import dev.covey.pki.x509.TrustBundle;
+import dev.covey.pki.x509.X509Fingerprint;
+import dev.covey.wire.CertificateMessages;
+import dev.covey.wire.v1.HeldCertificates;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Gives the agent access to the node's certificates. Safe from any thread. */
+final class AgentCertificateAdapter implements AgentCertificates {
+
+    private final NodeContext context;
+    private final BooleanSupplier toBeMaster;
+    private volatile String replaced = "";
+    private volatile Told last = new Told(null, List.of(), HeldCertificates.getDefaultInstance());
+
+    /** The cached message, which is read constantly and changes about once a day. */
+    private record Told(@Nullable NodeIdentity identity, List<X509Certificate> console, HeldCertificates message) {}
+
+    /**
+     * The certificates of a node.
+     *
+     * @param toBeMaster whether the cluster wants this node to be a master
+     */
+    AgentCertificateAdapter(NodeContext context, BooleanSupplier toBeMaster) {
+        this.context = context;
+        this.toBeMaster = toBeMaster;
+    }
+
+    private NodeKeyStore identity() {
+        return context.store();
+    }
+
+    @Override
+    public boolean renewalDue() {
+        return RenewalSchedule.due(identity().current().certificate(), context.clock())
+                || !identity().isFromIssuing()
+                || mustReplaceKey();
+    }
+
+    private boolean mustReplaceKey() {
+        return !replaced.isEmpty() && replaced.equals(identity().current().key().pin());
+    }
+
+    @Override
+    public boolean masterKeysDue() {
+        return toBeMaster.getAsBoolean() && !identity().holdsMasterKeys();
+    }
+
+    @Override
+    public byte[] signingRequest() {
+        return SigningRequest.create(
+                mustReplaceKey() ? identity().nextKey() : identity().current().key());
+    }
+
+    @Override
+    public void renewed(List<byte[]> chain, List<byte[]> authorities, Optional<byte[]> masterKeys) {
+        identity().renewed(chain.stream().map(PemCodec::certificate).toList(), authorities(authorities));
+        masterKeys.filter(_ -> masterKeysDue()).ifPresent(identity()::becomeMaster);
+    }
+
+    @Override
+    public void updateTrust(List<byte[]> authorities, String replacedKey) {
+        replaced = replacedKey;
+        if (!authorities.isEmpty()) {
+            identity().trust(authorities(authorities));
+        }
+    }
+
+    private static TrustBundle authorities(List<byte[]> all) {
+        return new TrustBundle(all.stream().map(PemCodec::certificate).toList());
+    }
+
+    @Override
+    public HeldCertificates held() {
+        NodeIdentity now = identity().current();
+        List<X509Certificate> console = identity().console();
+        Told before = last;
+        if (!now.equals(before.identity()) || !before.console().equals(console)) {
+            before = new Told(now, console, message(now, console));
+            last = before;
+        }
+        return before.message();
+    }
+
+    /** Only masters also report the CA certificates, which are the same on all nodes. */
+    private static HeldCertificates message(NodeIdentity identity, List<X509Certificate> console) {
+        List<X509Certificate> trusted = identity.authorities().certificates();
+        List<byte[]> certificates = Stream.of(
+                        List.of(identity.certificate()),
+                        console,
+                        console.isEmpty() ? List.<X509Certificate>of() : trusted)
+                .flatMap(List::stream)
+                .map(X509Fingerprint::der)
+                .toList();
+        return CertificateMessages.held(
+                certificates, trusted.stream().map(X509Fingerprint::of).toList());
+    }
+
+    @Override
+    public boolean verify(String heading, byte[] content, byte[] signature) {
+        return identity().authorities().verify(heading, content, signature);
+    }
+}

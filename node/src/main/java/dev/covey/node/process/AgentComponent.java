@@ -1,0 +1,277 @@
+package dev.covey.node.process;
+
+import dev.covey.agent.balancer.LoadBalancerReconciler;
+import dev.covey.agent.balancer.haproxy.HaproxyDriver;
+import dev.covey.agent.desired.DesiredState;
+import dev.covey.agent.desired.DesiredStateLog;
+import dev.covey.agent.driver.VpnDriver;
+import dev.covey.agent.firewall.FirewallReconciler;
+import dev.covey.agent.health.HostMonitor;
+import dev.covey.agent.host.BootClock;
+import dev.covey.agent.host.HostMetrics;
+import dev.covey.agent.host.HostMetricsReader;
+import dev.covey.agent.host.LocalAddresses;
+import dev.covey.agent.instance.NodeRequestHandler;
+import dev.covey.agent.instance.NodeTask;
+import dev.covey.agent.meter.HeartbeatMetrics;
+import dev.covey.agent.meter.TrafficMeter;
+import dev.covey.agent.meter.UsageJournal;
+import dev.covey.agent.network.HostsFiles;
+import dev.covey.agent.network.NetworkReconciler;
+import dev.covey.agent.network.wireguard.WireGuardDriver;
+import dev.covey.agent.report.StatusReporter;
+import dev.covey.agent.session.MasterAddressBook;
+import dev.covey.agent.session.MasterConnector;
+import dev.covey.agent.session.MasterSessionHandler;
+import dev.covey.agent.session.NodeRequestListener;
+import dev.covey.agent.session.SessionStorage;
+import dev.covey.agent.time.ClusterTimeEstimate;
+import dev.covey.agent.watchdog.ProcessWatchdog;
+import dev.covey.agent.watchdog.SingletonLeases;
+import dev.covey.agent.worker.VpnReconciler;
+import dev.covey.node.directory.NodeFile;
+import dev.covey.node.health.HealthServer;
+import dev.covey.node.health.NodeHealth;
+import dev.covey.node.program.BuildVersion;
+import dev.covey.node.upgrade.UpgradeOrderHandler;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.runtime.task.StepLoop;
+import dev.covey.store.EtcdStore;
+import dev.covey.wire.v1.Capacity;
+import dev.covey.wire.v1.Metrics;
+import dev.covey.wire.v1.NodeReply;
+import dev.covey.wire.v1.NodeRequest;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Wires up and runs a node's agent: the session with the active master and the workload reconcilers. */
+final class AgentComponent implements AutoCloseable {
+
+    private final NodeContext context;
+    private final MasterConnector connector;
+    private final HeartbeatMetrics metrics = new HeartbeatMetrics();
+    private final StatusReporter report = new StatusReporter();
+    private final VpnDriver driver;
+    private final SingletonLeases leases;
+    private final GuestComponent guests;
+    private final HaproxyDriver proxy;
+    private final WireGuardDriver tunnels;
+    private final FirewallReconciler firewall;
+    private final CloseStack stack = new CloseStack();
+    private VpnDriver.StopMode coreOnClose = VpnDriver.StopMode.GOES_ON;
+
+    static AgentComponent start(
+            NodeContext context, MasterLinks links, NodeRoleManager manager, Consumer<Problem> end) {
+        try {
+            return new AgentComponent(context, links, manager, end);
+        } catch (IOException e) {
+            throw new ProblemException(new Problem.Failed(
+                    "agent_start",
+                    "Cannot read this worker's saved state: %s. Check its disk.".formatted(e.getMessage())));
+        }
+    }
+
+    private AgentComponent(NodeContext context, MasterLinks links, NodeRoleManager manager, Consumer<Problem> end)
+            throws IOException {
+        this.context = context;
+        Path directory = context.directory().agent();
+        DesiredState desired = new DesiredState();
+        DesiredStateLog log = stack.add(new DesiredStateLog(context.directory().desiredState(), desired));
+        UsageJournal journal = stack.add(new UsageJournal(directory.resolve("journal")));
+        ClusterTimeEstimate time = context.clusterTime();
+        driver = new DriverFactory(context).vpn();
+        TrafficMeter meter = new TrafficMeter(driver, journal, metrics, hostMetricsSource(), report);
+        AgentCertificateAdapter certificates = new AgentCertificateAdapter(context, manager::shouldBeMaster);
+        guests = stack.add(new GuestComponent(context, desired, report, time));
+        leases = createLeases();
+        proxy = haproxy(directory);
+        tunnels = DriverFactory.tunnels(context.directory(), context.node(), context.ids());
+        firewall = stack.add(new DriverFactory(context).firewall(desired, report, time));
+
+        SessionStorage storage = new SessionStorage(
+                journal, MasterAddressBook.TextStorage.file(context.directory().masters()));
+        MasterSessionHandler.Dependencies dependencies = new MasterSessionHandler.Dependencies(
+                self(links),
+                desired,
+                report,
+                storage,
+                certificates,
+                manager::onRoleAssigned,
+                attendant(),
+                time,
+                leases,
+                Optional.of(stack.add(new DriverFactory(context).prober(report))));
+        manager.onWarnings(now -> report.warnings("master", now));
+        MasterAddressBook book = new MasterAddressBook(storage, certificates, Optional.of(own()));
+        connector = new MasterConnector(
+                links, book, dependencies, (code, why) -> end.accept(new Problem.Forbidden(code, why)));
+        monitor(report, manager);
+        desired.onConfigRevision(stack.add(new ConfigFilesComponent(context, links, this::master, report))::onRevision);
+        VpnReconciler reconciler = new VpnReconciler(desired, log, driver, time, report);
+        // Closed in reverse order: the meter takes a final reading once nothing else uses the
+        // driver, so a planned stop loses no usage.
+        stack.add(() -> driver.stop(coreOnClose));
+        stack.add(() -> meter.finish(coreOnClose == VpnDriver.StopMode.ENDS));
+        StepLoop talking = sessionLoop(storage, meter);
+        StepLoop working = loop("worker", reconciler);
+        desired.onChange(working::wake);
+        time.onStep(working::wake);
+        leases.onChange(talking::wake, guests::wake);
+        driver.onChange(working::wake);
+        report.onChange(talking::wake);
+
+        working.start();
+        loop("meter", meter).start();
+        guests.start(capacity(), leases, () -> connector.status().live());
+        others(desired, guests.names(), report).forEach(StepLoop::start);
+        talking.start();
+    }
+
+    /** Starts the session's storage, and returns the session's loop, which is not started yet. */
+    private StepLoop sessionLoop(SessionStorage storage, TrafficMeter meter) {
+        stack.add(storage::saveMasters);
+        StepLoop saving = loop("session-storage", storage);
+        StepLoop talking = loop("session", connector);
+        connector.onWork(talking::wake);
+        storage.onChange(saving::wake, talking::wake);
+        meter.onChange(saving::wake);
+        saving.start();
+        return talking;
+    }
+
+    private void monitor(StatusReporter report, NodeRoleManager manager) throws IOException {
+        HostMonitor host = stack.add(new HostMonitor(context.directory().agent(), report, context.clock()));
+        stack.add(new HealthServer(context.directory().healthSocket(), () -> health(host, manager), context.tasks()));
+    }
+
+    private NodeHealth health(HostMonitor host, NodeRoleManager manager) {
+        return new NodeHealth(
+                master(),
+                connector.status().why(),
+                connector.duplicate().orElse(""),
+                manager.store().flatMap(EtcdStore::failure).orElse(""),
+                host.alerts());
+    }
+
+    private NodeRequestListener attendant() {
+        Map<NodeRequest.TaskCase, NodeTask> tasks = new EnumMap<>(guests.tasks());
+        tasks.put(NodeRequest.TaskCase.INSPECT_FIREWALL, (request, reply) -> {
+            reply.send(NodeReply.newBuilder().setFirewall(firewall.inspect(request.getInspectFirewall())));
+            return 0;
+        });
+        return new UpgradeOrderHandler(
+                context.directory(), context.clock(), context.tasks(), new NodeRequestHandler(tasks, context.tasks()));
+    }
+
+    /** Creates the loops that depend only on the desired state. */
+    private List<StepLoop> others(DesiredState desired, HostsFiles files, StatusReporter report) {
+        List<StepLoop> others = List.of(
+                loop("balancers", new LoadBalancerReconciler(desired, proxy, report)),
+                loop("firewall", firewall),
+                loop("networks", new NetworkReconciler(desired, tunnels, files, report)));
+        others.forEach(each -> desired.onChange(each::wake));
+        return others;
+    }
+
+    private MasterSessionHandler.AgentInfo self(MasterLinks links) {
+        return new MasterSessionHandler.AgentInfo(
+                BuildVersion.text(),
+                context.ids().id(),
+                LocalAddresses::list,
+                () -> metrics.metrics().toBuilder()
+                        .addAllLinks(links.linkReports())
+                        .addAllInstances(guests.loads())
+                        .addAllMembers(proxy.loads())
+                        .build(),
+                context.clock(),
+                context.ids());
+    }
+
+    private HaproxyDriver haproxy(Path directory) {
+        return new HaproxyDriver(directory.resolve("balancers"), System.getenv(), context.clock());
+    }
+
+    private HostMetricsReader hostMetricsSource() {
+        return new HostMetricsReader(Path.of("/proc"), context.directory().root());
+    }
+
+    private Capacity capacity() throws IOException {
+        HostMetrics hostMetrics = hostMetricsSource().read(context.clock().nanos());
+        return Capacity.newBuilder()
+                .setCpuMillis(Runtime.getRuntime().availableProcessors() * 1000)
+                .setMemoryBytes(hostMetrics.memoryTotalBytes())
+                .setDiskBytes(hostMetrics.diskTotalBytes())
+                .setBalancer(proxy.isAvailable())
+                .setTunnelKey(tunnels.key())
+                .build();
+    }
+
+    private SingletonLeases createLeases() throws IOException {
+        BootClock clock = new BootClock(Path.of("/proc/uptime"));
+        return new SingletonLeases(
+                clock,
+                ProcessWatchdog.of(context.node().nodeId(), context.directory().root(), clock));
+    }
+
+    private StepLoop loop(String name, StepLoop.Step step) {
+        return stack.add(new StepLoop(name, step, context.clock()));
+    }
+
+    /**
+     * Returns the address at which the agent reaches a master on the same node: loopback, or the single listen address.
+     */
+    private MasterAddressBook.LocalMaster own() {
+        NodeFile node = context.node();
+        return new MasterAddressBook.LocalMaster(
+                node.nodeId(), node.localEndpoint(node.ports().agents()));
+    }
+
+    /** Returns true once a master accepts this node's heartbeats, or the worker serves its saved assignments. */
+    boolean ready() {
+        return connector.status().live() || (serves() && connector.duplicate().isEmpty());
+    }
+
+    void shutDownMachines() {
+        guests.shutDownMachines();
+    }
+
+    void stopCoreOnClose() {
+        coreOnClose = VpnDriver.StopMode.ENDS;
+    }
+
+    /** Replaces the node's warnings from one source. */
+    void warn(String source, List<String> warnings) {
+        report.warnings(source, warnings);
+    }
+
+    /** Why it is not ready. */
+    String notReadyReason() {
+        return "no master takes its heartbeats: " + connector.status().why();
+    }
+
+    /** Returns the master that accepts this node's heartbeats, or an empty string. */
+    String master() {
+        return connector.status().live() ? connector.status().master() : "";
+    }
+
+    /** True while the core answers. */
+    boolean serves() {
+        return driver.read().isPresent();
+    }
+
+    /** Returns the node's current metrics. */
+    Metrics metrics() {
+        return metrics.metrics();
+    }
+
+    @Override
+    public void close() {
+        stack.close();
+    }
+}

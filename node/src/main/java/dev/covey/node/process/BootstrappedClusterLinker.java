@@ -1,0 +1,35 @@
+package dev.covey.node.process;
+
+import dev.covey.cli.client.ApiClient;
+import dev.covey.cli.client.CliException;
+import dev.covey.master.membership.ssh.RemoteBootstrapJob;
+import dev.covey.model.HostPort;
+import dev.covey.model.NodePorts;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.json.Json;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Links clusters that were bootstrapped over SSH, through the local API. */
+record BootstrappedClusterLinker(LocalApiClient own) implements RemoteBootstrapJob.ClusterLinker {
+
+    @Override
+    public String link(String name, String host, String caDigest, String token) {
+        ObjectNode body = Json.object().put("name", name);
+        body.putObject("link")
+                .put(
+                        "address",
+                        new HostPort(host, NodePorts.at(NodePorts.DEFAULT_BASE).https()).toString())
+                .put("caDigest", caDigest)
+                .put("token", token);
+        try {
+            return own.client()
+                    .post(ApiClient.CLUSTERS, body)
+                    .json()
+                    .at("/parameters/cluster")
+                    .asString("");
+        } catch (CliException e) {
+            throw new ProblemException(new Problem.Failed("link_failed", String.valueOf(e.getMessage())));
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package dev.covey.node.process;
+
+import dev.covey.agent.desired.DesiredState;
+import dev.covey.agent.driver.VpnDriver;
+import dev.covey.agent.driver.xray.XrayDriver;
+import dev.covey.agent.driver.xray.XraySettings;
+import dev.covey.agent.firewall.FirewallReconciler;
+import dev.covey.agent.network.wireguard.WireGuardDriver;
+import dev.covey.agent.probe.InboundProber;
+import dev.covey.agent.report.StatusReporter;
+import dev.covey.agent.time.ClusterTimeEstimate;
+import dev.covey.node.directory.DataDirectory;
+import dev.covey.node.directory.NodeFile;
+import dev.covey.node.program.XrayLocator;
+import dev.covey.model.NodePorts;
+import dev.covey.runtime.ids.IdGenerator;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** Creates the drivers that a node's agent uses. */
+final class DriverFactory {
+
+    private final NodeContext context;
+
+    DriverFactory(NodeContext context) {
+        this.context = context;
+    }
+
+    /** Probes inbounds, with the core's program as the client. */
+    InboundProber prober(StatusReporter report) {
+        return new InboundProber(
+                XrayLocator.find().orElse(Path.of("xray")),
+                context.directory().agent().resolve("probe"),
+                report,
+                context.tasks(),
+                context.clock());
+    }
+
+    FirewallReconciler firewall(DesiredState desired, StatusReporter report, ClusterTimeEstimate time) {
+        return new FirewallReconciler(
+                desired, context.directory().firewall(), report, context.clock(), time::millis, context.tasks());
+    }
+
+    /** Creates the VPN driver. It reports a missing core without stopping the node. */
+    VpnDriver vpn() {
+        Path home = context.directory().vpnCore();
+        Path binary = XrayLocator.find().orElse(Path.of("xray"));
+        return new XrayDriver(new XraySettings(binary, home), context.clock(), context.ids(), context.tasks());
+    }
+
+    static WireGuardDriver tunnels(DataDirectory directory, NodeFile node, IdGenerator ids) throws IOException {
+        return new WireGuardDriver(
+                node.nodeId(),
+                directory.agent().resolve("tunnel.key"),
+                NodePorts.tunnels(node.ports()),
+                System.getenv().getOrDefault("PATH", ""),
+                ids::secret);
+    }
+}

@@ -1,0 +1,276 @@
+package dev.covey.node.process;
+
+import dev.covey.agent.archive.ArchiveTasks;
+import dev.covey.agent.desired.DesiredState;
+import dev.covey.agent.host.ControlGroups;
+import dev.covey.agent.host.OomKillLog;
+import dev.covey.agent.instance.AssignmentHistory;
+import dev.covey.agent.instance.BootSequence;
+import dev.covey.agent.instance.DiskQuotaEnforcer;
+import dev.covey.agent.instance.ExitInspector;
+import dev.covey.agent.instance.HostShutdown;
+import dev.covey.agent.instance.InstanceEngine;
+import dev.covey.agent.instance.InstanceLoadSampler;
+import dev.covey.agent.instance.InstanceMarks;
+import dev.covey.agent.instance.InstanceOperations;
+import dev.covey.agent.instance.InstanceReconciler;
+import dev.covey.agent.instance.InstanceTasks;
+import dev.covey.agent.instance.MachineConsoles;
+import dev.covey.agent.instance.NodeTask;
+import dev.covey.agent.instance.RestartRequests;
+import dev.covey.agent.instance.UnassignedGrace;
+import dev.covey.agent.instance.docker.ContainerMigration;
+import dev.covey.agent.instance.docker.DockerClientWarmup;
+import dev.covey.agent.instance.qemu.MachineMigration;
+import dev.covey.agent.instance.qemu.MachineOperations;
+import dev.covey.agent.migration.MigrationEngine;
+import dev.covey.agent.migration.MigrationReceiver;
+import dev.covey.agent.migration.MigrationSender;
+import dev.covey.agent.network.HostPrograms;
+import dev.covey.agent.network.HostsFiles;
+import dev.covey.agent.report.StatusReporter;
+import dev.covey.agent.session.MasterAddressBook;
+import dev.covey.agent.time.ClusterTimeEstimate;
+import dev.covey.agent.transfer.TransferClient;
+import dev.covey.agent.transfer.TransferServer;
+import dev.covey.agent.volume.PoolMonitor;
+import dev.covey.agent.volume.RootDiskExporter;
+import dev.covey.agent.volume.VolumeReconciler;
+import dev.covey.agent.volume.VolumeReplicator;
+import dev.covey.agent.volume.VolumeTasks;
+import dev.covey.agent.watchdog.SingletonLeases;
+import dev.covey.model.NodePorts;
+import dev.covey.pki.tls.ExpectedPeer;
+import dev.covey.pki.tls.MemberPolicy;
+import dev.covey.pki.tls.MemberTrustManager;
+import dev.covey.pki.tls.ReloadingKeyManager;
+import dev.covey.pki.tls.TlsContexts;
+import dev.covey.pki.tls.TrustEvents;
+import dev.covey.runtime.task.StepLoop;
+import dev.covey.wire.v1.Capacity;
+import dev.covey.wire.v1.InstanceItem;
+import dev.covey.wire.v1.InstanceLoad;
+import dev.covey.wire.v1.NodeRequest;
+import dev.covey.wire.v1.TransferRequest;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+
+/**
+ * Wires up the part of an agent that runs instances: both engines, their volumes, migrations and replication. Closing
+ * it stops none of the instances.
+ */
+final class GuestComponent implements AutoCloseable {
+
+    private final NodeContext context;
+    private final DesiredState desired;
+    private final StatusReporter report;
+    private final CloseStack stack = new CloseStack();
+    private final List<StepLoop> reconcilers = new CopyOnWriteArrayList<>();
+    private final RestartRequests restarts = new RestartRequests();
+    private final GuestEngines engines;
+    private final InstanceMarks marks;
+    private final ExitInspector exits;
+    private final InstanceLoadSampler sampler;
+    private final TransferClient transfers;
+    private final VolumeReplicator replicator;
+
+    GuestComponent(NodeContext context, DesiredState desired, StatusReporter report, ClusterTimeEstimate time) {
+        this.context = context;
+        this.desired = desired;
+        this.report = report;
+        engines = stack.add(
+                GuestEngines.of(context.directory(), context.node(), context.clock(), context.ids(), context.tasks()));
+        exits = new ExitInspector(new OomKillLog(context.clock()), time::millis);
+        marks = new InstanceMarks(memory("instance-marks"));
+        sampler = new InstanceLoadSampler(new ControlGroups(Path.of("/sys/fs/cgroup")), context.clock());
+        transfers = new TransferClient(node -> tls(ExpectedPeer.node(node)), context.clock());
+        replicator = new VolumeReplicator(desired, engines.volumes(), transfers, time::millis, context.tasks());
+    }
+
+    HostsFiles names() {
+        return engines.names();
+    }
+
+    List<InstanceLoad> loads() {
+        return sampler.read();
+    }
+
+    /** Returns the tasks for the masters' requests about instances and volumes. */
+    Map<NodeRequest.TaskCase, NodeTask> tasks() {
+        InstanceOperations containers = engines.docker().operations(context.tasks());
+        HostPrograms programs = new HostPrograms(System.getenv().getOrDefault("PATH", ""));
+        Path archives = context.directory().guests().resolve("archives");
+        InstanceOperations machines = new MachineOperations(
+                engines.qemu(), new RootDiskExporter(desired, engines.volumes(), programs, archives.resolve("work")));
+        Map<NodeRequest.TaskCase, NodeTask> all = new EnumMap<>(NodeRequest.TaskCase.class);
+        all.putAll(new InstanceTasks(
+                        id -> engines.qemu().has(id) ? machines : containers,
+                        restarts,
+                        context.directory().agent().resolve("images"))
+                .all());
+        all.putAll(new ArchiveTasks(
+                        desired,
+                        engines.volumes(),
+                        engines.docker(),
+                        archives,
+                        programs,
+                        context.tasks(),
+                        context.clock())
+                .all());
+        all.putAll(new VolumeTasks(desired, engines.volumes(), replicator).all());
+        all.put(NodeRequest.TaskCase.OPEN_CONSOLE, new MachineConsoles(engines.qemu()::connect, context.tasks()));
+        all.put(
+                NodeRequest.TaskCase.MIGRATION,
+                new MigrationSender(
+                        desired,
+                        this::migrationEngine,
+                        marks,
+                        engines.volumes(),
+                        transfers,
+                        context.tasks(),
+                        this::wake));
+        return all;
+    }
+
+    /**
+     * Starts reconciling.
+     *
+     * @param machine what the machine offers apart from its engines
+     * @param connected whether a master acknowledges this node's heartbeats
+     */
+    void start(Capacity machine, SingletonLeases leases, BooleanSupplier connected) {
+        if (System.getenv("COVEY_TRAIN") != null) {
+            Path socket = context.directory().ready().resolveSibling("rehearsal.sock");
+            context.tasks()
+                    .execute(() -> DockerClientWarmup.run(
+                            socket, engines.names(), engines.storage(), context.tasks(), context.clock()));
+        }
+        context.tasks().executeHeavy(exits.oomKills()::follow);
+        engines.storage().mounts().recover();
+        DiskQuotaEnforcer disks = new DiskQuotaEnforcer(desired, engines.docker());
+        BootSequence boot = new BootSequence();
+        for (InstanceEngine engine : List.of(engines.docker(), engines.qemu())) {
+            boolean containers = engine.workload() == InstanceEngine.Workload.CONTAINERS;
+            var dependencies = new InstanceReconciler.Dependencies(
+                    engine,
+                    context.images()
+                            .fetcher(containers ? NodeImageStore.User.CONTAINERS : NodeImageStore.User.MACHINES),
+                    () -> capacity(machine, leases),
+                    connected,
+                    restarts,
+                    leases,
+                    sampler,
+                    disks,
+                    exits,
+                    marks,
+                    boot,
+                    context.tasks()::executeHeavy);
+            String name = containers ? "instances" : "machines";
+            reconcilers.add(loop(name, new InstanceReconciler(desired, dependencies, report, memory(name))));
+        }
+        VolumeReconciler volumes = new VolumeReconciler(
+                desired,
+                engines.volumes(),
+                replicator,
+                context.images().fetcher(NodeImageStore.User.VOLUMES),
+                report,
+                new AssignmentHistory(memory("volumes")),
+                new UnassignedGrace(connected),
+                context.tasks()::executeHeavy);
+        volumes.onChange(this::wake);
+        reconcilers.add(loop("volumes", volumes));
+        reconcilers.add(loop("transfers", stack.add(transferServer())));
+        desired.onChange(this::wake);
+        restarts.onRequested(this::wake);
+        context.images().onSettled(this::wake);
+        reconcilers.forEach(StepLoop::start);
+        Stream.of(
+                        loop("gauge", sampler),
+                        loop("disks", disks),
+                        loop("pools", new PoolMonitor(desired, engines.volumes(), report)),
+                        loop("instance-logs", engines.logs()))
+                .forEach(StepLoop::start);
+    }
+
+    /** Stops reconciling and shuts the virtual machines down, because this machine does. */
+    void shutDownMachines() {
+        reconcilers.forEach(StepLoop::stop);
+        reconcilers.forEach(StepLoop::close);
+        new HostShutdown(desired, engines.qemu(), marks, context.tasks(), context.clock()).run();
+    }
+
+    /** Has all reconcilers take a step soon. */
+    void wake() {
+        reconcilers.forEach(StepLoop::wake);
+    }
+
+    private Capacity capacity(Capacity machine, SingletonLeases leases) {
+        Capacity.Builder all = machine.toBuilder()
+                .setContainers(engines.docker().isAvailable())
+                .setWatchdog(leases.watchdog().isAvailable());
+        engines.qemu().capacity().ifPresent(all::setMachines);
+        return all.build();
+    }
+
+    private MigrationEngine migrationEngine(InstanceItem instance) {
+        return instance.hasMachine()
+                ? new MachineMigration(engines.qemu(), context.images().fetcher(NodeImageStore.User.MACHINES))
+                : new ContainerMigration(
+                        engines.docker(), engines.volumes(), engines.storage().directory(), context.clock());
+    }
+
+    private TransferServer transferServer() {
+        MigrationReceiver migrations = new MigrationReceiver(
+                desired, this::migrationEngine, marks, engines.volumes(), context.clock(), this::wake);
+        return new TransferServer(
+                new InetSocketAddress(
+                        context.node().listen(),
+                        NodePorts.transfers(context.node().ports())),
+                () -> tls(ExpectedPeer.any()),
+                () -> !desired.withPrefixes(InstanceReconciler.HELD_PREFIX, VolumeReconciler.REPLICA_PREFIX)
+                        .items()
+                        .isEmpty(),
+                (node, request, channel) -> {
+                    if (request.getPurpose() == TransferRequest.Purpose.REPLICA) {
+                        replicator.receive(node, request, channel);
+                        wake();
+                    } else {
+                        migrations.serve(node, request, channel);
+                    }
+                },
+                report,
+                context.tasks());
+    }
+
+    /** A worker has no list of members. Its assignments name the one node that it may talk to. */
+    private SSLContext tls(ExpectedPeer peer) {
+        return TlsContexts.context(
+                new ReloadingKeyManager(context.store().member()),
+                new MemberTrustManager(
+                        context.store()::authorities,
+                        _ -> MemberPolicy.allowed(),
+                        peer,
+                        TrustEvents.none(),
+                        context.clock()));
+    }
+
+    private MasterAddressBook.TextStorage memory(String name) {
+        return MasterAddressBook.TextStorage.file(context.directory().agent().resolve(name));
+    }
+
+    private StepLoop loop(String name, StepLoop.Step step) {
+        return stack.add(new StepLoop(name, step, context.clock()));
+    }
+
+    @Override
+    public void close() {
+        stack.close();
+    }
+}

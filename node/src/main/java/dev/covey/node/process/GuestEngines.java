@@ -1,0 +1,50 @@
+package dev.covey.node.process;
+
+import dev.covey.agent.instance.LogArchive;
+import dev.covey.agent.instance.docker.DockerEngine;
+import dev.covey.agent.instance.qemu.MachineSnapshots;
+import dev.covey.agent.instance.qemu.QemuEngine;
+import dev.covey.agent.instance.qemu.QemuHost;
+import dev.covey.agent.network.HostPrograms;
+import dev.covey.agent.network.HostsFiles;
+import dev.covey.agent.volume.VolumeMounts;
+import dev.covey.agent.volume.VolumeStore;
+import dev.covey.node.directory.DataDirectory;
+import dev.covey.node.directory.NodeFile;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.task.TaskRunner;
+import dev.covey.runtime.time.Clock;
+import java.io.IOException;
+
+/** Creates the engines and the storage of a worker's instances. Nothing runs until they are used. */
+record GuestEngines(
+        HostsFiles names,
+        LogArchive logs,
+        VolumeStore volumes,
+        DockerEngine.Storage storage,
+        DockerEngine docker,
+        QemuEngine qemu)
+        implements AutoCloseable {
+
+    static GuestEngines of(DataDirectory directory, NodeFile node, Clock clock, IdGenerator ids, TaskRunner tasks) {
+        String id = node.nodeId();
+        HostPrograms programs = new HostPrograms(System.getenv().getOrDefault("PATH", ""));
+        HostsFiles names = new HostsFiles(id, directory.agent().resolve("names"));
+        LogArchive logs = new LogArchive(directory.agent().resolve("instance-logs"), clock);
+        VolumeStore volumes = new VolumeStore(id, directory.guests().resolve("volumes"), programs, ids);
+        var storage = new DockerEngine.Storage(
+                directory.guests().resolve("containers"), volumes, new VolumeMounts(volumes, programs, tasks));
+        DockerEngine docker = new DockerEngine(
+                id, directory.ready().resolveSibling("podman.sock"), names, logs, storage, System.getenv(), clock);
+        QemuEngine qemu =
+                new QemuEngine(new QemuHost(id, directory.guests(), programs, volumes, names, logs, tasks, clock));
+        volumes.register(new MachineSnapshots(qemu));
+        volumes.register(storage.mounts());
+        return new GuestEngines(names, logs, volumes, storage, docker, qemu);
+    }
+
+    @Override
+    public void close() throws IOException {
+        docker.close();
+    }
+}

@@ -1,0 +1,60 @@
+package dev.covey.node.process;
+
+import dev.covey.node.directory.NodeFile;
+import dev.covey.master.platform.version.FeatureLevel;
+import dev.covey.model.AccessRole;
+import dev.covey.model.AdminSpec;
+import dev.covey.model.AuditSpec;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.OwnClusterSpec;
+import dev.covey.model.ResourceMeta;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.resource.TimeOrderedIds;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.StoreTransaction;
+import dev.covey.runtime.store.StoreView;
+import java.time.Instant;
+import java.util.Optional;
+
+/** The first rows of a new cluster: itself, its first node, its first administrator. */
+final class InitialRows {
+
+    private static final int DEFAULT_COEFFICIENT_MILLI = 1000;
+
+    private InitialRows() {}
+
+    /** Returns the transaction that initializes the store, or empty if it is initialized. */
+    static Optional<StoreTransaction> of(
+            StoreView view, NodeFile node, String keyPin, String passwordHash, Instant now, IdGenerator ids) {
+        if (view.get(new Key(Kind.CLUSTER, node.clusterId()).specRow()).isPresent()) {
+            return Optional.empty();
+        }
+        TransactionBuilder builder = new TransactionBuilder(view);
+        builder.create(
+                ResourceMeta.first(node.clusterId(), node.clusterName(), now),
+                OwnClusterSpec.initial(node.clusterName()));
+        builder.create(ResourceMeta.first(node.nodeId(), node.name(), now), first(node, keyPin));
+        builder.create(
+                ResourceMeta.first(ids.id(), "admin", now), new AdminSpec(AccessRole.ADMIN, passwordHash, false));
+        builder.put(FeatureLevel.latest().row());
+        builder.audit(
+                TimeOrderedIds.id(now, ids),
+                now,
+                new AuditSpec("root@" + node.name(), "cluster.create", "", node.clusterName()));
+        return Optional.of(StoreTransaction.of(builder.conditions(), builder.changes(), "genesis", "new cluster"));
+    }
+
+    private static NodeSpec first(NodeFile node, String keyPin) {
+        return new NodeSpec(
+                node.roles(),
+                node.zone(),
+                node.links(),
+                node.publicAddress(),
+                node.ports(),
+                keyPin,
+                NodeSpec.Availability.ACTIVE,
+                DEFAULT_COEFFICIENT_MILLI);
+    }
+}

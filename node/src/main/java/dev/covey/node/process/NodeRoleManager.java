@@ -1,0 +1,223 @@
+package dev.covey.node.process;
+
+import dev.covey.node.directory.NodeFile;
+import dev.covey.node.preflight.PreflightChecks;
+import dev.covey.model.NodeRole;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.runtime.task.TaskRunner;
+import dev.covey.store.EtcdStore;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Starts and stops this node's master component as its role changes. Becomes one, or a mere worker, while the agent's
+ * work goes on. A witness is and stays a member without being a master. {@link #onRoleAssigned},
+ * {@link #shouldBeMaster} and what ends the database may come from any thread; all else is for one.
+ */
+final class NodeRoleManager implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NodeRoleManager.class);
+
+    /** The delay between attempts to become a master. */
+    private static final Duration AGAIN = Duration.ofSeconds(10);
+
+    /** The role that the active master last assigned. */
+    private enum AssignedRole {
+        UNKNOWN,
+        MASTER,
+        MEMBER_STILL,
+        WORKER
+    }
+
+    private final MasterLinks links;
+    private final Path home;
+    private final Consumer<Problem> end;
+
+    private volatile AssignedRole role = AssignedRole.UNKNOWN;
+    private volatile Consumer<List<String>> warningListener = _ -> {};
+    private NodeContext context;
+    private Optional<AgentComponent> agent = Optional.empty();
+    private Optional<String> damage = Optional.empty();
+    private volatile Optional<MemberComponent> part = Optional.empty();
+    private Optional<WorkerHttpsPort> workerPort = Optional.empty();
+    private Optional<TaskRunner> tasks = Optional.empty();
+
+    private long notBefore;
+
+    /**
+     * Starts the master or witness components if this node has that role.
+     *
+     * @param end receives the error that forces the node to stop
+     */
+    NodeRoleManager(NodeContext context, MasterLinks links, Path home, Consumer<Problem> end) {
+        this.context = context;
+        this.links = links;
+        this.home = home;
+        this.end = end;
+        this.notBefore = context.clock().nanos();
+
+        if (context.node().mayVote()) {
+            start();
+        } else {
+            eraseMasterData();
+        }
+    }
+
+    /** Attaches the running agent and, except on masters, starts the health endpoints. */
+    void attachAgent(AgentComponent running) {
+        agent = Optional.of(running);
+        if (!context.node().master()) {
+            openWorkerPort();
+        }
+    }
+
+    /** Sets the listener for warnings, such as why this node cannot become a master. */
+    void onWarnings(Consumer<List<String>> told) {
+        warningListener = told;
+    }
+
+    /** Records the role that the active master assigned to this node. */
+    void onRoleAssigned(boolean master, boolean member) {
+        AssignedRole other = member ? AssignedRole.MEMBER_STILL : AssignedRole.WORKER;
+        role = master ? AssignedRole.MASTER : other;
+    }
+
+    /** Returns true if this node should be a master. */
+    boolean shouldBeMaster() {
+        return role == AssignedRole.MASTER;
+    }
+
+    /** Applies the assigned role. Blocks while the master components start or stop. */
+    void reconcile() {
+        reportDamage();
+        if (part.isEmpty()) {
+            // A master or witness already has a database, which must never be overwritten.
+            boolean becomes = shouldBeMaster() && !context.node().mayVote();
+            if (becomes && context.store().holdsMasterKeys() && isDue()) {
+                promote();
+            }
+        } else if (role == AssignedRole.WORKER && context.node().master()) {
+            demote();
+        }
+    }
+
+    /** The others replace a damaged copy by themselves, but operators must hear of a failing disk. */
+    private void reportDamage() {
+        Optional<String> now = store().flatMap(EtcdStore::damage);
+        if (!now.equals(damage)) {
+            damage = now;
+            warningListener.accept(now.map(why -> "Its copy of the database is unusable: " + why).stream()
+                    .toList());
+        }
+    }
+
+    private boolean isDue() {
+        return context.clock().nanos() - notBefore >= 0;
+    }
+
+    private void promote() {
+        LOG.info("this node becomes a master");
+        Set<NodeRole> roles = new HashSet<>(context.node().roles());
+        roles.add(NodeRole.MASTER);
+        NodeFile before = context.node();
+        closeProbes();
+        try {
+            List<String> faults = PreflightChecks.freeSpace(context.directory().root());
+            if (!faults.isEmpty()) {
+                throw new ProblemException(new Problem.Conflict("preflight_failed", String.join(" ", faults)));
+            }
+            // Data left from an earlier period as a master must not vote.
+            context.directory().eraseMaster();
+            WorkerHttpsPort.deleteCopies(context);
+            become(before.with(roles));
+            start();
+            warningListener.accept(List.of());
+        } catch (ProblemException e) {
+            LOG.error("this node cannot become a master: {}", e.problem().message());
+            warningListener.accept(List.of("It cannot become a master. " + e.problem().message()));
+            notBefore = context.clock().nanos() + AGAIN.toNanos();
+            become(before);
+            openWorkerPort();
+        }
+    }
+
+    private void demote() {
+        LOG.info("this node is no longer a master");
+        store().ifPresent(store -> WorkerCertificates.inherit(context, store.view()));
+        stop();
+        Set<NodeRole> roles = new HashSet<>(context.node().roles());
+        roles.remove(NodeRole.MASTER);
+        roles.add(NodeRole.WORKER);
+        become(context.node().with(roles));
+        eraseMasterData();
+        openWorkerPort();
+    }
+
+    private void openWorkerPort() {
+        workerPort = agent.map(running -> new WorkerHttpsPort(context, links, running));
+    }
+
+    /** Erases the database and keys that only masters may hold. */
+    private void eraseMasterData() {
+        context.directory().eraseMaster();
+        context.store().forgetMasterKeys();
+    }
+
+    /** Persists the role first, so that the node restarts in it after a crash. */
+    private void become(NodeFile node) {
+        context.directory().write(node);
+        context = context.with(node, context.tasks());
+    }
+
+    private void start() {
+
+        TaskRunner own = new TaskRunner("master");
+        try {
+            MemberComponent started = member(context.with(context.node(), own));
+            CompletionStage<Void> _ = started.store().ended().thenAccept(end);
+            EpochWatch.start(context.with(context.node(), own), started.store(), end);
+            part = Optional.of(started);
+            tasks = Optional.of(own);
+        } catch (RuntimeException e) {
+            own.close();
+            throw e;
+        }
+    }
+
+    private MemberComponent member(NodeContext of) {
+        return of.node().witness() ? new StoreComponent(of, links) : MasterComponent.start(of, links, home);
+    }
+
+    private void stop() {
+        part.ifPresent(MemberComponent::close);
+        tasks.ifPresent(TaskRunner::close);
+        part = Optional.empty();
+        tasks = Optional.empty();
+    }
+
+    /** The database, if this node holds it. */
+    Optional<EtcdStore> store() {
+        return part.map(MemberComponent::store);
+    }
+
+    /** Stops the health endpoints. */
+    void closeProbes() {
+        workerPort.ifPresent(WorkerHttpsPort::close);
+        workerPort = Optional.empty();
+    }
+
+    @Override
+    public void close() {
+        closeProbes();
+        stop();
+    }
+}

@@ -1,0 +1,5 @@
+/** The program's version, location and logging setup. */
+@NullMarked
+package dev.covey.node.program;
+
+import org.jspecify.annotations.NullMarked;

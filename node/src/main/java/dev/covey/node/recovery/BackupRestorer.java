@@ -1,0 +1,160 @@
+package dev.covey.node.recovery;
+
+import dev.covey.node.bootstrap.NodePlan;
+import dev.covey.node.directory.DataDirectory;
+import dev.covey.node.directory.DirectoryLock;
+import dev.covey.node.directory.NodeFile;
+import dev.covey.node.program.InstallDirectory;
+import dev.covey.runtime.keyspace.KeySpace;
+import dev.covey.master.backups.BackupArchive;
+import dev.covey.master.membership.RecoveryRecord;
+import dev.covey.master.recovery.NewEpoch;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.OperationStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.pki.ca.CertificateTemplate;
+import dev.covey.pki.identity.IdentityDirectory;
+import dev.covey.pki.identity.MasterKeyFiles;
+import dev.covey.pki.identity.NodeIdentity;
+import dev.covey.pki.x509.P256Key;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.KeySpaceView;
+import dev.covey.runtime.store.PreparedTransaction;
+import dev.covey.runtime.store.StoreIncarnation;
+import dev.covey.store.OfflineStore;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Restores a backup into an empty data directory as a single-master cluster. This machine takes the id of the master
+ * that wrote the backup, so workers recognize it. It gets a new key, which locks out the old machine.
+ *
+ * @param clock this machine's clock
+ */
+public record BackupRestorer(DataDirectory directory, InstantSource clock, IdGenerator ids) {
+
+    /** Restores the backup; undoes its work on failure. A deleted cluster's directory is reused. */
+    public NodeFile restore(BackupArchive archive, NodePlan plan) {
+        boolean retired = directory.isRetired();
+        if (!retired) {
+            directory.checkEmpty();
+        }
+        DirectoryLock lock = directory.beginCreation();
+        try (lock) {
+            Resource<NodeSpec, NodeStatus> old = resources(archive.state())
+                    .require(Type.NODE, archive.origin().node());
+            NodeFile node = node(archive, old, plan);
+            P256Key key = identity(archive, node);
+            KeySpace state = state(archive, node, key.pin());
+            new OfflineStore(InstallDirectory.etcd(), node.nodeId()).create(directory.store(), state, ids);
+            directory.write(node);
+            return node;
+        } catch (RuntimeException e) {
+            if (retired) {
+                directory.eraseMaster();
+            } else {
+                directory.erase();
+            }
+            throw e;
+        }
+    }
+
+    /** Returns the public address of the master that wrote the backup. */
+    public static String formerAddress(BackupArchive archive) {
+        return resources(archive.state())
+                .require(Type.NODE, archive.origin().node())
+                .spec()
+                .publicAddress();
+    }
+
+    private static Resources resources(KeySpace state) {
+        return new Resources(new KeySpaceView(state));
+    }
+
+    /** Combines the old node's identity with this machine's addresses. */
+    private static NodeFile node(BackupArchive archive, Resource<NodeSpec, NodeStatus> old, NodePlan plan) {
+        String cluster = resources(archive.state()).list(Type.OWN_CLUSTER).stream()
+                .findFirst()
+                .orElseThrow()
+                .name();
+        return new NodeFile(
+                archive.origin().cluster(),
+                cluster,
+                old.id(),
+                old.name(),
+                old.spec().roles(),
+                old.spec().zone(),
+                plan.links(),
+                plan.publicAddress(),
+                plan.ports(),
+                plan.listen(),
+                plan.certificate().map(file -> file.toAbsolutePath().toString()),
+                plan.certificateKey().map(file -> file.toAbsolutePath().toString()),
+                false);
+    }
+
+    private P256Key identity(BackupArchive archive, NodeFile node) {
+        IdentityDirectory identities = new IdentityDirectory(directory.pki());
+        P256Key key = identities.key();
+        var order = CertificateTemplate.node(node.clusterId(), node.nodeId(), key.publicKey(), Set.of(), Set.of());
+        var chain = archive.keys().authority().issue(order, clock.instant(), ids::secret);
+        identities.store(new NodeIdentity(key, chain, archive.authorities()));
+        new MasterKeyFiles(directory.pki()).store(archive.keys(), key);
+        return key;
+    }
+
+    private KeySpace state(BackupArchive archive, NodeFile node, String keyPin) {
+        RecoveryRecord recovery = recovery(archive, node);
+        String source = "the backup of %s on '%s'"
+                .formatted(archive.origin().savedAt().truncatedTo(ChronoUnit.SECONDS), node.name());
+        NewEpoch epoch = new NewEpoch(recovery, "backup.restore", "backup_restored", source, ids);
+        KeySpace first = epoch.after(archive.state());
+        Resources current = resources(first);
+        Resource<NodeSpec, NodeStatus> old = current.require(Type.NODE, node.nodeId());
+        NodeSpec was = old.spec();
+        NodeSpec spec = new NodeSpec(
+                was.roles(),
+                was.zone(),
+                node.links(),
+                node.publicAddress(),
+                node.ports(),
+                keyPin,
+                was.availability(),
+                was.coefficientMilli());
+        TransactionBuilder builder = new TransactionBuilder(current.view()).update(old, spec);
+        underWay(current).forEach(builder::delete);
+        return first.apply(PreparedTransaction.writes(builder.changes()));
+    }
+
+    /** Returns the unfinished operations, including the backup itself; their outcome is unknown. */
+    private static List<? extends Resource<?, ?>> underWay(Resources resources) {
+        return resources.list(Type.OPERATION).stream()
+                .filter(o -> o.status()
+                        .map(OperationStatus::state)
+                        .filter(s -> s.ended())
+                        .isEmpty())
+                .toList();
+    }
+
+    private RecoveryRecord recovery(BackupArchive archive, NodeFile node) {
+        Resources resources = resources(archive.state());
+        KeySpaceView view = new KeySpaceView(archive.state());
+
+        return new RecoveryRecord(
+                StoreIncarnation.choose(archive.state(), clock.instant(), ids),
+                clock.instant(),
+                "root@" + node.name(),
+                node.nodeId(),
+                node.name(),
+                RecoveryPeer.of(resources, node.nodeId()).stream()
+                        .map(lost -> new RecoveryRecord.Lost(lost.id(), lost.name()))
+                        .toList(),
+                new RecoveryRecord.LogPosition(view.revision(), view.revision()));
+    }
+}

@@ -1,0 +1,102 @@
+package dev.covey.node.recovery;
+
+import dev.covey.master.backups.ArchiveName;
+import dev.covey.master.backups.BackupLister;
+import dev.covey.master.backups.BackupTarget;
+import dev.covey.master.backups.BackupTargetResolver;
+import dev.covey.master.backups.S3Credentials;
+import dev.covey.model.BackupSchedule;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.Optional;
+
+/**
+ * A local backup file to restore from. A download from a bucket stays encrypted and is deleted on close.
+ *
+ * @param name the display name
+ * @param fetched whether the file is a temporary download
+ */
+public record FetchedBackup(Path file, String name, boolean fetched) implements AutoCloseable {
+
+    /**
+     * Locates or downloads a backup.
+     *
+     * @param from a file, or a directory or bucket whose newest backup is used
+     * @param near the data directory, which may not exist yet; downloads are stored beside it
+     */
+    public static FetchedBackup of(String from, Optional<S3Credentials> access, Path near, InstantSource clock) {
+        try {
+            if (from.startsWith(BackupSchedule.BUCKET)) {
+                return download(from, access, near, new BackupTargetResolver(clock));
+            }
+            Path path = Path.of(from).toAbsolutePath();
+            if (!Files.exists(path)) {
+                throw failed(from, "there is none");
+            }
+            if (!Files.isDirectory(path)) {
+                return new FetchedBackup(path, from, false);
+            }
+            String name = newest(new BackupTargetResolver(clock).at(path.toString(), access), from);
+            return new FetchedBackup(path.resolve(name), name, false);
+        } catch (IOException e) {
+            throw failed(from, String.valueOf(e.getMessage()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw failed(from, "it was interrupted");
+        }
+    }
+
+    private static FetchedBackup download(
+            String from, Optional<S3Credentials> access, Path near, BackupTargetResolver resolver)
+            throws IOException, InterruptedException {
+        int slash = from.lastIndexOf('/');
+        String last = from.substring(slash + 1);
+        boolean one = ArchiveName.parse(last).isPresent();
+        BackupTarget target = resolver.at(one ? from.substring(0, slash) : from, access);
+        String name = one ? last : newest(target, from);
+        Path file = Files.createTempFile(existingAncestor(near), ".covey-", ".backup");
+        try {
+            target.get(name, file);
+            return new FetchedBackup(file, name, true);
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            Files.deleteIfExists(file);
+            throw e;
+        }
+    }
+
+    /** Returns the closest existing ancestor directory. */
+    private static Path existingAncestor(Path near) {
+        Path above = near.toAbsolutePath().getParent();
+        while (above != null && !Files.isDirectory(above)) {
+            above = above.getParent();
+        }
+        return above == null ? Path.of("/") : above;
+    }
+
+    private static String newest(BackupTarget target, String from) throws IOException, InterruptedException {
+        return BackupLister.in(target).stream()
+                .findFirst()
+                .map(file -> file.name().toString())
+                .orElseThrow(() -> failed(from, "there is none"));
+    }
+
+    private static ProblemException failed(String from, String why) {
+        return new ProblemException(
+                new Problem.Failed("backup_unread", "Cannot get a backup from %s: %s.".formatted(from, why)));
+    }
+
+    @Override
+    public void close() {
+        try {
+            if (fetched) {
+                Files.deleteIfExists(file);
+            }
+        } catch (IOException e) {
+            // A leftover encrypted file is harmless.
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package dev.covey.node.recovery;
+
+import dev.covey.agent.host.LocalAddresses;
+import dev.covey.node.contact.EpochClient.MasterAddress;
+import dev.covey.master.membership.DeleteNode;
+import dev.covey.model.HostPort;
+import dev.covey.model.NodeLink;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.model.json.Json;
+import dev.covey.runtime.resource.Resources;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Another database member, as seen by the master that plans a recovery.
+ *
+ * @param endpoints where its API may be, best first
+ * @param inbounds how many inbounds go with it
+ */
+record RecoveryPeer(String id, String name, List<HostPort> endpoints, int inbounds) {
+
+    RecoveryPeer {
+        endpoints = List.copyOf(endpoints);
+    }
+
+    MasterAddress whom() {
+        return new MasterAddress(id, endpoints);
+    }
+
+    /** Returns the other masters and witnesses from the database. */
+    static List<RecoveryPeer> of(Resources resources, String self) {
+        return resources.list(Type.NODE).stream()
+                .filter(node -> !node.id().equals(self) && isMember(node))
+                .map(node -> new RecoveryPeer(
+                        node.id(),
+                        node.name(),
+                        endpoints(node.spec().links(), node.spec().ports().https()),
+                        DeleteNode.inbounds(resources, node.id()).size()))
+                .toList();
+    }
+
+    private static boolean isMember(Resource<NodeSpec, NodeStatus> node) {
+        return node.spec().mayVote();
+    }
+
+    /** Returns the other masters and witnesses from API responses. */
+    static List<RecoveryPeer> of(JsonNode nodes, JsonNode inbounds, String self) {
+        Map<String, Integer> counts = new HashMap<>();
+        inbounds.path("items").forEach(each -> counts.merge(each.path("node").asString(""), 1, Integer::sum));
+        return nodes.path("items")
+                .valueStream()
+                .filter(node -> !node.path("id").asString("").equals(self) && isMember(node))
+                .map(node -> new RecoveryPeer(
+                        node.path("id").asString(""),
+                        node.path("name").asString(""),
+                        endpoints(
+                                links(node.path("links")),
+                                node.at("/ports/https").asInt(0)),
+                        counts.getOrDefault(node.path("id").asString(""), 0)))
+                .toList();
+    }
+
+    private static boolean isMember(JsonNode node) {
+        return node.path("roles")
+                .valueStream()
+                .map(role -> role.asString(""))
+                .anyMatch(role -> role.equals("master") || role.equals("witness"));
+    }
+
+    private static List<NodeLink> links(JsonNode links) {
+        return links.valueStream().map(link -> Json.read(link, NodeLink.class)).toList();
+    }
+
+    private static List<HostPort> endpoints(List<NodeLink> links, int port) {
+        return links.stream()
+                .sorted(NodeLink.BEST_FIRST)
+                .flatMap(link -> link.hostsFrom(LocalAddresses.list()).stream())
+                .map(host -> new HostPort(host, port))
+                .distinct()
+                .toList();
+    }
+}

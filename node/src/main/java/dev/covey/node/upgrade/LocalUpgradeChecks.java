@@ -1,0 +1,74 @@
+package dev.covey.node.upgrade;
+
+import dev.covey.node.contact.KnownMasters;
+import dev.covey.node.directory.NodeFile;
+import dev.covey.master.membership.VersionSkewPolicy;
+import dev.covey.master.platform.version.FeatureLevel;
+import dev.covey.master.platform.version.ReleaseVersion;
+import dev.covey.master.upgrade.UpgradeEndpoints;
+import dev.covey.model.ProblemException;
+import dev.covey.model.json.Json;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** Asks the masters, of this version or the one before, whether one node may change its version now. Blocks. */
+record LocalUpgradeChecks(KnownMasters masters, NodeFile self) {
+    /** Throws if the feature level rules the version out. Unreachable masters are ignored. */
+    void requireFeatureLevel(ReleaseVersion target) {
+        for (JsonNode state : answers(UpgradeEndpoints.PATH).toList()) {
+            ReleaseVersion.parse(state.path("minVersion").asString(""))
+                    .flatMap(min ->
+                            new FeatureLevel(state.path("featureLevel").asInt(), min, "").refusal(target.toString()))
+                    .ifPresent(problem -> {
+                        throw new ProblemException(problem);
+                    });
+        }
+    }
+
+    /** Throws unless the cluster can spare this node and can run beside the version. */
+    void requireHealthyCluster(ReleaseVersion target) {
+        JsonNode status = answers("/v1/status?waitMillis=3000")
+                .filter(answer -> answer.path("active").asBoolean(false))
+                .findFirst()
+                .orElseThrow(() -> refused("No active master answers"));
+        if (answers(UpgradeEndpoints.PATH).anyMatch(state -> state.has("operation"))) {
+            throw refused("A cluster-wide upgrade is running");
+        }
+        for (JsonNode node : status.at("/nodes/items")) {
+            String version = node.at("/status/version").asString("");
+            if (VersionSkewPolicy.apart(version, target.toString())) {
+                throw refused("Version %s is not within one minor release of %s".formatted(target, version));
+            }
+        }
+        for (JsonNode member : status.at("/masters/items")) {
+            boolean otherVoter = member.path("voter").asBoolean(false)
+                    && !member.path("node").asString("").equals(self.nodeId());
+            if (self.mayVote()
+                    && otherVoter
+                    && member.path("state").asString("").equalsIgnoreCase("unreachable")) {
+                throw refused("Master '%s' is unreachable"
+                        .formatted(member.path("name").asString("")));
+            }
+        }
+    }
+
+    private Stream<JsonNode> answers(String path) {
+        return masters.all().stream().flatMap(master -> ask(master, path).stream());
+    }
+
+    private Optional<JsonNode> ask(KnownMasters.Known master, String path) {
+        try {
+            return Optional.of(masters.send(master, "GET", path))
+                    .filter(response -> response.statusCode() == 200)
+                    .map(response -> Json.readTree(response.body()));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static ProblemException refused(String why) {
+        return UpgradePrograms.refused("%s. See 'covey status', or use --force.".formatted(why));
+    }
+}

@@ -1,0 +1,157 @@
+package dev.covey.node.upgrade;
+
+import dev.covey.node.directory.DataDirectory;
+import dev.covey.node.directory.DirectoryLock;
+import dev.covey.node.health.NodeHealth;
+import dev.covey.node.program.InstallDirectory;
+import dev.covey.node.service.SystemService;
+import dev.covey.model.ProblemException;
+import dev.covey.model.disk.DurableFiles;
+import dev.covey.runtime.task.TaskRunner;
+import dev.covey.runtime.time.Clock;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Restarts a node's service with another version, and restores the old one unless the node becomes healthy. This runs
+ * in a process of its own, from the program that started it: the rollback depends neither on the new version nor on a
+ * master.
+ */
+record VersionSwitch(DataDirectory directory, Clock clock) {
+    private static final Duration POLL = Duration.ofMillis(250);
+
+    /** How long one process must stay healthy. */
+    private static final Duration STABLE = Duration.ofSeconds(5);
+
+    /** The time to stop the service twice. */
+    private static final Duration STOP_MARGIN = Duration.ofSeconds(150);
+
+    /** Records a switch and starts the process that performs it. */
+    void start(String attempt, InstalledVersions versions, Path to, int timeoutSeconds) throws IOException {
+        SwitchRecord record = new SwitchRecord(
+                attempt,
+                versions.running().toString(),
+                to.toRealPath().toString(),
+                timeoutSeconds,
+                clock.instant().plusSeconds(timeoutSeconds).plus(STOP_MARGIN),
+                Optional.empty());
+        // A transient unit is outside the service's control group and its read-only /etc.
+        List<String> command = new ArrayList<>(
+                Files.isDirectory(Path.of("/run/systemd/system"))
+                        ? List.of("systemd-run", "--quiet", "--collect", "--description=Covey upgrade")
+                        : List.of("setsid", "--fork"));
+        command.addAll(List.of(
+                InstallDirectory.find().toRealPath().resolve("bin/covey").toString(),
+                "upgrade",
+                "switch",
+                "--data-dir",
+                directory.root().toString()));
+        Path log = directory.log().resolve("upgrade.log");
+        record.write(directory);
+        if (UpgradePrograms.builder(command)
+                        .redirectOutput(log.toFile())
+                        .start()
+                        .onExit()
+                        .join()
+                        .exitValue()
+                != 0) {
+            record.ended("It could not begin its restart. See %s.".formatted(log))
+                    .write(directory);
+        }
+    }
+
+    /** Performs the recorded switch and records its outcome. */
+    void perform() {
+        SwitchRecord record = SwitchRecord.read(directory)
+                .filter(last -> last.isRunning(clock.instant()))
+                .orElseThrow(
+                        () -> UpgradePrograms.refused("No upgrade is pending. Use 'covey upgrade local'."));
+        try (DirectoryLock _ = DirectoryLock.take(directory.upgrade().resolve("lock"))) {
+            String failure;
+            try {
+                failure = switchOrRollBack(record);
+            } catch (IOException | ProblemException e) {
+                failure = "It could not change its version: " + UpgradePrograms.reason(e);
+            }
+            record.ended(failure).write(directory);
+        }
+    }
+
+    private String switchOrRollBack(SwitchRecord record) throws IOException {
+        InstalledVersions versions = new InstalledVersions(Path.of(record.from()));
+        Path to = Path.of(record.to());
+        // A version that is not running is not worth returning to.
+        boolean rollBack = health().isPresent();
+        Optional<Path> previous = Files.exists(versions.previous())
+                ? Optional.of(versions.previous().toRealPath())
+                : Optional.empty();
+        DurableFiles.symlink(versions.previous(), versions.running());
+        Optional<String> failure = tryVersion(versions, to, Duration.ofSeconds(record.timeoutSeconds()));
+        if (failure.isEmpty()) {
+            versions.pruneExcept(to);
+            return "";
+        }
+        String why = "Covey %s %s".formatted(InstalledVersions.versionOf(to), failure.get());
+        if (rollBack) {
+            keepOutput();
+            restart(versions, versions.running());
+            DurableFiles.symlink(versions.previous(), previous.orElse(versions.running()));
+            why += ", so the node returned to " + InstalledVersions.versionOf(versions.running());
+        }
+        return "%s. See %s or 'journalctl -u covey' there.".formatted(why, directory.log());
+    }
+
+    /** Without systemd, the next start overwrites what the failed version printed. */
+    private void keepOutput() {
+        boolean _ = directory
+                .log()
+                .resolve("covey.out")
+                .toFile()
+                .renameTo(directory.log().resolve("failed-upgrade.out").toFile());
+    }
+
+    private void restart(InstalledVersions versions, Path home) throws IOException {
+        versions.activate(home);
+        SystemService.of(versions.current(), directory.root()).install();
+    }
+
+    /** Restarts the node and returns why it did not become healthy. */
+    private Optional<String> tryVersion(InstalledVersions versions, Path home, Duration timeout) {
+        try {
+            restart(versions, home);
+        } catch (IOException | ProblemException e) {
+            return Optional.of("did not start (%s)".formatted(UpgradePrograms.reason(e)));
+        }
+        long started = clock.nanos();
+        long stableSince = started;
+        Optional<String> last = Optional.empty();
+        while (clock.since(started).compareTo(timeout) < 0) {
+            Optional<String> process = healthyProcess().filter(pid -> SystemService.runs(home, pid));
+            if (process.isEmpty() || !process.equals(last)) {
+                stableSince = clock.nanos();
+            } else if (clock.since(stableSince).compareTo(STABLE) >= 0) {
+                return Optional.empty();
+            }
+            last = process;
+            TaskRunner.pause(POLL);
+        }
+        return Optional.of("was not healthy within %d s".formatted(timeout.toSeconds()));
+    }
+
+    /** Returns the node's process id if its database runs and a master confirms its heartbeats. */
+    private Optional<String> healthyProcess() {
+        // The socket is asked first: testing the lock could refuse a node that is just starting.
+        return health().filter(health ->
+                        !health.master().isEmpty() && health.database().isEmpty() && directory.isReady())
+                .flatMap(_ -> directory.holder());
+    }
+
+    private Optional<NodeHealth> health() {
+        return NodeHealth.ask(directory.healthSocket(), STABLE);
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.covey.node.process;
+
+import org.jspecify.annotations.NullMarked;

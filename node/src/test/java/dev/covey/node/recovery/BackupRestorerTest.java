@@ -1,0 +1,131 @@
+package dev.covey.node.recovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.covey.node.bootstrap.NodePlan;
+import dev.covey.node.directory.DataDirectory;
+import dev.covey.node.directory.NodeFile;
+import dev.covey.master.backups.BackupArchive;
+import dev.covey.model.Epoch;
+import dev.covey.model.NodeLink;
+import dev.covey.model.NodePorts;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.ProblemException;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.pki.identity.IdentityDirectory;
+import dev.covey.pki.identity.MasterKeyFiles;
+import dev.covey.pki.identity.MasterKeys;
+import dev.covey.pki.identity.NodeIdentity;
+import dev.covey.pki.x509.TrustBundle;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.store.KeySpaceView;
+import dev.covey.runtime.store.StoreIncarnation;
+import dev.covey.store.OfflineStore;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An empty machine takes the place of the master {@code m3}, which wrote the backup. */
+class BackupRestorerTest {
+
+    private static final IdGenerator IDS = IdGenerator.secure();
+    private static final NodePlan PLAN = new NodePlan(
+            "new-machine",
+            "",
+            List.of(new NodeLink(0, "10.0.0.9", 0)),
+            "203.0.113.9",
+            NodePorts.at(9440),
+            "0.0.0.0",
+            Optional.empty(),
+            Optional.empty());
+
+    @TempDir
+    Path disk;
+
+    private static BackupArchive archive() {
+        MasterKeys keys = MasterKeys.generate(RecoveryFixture.CLUSTER, RecoveryFixture.NOW, IDS::secret);
+        return new BackupArchive(
+                new BackupArchive.Origin(RecoveryFixture.CLUSTER, "m3", RecoveryFixture.NOW, "0.1.0"),
+                TrustBundle.of(keys.authority().certificate()),
+                keys,
+                RecoveryFixture.state());
+    }
+
+    private BackupRestorer into(DataDirectory directory) {
+        return new BackupRestorer(directory, InstantSource.fixed(RecoveryFixture.NOW), IDS);
+    }
+
+    @Test
+    void theRestoredNodeIsTheOldMasterWithANewKeyAndAddress() {
+        DataDirectory directory = new DataDirectory(disk.resolve("data"));
+        BackupArchive archive = archive();
+        NodeFile node = into(directory).restore(archive, PLAN);
+        assertThat(node.nodeId()).isEqualTo("m3");
+        assertThat(directory.node()).hasValue(node);
+        OfflineStore.Contents survivor = RecoveryFixture.offline().read(directory.store());
+        assertThat(survivor.voters()).containsExactly("m3");
+        NodeIdentity identity = new IdentityDirectory(directory.pki()).load().orElseThrow();
+        NodeSpec spec = new Resources(new KeySpaceView(survivor.keys()))
+                .require(Type.NODE, "m3")
+                .spec();
+        assertThat(spec.keyPin())
+                .isEqualTo(identity.key().pin())
+                .isNotEqualTo(new Resources(new KeySpaceView(archive.state()))
+                        .require(Type.NODE, "m3")
+                        .spec()
+                        .keyPin());
+        assertThat(spec.address()).isEqualTo("10.0.0.9");
+        assertThat(spec.ports()).isEqualTo(NodePorts.at(9440));
+        MasterKeys keys = new MasterKeyFiles(directory.pki())
+                .load(identity.key(), identity.authorities())
+                .orElseThrow();
+        assertThat(keys.pem()).isEqualTo(archive.keys().pem());
+    }
+
+    @Test
+    void aRestoreStartsANewEpochWithoutOtherMastersJoinStringsOrSessions() {
+        DataDirectory directory = new DataDirectory(disk.resolve("data"));
+        into(directory).restore(archive(), PLAN);
+        KeySpaceView view = new KeySpaceView(
+                RecoveryFixture.offline().read(directory.store()).keys());
+        Resources resources = new Resources(view);
+        DataDirectory again = new DataDirectory(disk.resolve("again"));
+        into(again).restore(archive(), PLAN);
+        assertThat(view.incarnation())
+                .isGreaterThan(1)
+                .as("the same backup, restored twice")
+                .isNotEqualTo(StoreIncarnation.of(
+                        RecoveryFixture.offline().read(again.store()).keys()));
+        assertThat(view.revision()).isGreaterThan(1L << 40);
+        assertThat(resources.list(Type.NODE)).extracting(Resource::id).containsExactly("m3", "w1");
+        assertThat(resources.list(Type.INBOUND)).extracting(Resource::id).containsExactly("i-w1");
+        assertThat(resources.list(Type.USER)).hasSize(1);
+        assertThat(resources.list(Type.JOIN_STRING)).isEmpty();
+        assertThat(resources.list(Type.SESSION)).isEmpty();
+        assertThat(resources.list(Type.EVENT).getLast().spec().text())
+                .contains(
+                        "Epoch "
+                                + Epoch.name(view.incarnation())
+                                + " was begun with the backup of 2031-01-01T03:00:00Z",
+                        "m1, m2");
+    }
+
+    @Test
+    void aDirectoryThatIsNotEmptyIsRefusedAndLeftAsItIs() throws IOException {
+        DataDirectory directory = new DataDirectory(disk.resolve("data"));
+        Files.createDirectories(directory.root());
+        Path other = Files.writeString(directory.root().resolve("other"), "precious");
+        assertThatThrownBy(() -> into(directory).restore(archive(), PLAN))
+                .isInstanceOf(ProblemException.class)
+                .hasMessageContaining("there are files in it");
+        assertThat(other).hasContent("precious");
+    }
+}
