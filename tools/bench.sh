@@ -9,7 +9,7 @@ bench_packages=(wrk)
 build_plain_etcd() {
     local module=$1/source
     say "building etcd and its benchmark to compare with (Go module proxy; takes minutes)"
-    mkdir -p "$module" && cp "$root"/tools/etcd/go.* "$module" || return 1
+    mkdir -p "$module" && cp "$root"/go/etcd/go.* "$module" || return 1
     echo "require go.etcd.io/etcd/v3 $etcd_benchmark_version" >>"$module/go.mod"
     local -x GOFLAGS=-mod=mod JAVA_HOME=$jdk
     go_build "$module" go.etcd.io/etcd/server/v3 "$1/etcd" &&

@@ -7,7 +7,7 @@ state=$root/build/state
 # What the program is made of. Test code is not: a change there rebuilds nothing.
 sources() (
     cd "$root" || return
-    find pom.xml .mvn [a-z]*/pom.xml [a-z]*/src/main tools/{etcd,fs} docs/openapi.json console \
+    find pom.xml .mvn [a-z]*/pom.xml [a-z]*/src/main go/{etcd,fs} docs/openapi.json console \
         \( -name node_modules -o -path console/dist -o -path console/target \) -prune \
         -o "$@" 2>/dev/null
 )

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Builds the Go programs in tools/etcd and tools/fs, pinned by go.mod and go.sum. Expects $root.
+# Builds the Go programs in go/etcd and go/fs, pinned by go.mod and go.sum. Expects $root.
 
 # Prints a Go compiler that is new enough; fetches the pinned one if the machine has none.
 need_go() {
@@ -31,10 +31,10 @@ go_build() {
 # need_etcd [ARCHITECTURE]: prints where the program is; builds it once for each version.
 need_etcd() {
     local arch=${1:-$(machine)} program
-    program=$(cache_dir)/etcd-$(cat "$root"/tools/etcd/* | sha256sum | cut -c-12)-$arch/covey-etcd
+    program=$(cache_dir)/etcd-$(cat "$root"/go/etcd/* | sha256sum | cut -c-12)-$arch/covey-etcd
     [ -x "$program" ] || {
         say "building etcd for $arch (Go module proxy; takes two minutes)"
-        go_build "$root/tools/etcd" . "$program" "$arch"
+        go_build "$root/go/etcd" . "$program" "$arch"
     } || die "Cannot build etcd, which masters need. Check that this machine" \
         "reaches the Go module proxy (or set GOPROXY), or install a package of Covey instead."
     echo "$program"
@@ -43,10 +43,10 @@ need_etcd() {
 # need_fs [ARCHITECTURE]: the same for the program that mounts the configuration files.
 need_fs() {
     local arch=${1:-$(machine)} program
-    program=$(cache_dir)/fs-$(cat "$root"/tools/fs/* | sha256sum | cut -c-12)-$arch/covey-fs
+    program=$(cache_dir)/fs-$(cat "$root"/go/fs/* | sha256sum | cut -c-12)-$arch/covey-fs
     [ -x "$program" ] || {
         say "building covey-fs for $arch (Go module proxy)"
-        go_build "$root/tools/fs" . "$program" "$arch"
+        go_build "$root/go/fs" . "$program" "$arch"
     } || die "Cannot build covey-fs. Check that this machine reaches the" \
         "Go module proxy (or set GOPROXY), or install a package of Covey instead."
     echo "$program"

@@ -26,7 +26,7 @@ node_sha256_amd64=219a152ea859861d75adea578bdec3dce8143853c13c5187f40c40e77b0143
 node_sha256_arm64=c86830dedf77f8941faa6c5a9c863bdfdd1927a336a46943decc06a38f80bfb2
 
 go_min=1.26
-# Go, which builds etcd; tools/etcd/go.mod pins etcd itself. Digests of the toolchain modules, as
+# Go, which builds etcd; go/etcd/go.mod pins etcd itself. Digests of the toolchain modules, as
 # verified by Go's checksum database.
 go_version=1.26.8
 go_sha256_amd64=30c2b1bf7dcc88d3eb0a1364e47ddd9128edb3110a30e8a0ef61cd5856b31de7

@@ -65,8 +65,8 @@ affected_by_path() {
             console/e2e/real/* | console/e2e/page.ts | console/playwright.browser.ts)
                 echo console ConsoleInBrowserTest GuestInBrowserTest
                 ;;
-            tools/etcd/* | tools/etcd.sh) echo store conformance OneMachineTest ;;
-            tools/fs/*) echo ConfigFilesTest ;;
+            go/etcd/* | tools/etcd.sh) echo store conformance OneMachineTest ;;
+            go/fs/*) echo ConfigFilesTest ;;
             tools/gates) echo static/compiler ;;
             console/* | tools/node.sh) echo console ;;
             docs/openapi.json) echo console OpenApiGoldenTest ;;

@@ -197,7 +197,7 @@ final class EtcdSupervisor {
         } else if (local.voters().size() == 2
                 && !restartedWithoutLeader
                 && clock.since(ledAt).compareTo(local.record.electionTimeout().multipliedBy(3)) > 0) {
-            // A start finishes an interrupted removal of the other voter: tools/etcd/raftlog.go.
+            // A start finishes an interrupted removal of the other voter: go/etcd/raftlog.go.
             restartedWithoutLeader = true;
             stop();
         }

@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * Reads and creates a member's files while its node is stopped, for recovery and restore. It runs a private etcd
  * without peers. Methods block, and throw {@link ProblemException} if the files are damaged or the disk fails.
  *
- * @param program the executable that {@code tools/etcd} builds
+ * @param program the executable that {@code go/etcd} builds
  * @param node the id of the member
  */
 public record OfflineStore(Path program, String node) {

@@ -12,7 +12,7 @@ import java.util.function.Function;
  * @param node its node id, which its certificate must carry
  * @param listen the address to bind for other members
  * @param directory absolute; holds this member's files and nothing else
- * @param program the executable that {@code tools/etcd} builds
+ * @param program the executable that {@code go/etcd} builds
  * @param electionTimeout reads the wanted timeout from the rows; members restart one by one to apply a change
  */
 public record StoreConfig(

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Serves the replica to mounts on a Unix socket that only the node's user can reach. The client is
- * {@code tools/fs/client.go}.
+ * {@code go/fs/client.go}.
  *
  * <p>A frame is a 32-bit length and that many bytes. A request is one JSON frame. A reply is one JSON frame and one
  * frame of file content. Until it is ready, the server sends an empty frame every second, so the client can tell a slow
