@@ -1,6 +1,6 @@
 package dev.covey.simulation;
 
-import dev.covey.agent.driver.VpnDriver;
+import dev.covey.agent.vpn.driver.VpnDriver;
 import dev.covey.model.HostPort;
 import dev.covey.model.NodeRole;
 import dev.covey.runtime.ids.SeededIdGenerator;

@@ -2,9 +2,9 @@ package dev.covey.simulation;
 
 import dev.covey.runtime.keyspace.KeyRange;
 import dev.covey.runtime.keyspace.KeySpace;
-import dev.covey.master.membership.RecoveryRecord;
-import dev.covey.master.recovery.LostChange;
-import dev.covey.master.recovery.NewEpoch;
+import dev.covey.master.cluster.membership.RecoveryRecord;
+import dev.covey.master.cluster.recovery.LostChange;
+import dev.covey.master.cluster.recovery.NewEpoch;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;

@@ -1,6 +1,6 @@
 package dev.covey.e2e.bench;
 
-import dev.covey.agent.files.ConfigMount;
+import dev.covey.agent.cluster.files.ConfigMount;
 import dev.covey.node.directory.DataDirectory;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class TestSelectionTest {
 
     /** StorageGuestTest starts these classes. */
-    private static final String RUN_IN_A_GUEST = "dev.covey.agent.volume.(LvmThin|Zfs|Nfs)Conformance";
+    private static final String RUN_IN_A_GUEST = "dev.covey.agent.guests.volumes.(LvmThin|Zfs|Nfs)Conformance";
 
     @Test
     void everyConcreteClassWithTestsIsInExactlyOneJob() {

@@ -101,8 +101,8 @@ final class ArchitectureTest {
                 "java.util.concurrent.locks.",
                 PLATFORM + "api.",
                 PLATFORM + "http.",
-                "dev.covey.master.dispatch.",
-                "dev.covey.master.membership.ssh.");
+                "dev.covey.master.cluster.dispatch.",
+                "dev.covey.master.cluster.membership.ssh.");
         planningCode().forEach(type -> forbid(type, acting, violations));
         violations.assertNone();
     }

@@ -1,10 +1,10 @@
 package dev.covey.master.cluster;
 
-import dev.covey.master.backups.BackupHistory;
-import dev.covey.master.certificates.CertificateWarnings;
-import dev.covey.master.certificates.PublicOrderHistory;
-import dev.covey.master.membership.ObservedNode;
-import dev.covey.master.membership.RivalIncarnation;
+import dev.covey.master.cluster.backups.BackupHistory;
+import dev.covey.master.cluster.certificates.CertificateWarnings;
+import dev.covey.master.cluster.certificates.PublicOrderHistory;
+import dev.covey.master.cluster.membership.ObservedNode;
+import dev.covey.master.cluster.membership.RivalIncarnation;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.ClusterStatus.State;
 import dev.covey.model.EventSpec;

@@ -13,7 +13,7 @@ import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.RequestMethod;
-import dev.covey.master.watch.WatchStreams;
+import dev.covey.master.cluster.watch.WatchStreams;
 import dev.covey.model.Kind;
 import java.util.Arrays;
 import java.util.List;

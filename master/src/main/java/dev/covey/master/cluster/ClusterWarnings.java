@@ -1,7 +1,7 @@
 package dev.covey.master.cluster;
 
-import dev.covey.master.backups.BackupHistory;
-import dev.covey.master.certificates.PublicOrderHistory;
+import dev.covey.master.cluster.backups.BackupHistory;
+import dev.covey.master.cluster.certificates.PublicOrderHistory;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;

@@ -2,7 +2,7 @@ package dev.covey.master.cluster;
 
 import static dev.covey.master.platform.api.ApiEndpoint.SELF;
 
-import dev.covey.master.membership.NodeView;
+import dev.covey.master.cluster.membership.NodeView;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;

@@ -1,6 +1,6 @@
 package dev.covey.master.cluster;
 
-import dev.covey.master.upgrade.ReleaseRepository;
+import dev.covey.master.cluster.upgrade.ReleaseRepository;
 import java.nio.file.Path;
 
 /** Provides Covey's installation package to new servers. Thread-safe; the first call may be slow. */

@@ -1,10 +1,10 @@
 package dev.covey.master.cluster;
 
-import dev.covey.master.membership.MasterEndpoints;
-import dev.covey.master.membership.NodeView;
-import dev.covey.master.membership.connectivity.MemberProber;
-import dev.covey.master.membership.connectivity.PortProbe;
-import dev.covey.master.membership.connectivity.ProbeRound;
+import dev.covey.master.cluster.membership.MasterEndpoints;
+import dev.covey.master.cluster.membership.NodeView;
+import dev.covey.master.cluster.membership.connectivity.MemberProber;
+import dev.covey.master.cluster.membership.connectivity.PortProbe;
+import dev.covey.master.cluster.membership.connectivity.ProbeRound;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;

@@ -1,6 +1,6 @@
 package dev.covey.master.elastic;
 
-import dev.covey.master.certificates.DomainAccount;
+import dev.covey.master.cluster.certificates.DomainAccount;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;

@@ -1,7 +1,7 @@
 package dev.covey.master.elastic;
 
 import dev.covey.master.elastic.ElasticController.OwnedResources;
-import dev.covey.master.instances.IpAddressAllocator;
+import dev.covey.master.guests.instances.IpAddressAllocator;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.DisplayNames;

@@ -1,6 +1,6 @@
 package dev.covey.master.elastic;
 
-import dev.covey.master.certificates.DomainCertificateJob;
+import dev.covey.master.cluster.certificates.DomainCertificateJob;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;

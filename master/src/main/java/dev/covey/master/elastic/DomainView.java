@@ -1,7 +1,7 @@
 package dev.covey.master.elastic;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.covey.master.certificates.DomainOrderHistory;
+import dev.covey.master.cluster.certificates.DomainOrderHistory;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.model.DomainSpec;

@@ -2,8 +2,8 @@ package dev.covey.master.elastic;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.elastic.autoscaler.ScalingSimulation;
-import dev.covey.master.openstack.CloudResourceValidator;
-import dev.covey.master.openstack.StackEffectHandler;
+import dev.covey.master.elastic.openstack.CloudResourceValidator;
+import dev.covey.master.elastic.openstack.StackEffectHandler;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.command.CommandResult;

@@ -1,8 +1,8 @@
 package dev.covey.master.elastic;
 
 import dev.covey.master.elastic.state.ElasticWorkerSetup;
-import dev.covey.master.instances.ImageChecks;
-import dev.covey.master.instances.InstanceAccessInput;
+import dev.covey.master.guests.instances.ImageChecks;
+import dev.covey.master.guests.instances.InstanceAccessInput;
 import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.master.platform.http.MergePatch;
 import dev.covey.model.ClientPolicy;

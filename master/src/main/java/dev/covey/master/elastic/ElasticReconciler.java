@@ -6,7 +6,7 @@ import dev.covey.master.elastic.state.ElasticState;
 import dev.covey.master.elastic.state.ElasticState.Version;
 import dev.covey.master.elastic.state.ElasticWorkerSetup;
 import dev.covey.master.elastic.state.SpreadState;
-import dev.covey.master.instances.IpAddressAllocator;
+import dev.covey.master.guests.instances.IpAddressAllocator;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.DisplayNames;

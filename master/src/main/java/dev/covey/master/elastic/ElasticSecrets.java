@@ -1,7 +1,7 @@
 package dev.covey.master.elastic;
 
-import dev.covey.master.instances.InstanceAccessInput;
-import dev.covey.master.instances.SealedEnvironment;
+import dev.covey.master.guests.instances.InstanceAccessInput;
+import dev.covey.master.guests.instances.SealedEnvironment;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.SealedSecret;

@@ -1,8 +1,8 @@
 package dev.covey.master.elastic;
 
 import dev.covey.master.elastic.state.ElasticWorkerSetup;
-import dev.covey.master.membership.ChangeNode;
-import dev.covey.master.membership.NodeInput;
+import dev.covey.master.cluster.membership.ChangeNode;
+import dev.covey.master.cluster.membership.NodeInput;
 import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.operations.JobCommandRunner;

@@ -1,6 +1,6 @@
 package dev.covey.master.elastic;
 
-import dev.covey.master.membership.ObservedNode;
+import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.LoadBalancerSpec;

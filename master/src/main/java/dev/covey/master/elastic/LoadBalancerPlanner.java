@@ -1,6 +1,6 @@
 package dev.covey.master.elastic;
 
-import dev.covey.master.certificates.DomainAccount;
+import dev.covey.master.cluster.certificates.DomainAccount;
 import dev.covey.master.elastic.ElasticController.OwnedResources;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;

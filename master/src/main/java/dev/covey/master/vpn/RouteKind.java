@@ -1,7 +1,7 @@
 package dev.covey.master.vpn;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.covey.master.membership.DeletionPlanner;
+import dev.covey.master.cluster.membership.DeletionPlanner;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.command.CommandPlan;

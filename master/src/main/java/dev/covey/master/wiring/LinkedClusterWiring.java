@@ -1,10 +1,10 @@
 package dev.covey.master.wiring;
 
-import dev.covey.master.fleet.ClusterLinkHandler;
-import dev.covey.master.fleet.HttpsLinkedClusterForwarder;
-import dev.covey.master.fleet.LinkedClusterCache;
-import dev.covey.master.fleet.LinkedClusterPoller;
-import dev.covey.master.fleet.RemoteClient;
+import dev.covey.master.cluster.fleet.ClusterLinkHandler;
+import dev.covey.master.cluster.fleet.HttpsLinkedClusterForwarder;
+import dev.covey.master.cluster.fleet.LinkedClusterCache;
+import dev.covey.master.cluster.fleet.LinkedClusterPoller;
+import dev.covey.master.cluster.fleet.RemoteClient;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.LinkedClusterForwarder;
 import dev.covey.master.platform.api.StoreReader;

@@ -1,8 +1,8 @@
 package dev.covey.master.wiring;
 
-import dev.covey.master.addresses.HostAddresses;
-import dev.covey.master.dispatch.MasterListSigner;
-import dev.covey.master.dispatch.NodeCertificateIssuer;
+import dev.covey.master.cluster.addresses.HostAddresses;
+import dev.covey.master.cluster.dispatch.MasterListSigner;
+import dev.covey.master.cluster.dispatch.NodeCertificateIssuer;
 import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.operations.JobRegistry;

@@ -1,8 +1,8 @@
 package dev.covey.master.wiring;
 
 import dev.covey.master.elastic.InstanceLoadSource;
-import dev.covey.master.openstack.CloudConnectionMetrics;
-import dev.covey.master.openstack.ServerCpuMonitor;
+import dev.covey.master.elastic.openstack.CloudConnectionMetrics;
+import dev.covey.master.elastic.openstack.ServerCpuMonitor;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.metrics.NodeMetrics;
 import dev.covey.model.ScalingPolicy;

@@ -2,7 +2,7 @@ package dev.covey.master.elastic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.instances.InstanceFailure;
+import dev.covey.master.guests.instances.InstanceFailure;
 import dev.covey.model.ClusterStatus.State;
 import dev.covey.model.ElasticSpec.Rollout;
 import dev.covey.model.ElasticSpec.Rollout.Mode;

@@ -3,7 +3,7 @@ package dev.covey.master.elastic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.covey.master.membership.DeleteNode;
+import dev.covey.master.cluster.membership.DeleteNode;
 import dev.covey.model.BalancerDrain.Phase;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ElasticClusterSpec;

@@ -2,7 +2,7 @@ package dev.covey.master.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.addresses.HostAddresses;
+import dev.covey.master.cluster.addresses.HostAddresses;
 import dev.covey.model.HostPort;
 import dev.covey.model.VirtualIp;
 import dev.covey.pki.join.JoinString;

@@ -2,9 +2,9 @@ package dev.covey.master.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.certificates.ObservedCertificates;
-import dev.covey.master.certificates.ObservedCertificates.Item;
-import dev.covey.master.certificates.ObservedCertificates.Use;
+import dev.covey.master.cluster.certificates.ObservedCertificates;
+import dev.covey.master.cluster.certificates.ObservedCertificates.Item;
+import dev.covey.master.cluster.certificates.ObservedCertificates.Use;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.TransactionBuilder;

@@ -2,7 +2,7 @@ package dev.covey.master.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.openstack.CloudStub;
+import dev.covey.master.elastic.openstack.CloudStub;
 import dev.covey.model.LaunchSettings;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;

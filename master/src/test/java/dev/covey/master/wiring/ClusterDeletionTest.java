@@ -3,11 +3,11 @@ package dev.covey.master.wiring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.covey.master.backups.BackupArchive;
-import dev.covey.master.backups.BackupJob;
-import dev.covey.master.backups.BackupTargetResolver;
-import dev.covey.master.deletion.ClusterDeletionJob;
-import dev.covey.master.deletion.DeletionRecord;
+import dev.covey.master.cluster.backups.BackupArchive;
+import dev.covey.master.cluster.backups.BackupJob;
+import dev.covey.master.cluster.backups.BackupTargetResolver;
+import dev.covey.master.cluster.deletion.ClusterDeletionJob;
+import dev.covey.master.cluster.deletion.DeletionRecord;
 import dev.covey.master.elastic.state.HeldStack;
 import dev.covey.master.platform.command.CommandRunner;
 import dev.covey.master.platform.command.StoreSealer;

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.covey.master.instances.ImageDownloadJob;
+import dev.covey.master.guests.instances.ImageDownloadJob;
 import dev.covey.master.platform.command.CommandRunner;
 import dev.covey.master.platform.operations.JobCommandRunner;
 import dev.covey.master.platform.operations.JobRegistry;

@@ -3,7 +3,7 @@ package dev.covey.master.wiring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.covey.master.instances.InstanceFailure;
+import dev.covey.master.guests.instances.InstanceFailure;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;

@@ -2,7 +2,7 @@ package dev.covey.master.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.membership.ObservedAddresses;
+import dev.covey.master.cluster.membership.ObservedAddresses;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeLink;
 import dev.covey.model.NodeStatus;

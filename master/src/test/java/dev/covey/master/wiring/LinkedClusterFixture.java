@@ -1,6 +1,6 @@
 package dev.covey.master.wiring;
 
-import dev.covey.master.fleet.ServerCertificates;
+import dev.covey.master.cluster.fleet.ServerCertificates;
 import dev.covey.master.platform.api.ActiveMasterForwarder;
 import dev.covey.master.platform.server.EmbeddedHttpServer;
 import dev.covey.master.platform.server.HttpLimits;

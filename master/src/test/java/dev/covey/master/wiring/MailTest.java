@@ -2,7 +2,7 @@ package dev.covey.master.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.notifications.FakeMailServer;
+import dev.covey.master.cluster.notifications.FakeMailServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

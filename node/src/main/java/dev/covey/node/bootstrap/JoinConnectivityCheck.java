@@ -1,6 +1,6 @@
 package dev.covey.node.bootstrap;
 
-import dev.covey.agent.host.LocalAddresses;
+import dev.covey.agent.platform.host.LocalAddresses;
 import dev.covey.node.bootstrap.ParallelCalls.Call;
 import dev.covey.node.preflight.AddressDetector;
 import dev.covey.model.HostLiterals;

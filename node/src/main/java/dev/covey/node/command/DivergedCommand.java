@@ -10,7 +10,7 @@ import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.DirectoryLock;
 import dev.covey.node.directory.NodeFile;
 import dev.covey.node.recovery.DivergedChanges;
-import dev.covey.master.recovery.LostChange;
+import dev.covey.master.cluster.recovery.LostChange;
 import dev.covey.model.Epoch;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;

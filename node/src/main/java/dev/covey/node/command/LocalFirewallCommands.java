@@ -1,6 +1,6 @@
 package dev.covey.node.command;
 
-import dev.covey.agent.firewall.HostFirewall;
+import dev.covey.agent.cluster.firewall.HostFirewall;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.model.json.Json;

@@ -1,6 +1,6 @@
 package dev.covey.node.command;
 
-import dev.covey.agent.instance.HostShutdown;
+import dev.covey.agent.guests.instances.HostShutdown;
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.ApiTarget;
 import dev.covey.cli.client.LoginContexts;

@@ -1,7 +1,7 @@
 package dev.covey.node.command;
 
-import dev.covey.agent.desired.DesiredState;
-import dev.covey.agent.desired.DesiredStateLog;
+import dev.covey.agent.platform.desired.DesiredState;
+import dev.covey.agent.platform.desired.DesiredStateLog;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.node.contact.KnownMasters;
 import dev.covey.node.directory.DataDirectory;

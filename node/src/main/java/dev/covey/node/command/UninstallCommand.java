@@ -1,6 +1,6 @@
 package dev.covey.node.command;
 
-import dev.covey.agent.volume.VolumeStore;
+import dev.covey.agent.guests.volumes.VolumeStore;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.command.GlobalOptions;

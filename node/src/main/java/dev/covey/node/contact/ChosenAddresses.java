@@ -1,6 +1,6 @@
 package dev.covey.node.contact;
 
-import dev.covey.agent.host.LocalAddresses;
+import dev.covey.agent.platform.host.LocalAddresses;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.model.NodeLink;
 import dev.covey.model.ProblemException;

@@ -1,9 +1,9 @@
 package dev.covey.node.directory;
 
-import dev.covey.agent.driver.xray.XrayDriver;
-import dev.covey.agent.firewall.HostFirewall;
-import dev.covey.agent.network.HostPrograms;
-import dev.covey.agent.process.ManagedDaemon;
+import dev.covey.agent.vpn.xray.XrayDriver;
+import dev.covey.agent.cluster.firewall.HostFirewall;
+import dev.covey.agent.guests.network.HostPrograms;
+import dev.covey.agent.platform.process.ManagedDaemon;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.disk.DurableFiles;

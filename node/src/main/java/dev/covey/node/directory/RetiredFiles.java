@@ -1,6 +1,6 @@
 package dev.covey.node.directory;
 
-import dev.covey.agent.volume.VolumeStore;
+import dev.covey.agent.guests.volumes.VolumeStore;
 import dev.covey.model.disk.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package dev.covey.node.doctor;
 
-import dev.covey.master.membership.connectivity.PortProbe;
+import dev.covey.master.cluster.membership.connectivity.PortProbe;
 import dev.covey.model.json.Json;
 import java.util.Comparator;
 import java.util.List;

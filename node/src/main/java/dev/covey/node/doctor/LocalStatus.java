@@ -1,7 +1,7 @@
 package dev.covey.node.doctor;
 
-import dev.covey.agent.health.DiskSpace;
-import dev.covey.agent.host.LocalAddresses;
+import dev.covey.agent.platform.health.DiskSpace;
+import dev.covey.agent.platform.host.LocalAddresses;
 import dev.covey.cli.command.StatusReport;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.runtime.time.Clock;

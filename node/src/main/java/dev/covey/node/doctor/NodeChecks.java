@@ -1,11 +1,11 @@
 package dev.covey.node.doctor;
 
-import dev.covey.agent.health.DiskSpace;
-import dev.covey.agent.session.MasterConnector;
+import dev.covey.agent.platform.health.DiskSpace;
+import dev.covey.agent.platform.session.MasterConnector;
 import dev.covey.node.directory.NodeFile;
 import dev.covey.node.health.NodeHealth;
 import dev.covey.node.preflight.AddressDetector;
-import dev.covey.master.membership.connectivity.PortProbe;
+import dev.covey.master.cluster.membership.connectivity.PortProbe;
 import dev.covey.model.HostAlert;
 import dev.covey.model.HostLiterals;
 import dev.covey.model.NodeLink;

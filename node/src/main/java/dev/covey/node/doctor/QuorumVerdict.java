@@ -1,6 +1,6 @@
 package dev.covey.node.doctor;
 
-import dev.covey.master.membership.connectivity.PortProbe;
+import dev.covey.master.cluster.membership.connectivity.PortProbe;
 
 /**
  * Whether the cluster has a quorum, as far as this machine can tell. A machine that hears nothing cannot know whether

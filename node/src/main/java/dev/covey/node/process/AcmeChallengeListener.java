@@ -1,7 +1,7 @@
 package dev.covey.node.process;
 
 import dev.covey.node.preflight.PreflightChecks;
-import dev.covey.master.certificates.ChallengeAnswers;
+import dev.covey.master.cluster.certificates.ChallengeAnswers;
 import dev.covey.master.platform.api.StoreReader;
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.ApiResponse;

@@ -1,6 +1,6 @@
 package dev.covey.node.process;
 
-import dev.covey.agent.session.AgentCertificates;
+import dev.covey.agent.platform.session.AgentCertificates;
 import dev.covey.pki.ca.SigningRequest;
 import dev.covey.pki.identity.NodeIdentity;
 import dev.covey.pki.identity.RenewalSchedule;

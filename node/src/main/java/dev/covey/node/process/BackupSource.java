@@ -2,9 +2,9 @@ package dev.covey.node.process;
 
 import dev.covey.node.directory.NodeFile;
 import dev.covey.node.program.BuildVersion;
-import dev.covey.master.backups.BackupArchive;
-import dev.covey.master.backups.BackupJob;
-import dev.covey.master.backups.BackupTargetResolver;
+import dev.covey.master.cluster.backups.BackupArchive;
+import dev.covey.master.cluster.backups.BackupJob;
+import dev.covey.master.cluster.backups.BackupTargetResolver;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.runtime.store.StoreView;
 import dev.covey.store.EtcdStore;

@@ -2,7 +2,7 @@ package dev.covey.node.process;
 
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.CliException;
-import dev.covey.master.membership.ssh.RemoteBootstrapJob;
+import dev.covey.master.cluster.membership.ssh.RemoteBootstrapJob;
 import dev.covey.model.HostPort;
 import dev.covey.model.NodePorts;
 import dev.covey.model.Problem;

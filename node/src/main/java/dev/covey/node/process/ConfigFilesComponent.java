@@ -1,12 +1,12 @@
 package dev.covey.node.process;
 
-import dev.covey.agent.files.ConfigHookRunner;
-import dev.covey.agent.files.ConfigMaster;
-import dev.covey.agent.files.ConfigMount;
-import dev.covey.agent.files.ConfigReplica;
-import dev.covey.agent.files.ConfigSocketServer;
-import dev.covey.agent.files.ConfigSynchronizer;
-import dev.covey.agent.report.StatusReporter;
+import dev.covey.agent.cluster.files.ConfigHookRunner;
+import dev.covey.agent.cluster.files.ConfigMaster;
+import dev.covey.agent.cluster.files.ConfigMount;
+import dev.covey.agent.cluster.files.ConfigReplica;
+import dev.covey.agent.cluster.files.ConfigSocketServer;
+import dev.covey.agent.cluster.files.ConfigSynchronizer;
+import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.node.program.InstallDirectory;
 import dev.covey.node.service.SystemService;

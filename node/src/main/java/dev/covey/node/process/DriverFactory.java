@@ -1,14 +1,14 @@
 package dev.covey.node.process;
 
-import dev.covey.agent.desired.DesiredState;
-import dev.covey.agent.driver.VpnDriver;
-import dev.covey.agent.driver.xray.XrayDriver;
-import dev.covey.agent.driver.xray.XraySettings;
-import dev.covey.agent.firewall.FirewallReconciler;
-import dev.covey.agent.network.wireguard.WireGuardDriver;
-import dev.covey.agent.probe.InboundProber;
-import dev.covey.agent.report.StatusReporter;
-import dev.covey.agent.time.ClusterTimeEstimate;
+import dev.covey.agent.platform.desired.DesiredState;
+import dev.covey.agent.vpn.driver.VpnDriver;
+import dev.covey.agent.vpn.xray.XrayDriver;
+import dev.covey.agent.vpn.xray.XraySettings;
+import dev.covey.agent.cluster.firewall.FirewallReconciler;
+import dev.covey.agent.guests.network.wireguard.WireGuardDriver;
+import dev.covey.agent.vpn.probe.InboundProber;
+import dev.covey.agent.platform.report.StatusReporter;
+import dev.covey.agent.platform.time.ClusterTimeEstimate;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.NodeFile;
 import dev.covey.node.program.XrayLocator;

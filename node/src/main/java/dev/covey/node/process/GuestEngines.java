@@ -1,14 +1,14 @@
 package dev.covey.node.process;
 
-import dev.covey.agent.instance.LogArchive;
-import dev.covey.agent.instance.docker.DockerEngine;
-import dev.covey.agent.instance.qemu.MachineSnapshots;
-import dev.covey.agent.instance.qemu.QemuEngine;
-import dev.covey.agent.instance.qemu.QemuHost;
-import dev.covey.agent.network.HostPrograms;
-import dev.covey.agent.network.HostsFiles;
-import dev.covey.agent.volume.VolumeMounts;
-import dev.covey.agent.volume.VolumeStore;
+import dev.covey.agent.guests.instances.LogArchive;
+import dev.covey.agent.guests.docker.DockerEngine;
+import dev.covey.agent.guests.qemu.MachineSnapshots;
+import dev.covey.agent.guests.qemu.QemuEngine;
+import dev.covey.agent.guests.qemu.QemuHost;
+import dev.covey.agent.guests.network.HostPrograms;
+import dev.covey.agent.guests.network.HostsFiles;
+import dev.covey.agent.guests.volumes.VolumeMounts;
+import dev.covey.agent.guests.volumes.VolumeStore;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.NodeFile;
 import dev.covey.runtime.ids.IdGenerator;

@@ -1,6 +1,6 @@
 package dev.covey.node.process;
 
-import dev.covey.agent.files.ConfigMaster;
+import dev.covey.agent.cluster.files.ConfigMaster;
 import dev.covey.node.contact.KnownMasters;
 import dev.covey.node.directory.NodeFile;
 import dev.covey.master.platform.api.ApiCall;

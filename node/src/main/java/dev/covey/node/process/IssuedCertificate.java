@@ -1,6 +1,6 @@
 package dev.covey.node.process;
 
-import dev.covey.master.certificates.PublicCertificate;
+import dev.covey.master.cluster.certificates.PublicCertificate;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.pki.identity.TlsCredentials;
 import dev.covey.pki.tls.ReloadableCredentials;

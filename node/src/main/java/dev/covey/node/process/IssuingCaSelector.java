@@ -1,7 +1,7 @@
 package dev.covey.node.process;
 
-import dev.covey.master.certificates.ClusterTrust;
-import dev.covey.master.certificates.ClusterTrust.Anchor;
+import dev.covey.master.cluster.certificates.ClusterTrust;
+import dev.covey.master.cluster.certificates.ClusterTrust.Anchor;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.pki.ca.CertificateAuthority;
 import dev.covey.pki.identity.MasterKeys;

@@ -1,7 +1,7 @@
 package dev.covey.node.process;
 
 import dev.covey.cli.client.ApiClient;
-import dev.covey.master.membership.ssh.ConnectJob;
+import dev.covey.master.cluster.membership.ssh.ConnectJob;
 import dev.covey.model.json.Json;
 import dev.covey.pki.join.JoinString;
 import tools.jackson.databind.JsonNode;

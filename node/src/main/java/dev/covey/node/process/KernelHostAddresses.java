@@ -1,8 +1,8 @@
 package dev.covey.node.process;
 
-import dev.covey.agent.host.ArpClient;
-import dev.covey.agent.host.LeasedAddress;
-import dev.covey.master.addresses.HostAddresses;
+import dev.covey.agent.platform.host.ArpClient;
+import dev.covey.agent.platform.host.LeasedAddress;
+import dev.covey.master.cluster.addresses.HostAddresses;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;

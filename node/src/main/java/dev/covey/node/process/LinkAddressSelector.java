@@ -1,6 +1,6 @@
 package dev.covey.node.process;
 
-import dev.covey.agent.host.LocalAddresses;
+import dev.covey.agent.platform.host.LocalAddresses;
 import dev.covey.node.contact.ChosenAddresses;
 import dev.covey.model.NodeLink;
 import dev.covey.pki.tls.TlsContexts;

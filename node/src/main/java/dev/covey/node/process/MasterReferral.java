@@ -1,6 +1,6 @@
 package dev.covey.node.process;
 
-import dev.covey.master.fleet.DiscoveryEndpoints;
+import dev.covey.master.cluster.fleet.DiscoveryEndpoints;
 import dev.covey.master.platform.auth.RequestAuthenticator;
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.ApiResponse;

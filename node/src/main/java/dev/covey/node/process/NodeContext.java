@@ -1,6 +1,6 @@
 package dev.covey.node.process;
 
-import dev.covey.agent.time.ClusterTimeEstimate;
+import dev.covey.agent.platform.time.ClusterTimeEstimate;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.NodeFile;
 import dev.covey.runtime.ids.IdGenerator;

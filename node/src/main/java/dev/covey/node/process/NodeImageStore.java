@@ -1,7 +1,7 @@
 package dev.covey.node.process;
 
-import dev.covey.agent.instance.ImageFetcher;
-import dev.covey.agent.instance.InstanceException;
+import dev.covey.agent.guests.instances.ImageFetcher;
+import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.node.contact.BlobDownloader;
 import dev.covey.node.contact.KnownMasters;
 import dev.covey.node.directory.DataDirectory;

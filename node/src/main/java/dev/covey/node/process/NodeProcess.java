@@ -1,10 +1,10 @@
 package dev.covey.node.process;
 
-import dev.covey.agent.time.ClusterTimeEstimate;
+import dev.covey.agent.platform.time.ClusterTimeEstimate;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.NodeFile;
 import dev.covey.node.directory.RetirementReason;
-import dev.covey.master.deletion.DeletionRecord;
+import dev.covey.master.cluster.deletion.DeletionRecord;
 import dev.covey.model.ClusterTombstone;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;

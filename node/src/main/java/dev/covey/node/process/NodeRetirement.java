@@ -1,8 +1,8 @@
 package dev.covey.node.process;
 
-import dev.covey.agent.instance.InstanceEngine;
-import dev.covey.agent.instance.InstanceException;
-import dev.covey.agent.network.TunnelException;
+import dev.covey.agent.guests.instances.InstanceEngine;
+import dev.covey.agent.guests.instances.InstanceException;
+import dev.covey.agent.guests.network.TunnelException;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.NodeFile;
 import dev.covey.node.directory.RetirementReason;

@@ -1,8 +1,8 @@
 package dev.covey.node.process;
 
 import dev.covey.node.contact.EpochClient;
-import dev.covey.master.membership.RivalIncarnation;
-import dev.covey.master.recovery.FormerMasters;
+import dev.covey.master.cluster.membership.RivalIncarnation;
+import dev.covey.master.cluster.recovery.FormerMasters;
 import dev.covey.model.Epoch;
 import dev.covey.model.HostPort;
 import dev.covey.runtime.store.Store;

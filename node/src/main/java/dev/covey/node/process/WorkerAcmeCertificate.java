@@ -1,7 +1,7 @@
 package dev.covey.node.process;
 
-import dev.covey.master.certificates.PublicCertificate;
-import dev.covey.master.certificates.StandaloneOrder;
+import dev.covey.master.cluster.certificates.PublicCertificate;
+import dev.covey.master.cluster.certificates.StandaloneOrder;
 import dev.covey.master.platform.server.EmbeddedHttpServer;
 import dev.covey.model.AcmeSettings;
 import dev.covey.model.HostLiterals;

@@ -1,7 +1,7 @@
 package dev.covey.node.process;
 
 import dev.covey.node.directory.NodeFile;
-import dev.covey.master.certificates.PublicCertificate;
+import dev.covey.master.cluster.certificates.PublicCertificate;
 import dev.covey.master.vpn.subscription.relay.MasterChannel;
 import dev.covey.master.vpn.subscription.relay.RelayCertificateOrder;
 import dev.covey.master.vpn.subscription.relay.RelayProtocol;

@@ -4,7 +4,7 @@ import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.DirectoryLock;
 import dev.covey.node.directory.NodeFile;
 import dev.covey.node.program.InstallDirectory;
-import dev.covey.master.backups.BackupArchive;
+import dev.covey.master.cluster.backups.BackupArchive;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.identity.IdentityDirectory;

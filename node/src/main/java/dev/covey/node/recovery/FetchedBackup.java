@@ -1,10 +1,10 @@
 package dev.covey.node.recovery;
 
-import dev.covey.master.backups.ArchiveName;
-import dev.covey.master.backups.BackupLister;
-import dev.covey.master.backups.BackupTarget;
-import dev.covey.master.backups.BackupTargetResolver;
-import dev.covey.master.backups.S3Credentials;
+import dev.covey.master.cluster.backups.ArchiveName;
+import dev.covey.master.cluster.backups.BackupLister;
+import dev.covey.master.cluster.backups.BackupTarget;
+import dev.covey.master.cluster.backups.BackupTargetResolver;
+import dev.covey.master.cluster.backups.S3Credentials;
 import dev.covey.model.BackupSchedule;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;

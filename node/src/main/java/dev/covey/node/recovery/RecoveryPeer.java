@@ -1,8 +1,8 @@
 package dev.covey.node.recovery;
 
-import dev.covey.agent.host.LocalAddresses;
+import dev.covey.agent.platform.host.LocalAddresses;
 import dev.covey.node.contact.EpochClient.MasterAddress;
-import dev.covey.master.membership.DeleteNode;
+import dev.covey.master.cluster.membership.DeleteNode;
 import dev.covey.model.HostPort;
 import dev.covey.model.NodeLink;
 import dev.covey.model.NodeSpec;

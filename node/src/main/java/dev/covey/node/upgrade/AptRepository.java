@@ -3,8 +3,8 @@ package dev.covey.node.upgrade;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.covey.master.platform.version.ReleaseVersion;
-import dev.covey.master.upgrade.ReleaseRepository.Artifact;
-import dev.covey.master.upgrade.ReleaseRepository.Release;
+import dev.covey.master.cluster.upgrade.ReleaseRepository.Artifact;
+import dev.covey.master.cluster.upgrade.ReleaseRepository.Release;
 import dev.covey.model.FieldChecks;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

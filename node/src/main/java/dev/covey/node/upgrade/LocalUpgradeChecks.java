@@ -2,10 +2,10 @@ package dev.covey.node.upgrade;
 
 import dev.covey.node.contact.KnownMasters;
 import dev.covey.node.directory.NodeFile;
-import dev.covey.master.membership.VersionSkewPolicy;
+import dev.covey.master.cluster.membership.VersionSkewPolicy;
 import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.master.platform.version.ReleaseVersion;
-import dev.covey.master.upgrade.UpgradeEndpoints;
+import dev.covey.master.cluster.upgrade.UpgradeEndpoints;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
 import java.io.IOException;

@@ -10,7 +10,7 @@ import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.DirectoryLock;
 import dev.covey.node.directory.NodeFile;
 import dev.covey.master.platform.version.ReleaseVersion;
-import dev.covey.master.upgrade.ReleaseRepository;
+import dev.covey.master.cluster.upgrade.ReleaseRepository;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;

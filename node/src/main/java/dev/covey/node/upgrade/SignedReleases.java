@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.covey.node.bundle.PackageBuilder;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.master.platform.version.ReleaseVersion;
-import dev.covey.master.upgrade.ReleaseRepository;
+import dev.covey.master.cluster.upgrade.ReleaseRepository;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.disk.DurableFiles;
 import dev.covey.runtime.blob.BlobStore;

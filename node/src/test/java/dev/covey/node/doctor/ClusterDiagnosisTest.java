@@ -2,11 +2,11 @@ package dev.covey.node.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.agent.health.DiskSpace;
+import dev.covey.agent.platform.health.DiskSpace;
 import dev.covey.cli.command.StatusReport;
 import dev.covey.node.directory.NodeFile;
-import dev.covey.master.membership.connectivity.PortProbe;
-import dev.covey.master.membership.connectivity.PortProbe.Result;
+import dev.covey.master.cluster.membership.connectivity.PortProbe;
+import dev.covey.master.cluster.membership.connectivity.PortProbe.Result;
 import dev.covey.model.HostPort;
 import dev.covey.model.NodeLink;
 import dev.covey.model.NodePorts;

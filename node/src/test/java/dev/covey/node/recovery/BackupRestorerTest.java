@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.covey.node.bootstrap.NodePlan;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.NodeFile;
-import dev.covey.master.backups.BackupArchive;
+import dev.covey.master.cluster.backups.BackupArchive;
 import dev.covey.model.Epoch;
 import dev.covey.model.NodeLink;
 import dev.covey.model.NodePorts;

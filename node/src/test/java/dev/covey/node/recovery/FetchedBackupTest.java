@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.covey.master.backups.S3Credentials;
+import dev.covey.master.cluster.backups.S3Credentials;
 import dev.covey.model.ProblemException;
 import java.io.IOException;
 import java.net.InetAddress;

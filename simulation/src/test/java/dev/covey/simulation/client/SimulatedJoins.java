@@ -1,10 +1,10 @@
 package dev.covey.simulation.client;
 
-import dev.covey.master.membership.CreateJoinString;
-import dev.covey.master.membership.DecideJoin;
-import dev.covey.master.membership.JoinCandidate;
-import dev.covey.master.membership.JoinNode;
-import dev.covey.master.membership.RequestJoinApproval;
+import dev.covey.master.cluster.membership.CreateJoinString;
+import dev.covey.master.cluster.membership.DecideJoin;
+import dev.covey.master.cluster.membership.JoinCandidate;
+import dev.covey.master.cluster.membership.JoinNode;
+import dev.covey.master.cluster.membership.RequestJoinApproval;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandResult;
 import dev.covey.model.JoinStringSpec;

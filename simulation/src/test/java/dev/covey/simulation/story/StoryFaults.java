@@ -1,8 +1,8 @@
 package dev.covey.simulation.story;
 
-import dev.covey.agent.desired.DesiredState;
-import dev.covey.agent.desired.DesiredStateLog;
-import dev.covey.agent.time.ClusterTimeEstimate;
+import dev.covey.agent.platform.desired.DesiredState;
+import dev.covey.agent.platform.desired.DesiredStateLog;
+import dev.covey.agent.platform.time.ClusterTimeEstimate;
 import dev.covey.model.Epoch;
 import dev.covey.model.Kind;
 import dev.covey.simulation.ClusterSimulation;

@@ -1,6 +1,6 @@
 package dev.covey.simulation.worker;
 
-import dev.covey.agent.balancer.LoadBalancerDriver;
+import dev.covey.agent.elastic.balancer.LoadBalancerDriver;
 import dev.covey.wire.v1.BalancerItem;
 import dev.covey.wire.v1.MemberItem;
 import dev.covey.wire.v1.MemberLoad;

@@ -1,8 +1,8 @@
 package dev.covey.simulation.worker;
 
 import com.google.protobuf.ByteString;
-import dev.covey.agent.session.AgentCertificates;
-import dev.covey.agent.session.MasterAddressBook;
+import dev.covey.agent.platform.session.AgentCertificates;
+import dev.covey.agent.platform.session.MasterAddressBook;
 import dev.covey.simulation.time.NodeClock;
 import dev.covey.wire.MastersList;
 import dev.covey.wire.v1.HeldCertificates;

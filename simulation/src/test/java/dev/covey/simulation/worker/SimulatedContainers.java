@@ -1,8 +1,8 @@
 package dev.covey.simulation.worker;
 
-import dev.covey.agent.instance.ImageFetcher;
-import dev.covey.agent.instance.InstanceEngine;
-import dev.covey.agent.watchdog.SingletonWatchdog;
+import dev.covey.agent.guests.instances.ImageFetcher;
+import dev.covey.agent.guests.instances.InstanceEngine;
+import dev.covey.agent.guests.watchdog.SingletonWatchdog;
 import dev.covey.model.Kind;
 import dev.covey.runtime.time.SingletonTimeouts;
 import dev.covey.simulation.time.NodeClock;

@@ -1,10 +1,10 @@
 package dev.covey.simulation.worker;
 
-import dev.covey.agent.driver.DriverException;
-import dev.covey.agent.driver.InboundConfig;
-import dev.covey.agent.driver.TrafficReading;
-import dev.covey.agent.driver.TrafficReading.Bytes;
-import dev.covey.agent.driver.VpnDriver;
+import dev.covey.agent.vpn.driver.DriverException;
+import dev.covey.agent.vpn.driver.InboundConfig;
+import dev.covey.agent.vpn.driver.TrafficReading;
+import dev.covey.agent.vpn.driver.TrafficReading.Bytes;
+import dev.covey.agent.vpn.driver.VpnDriver;
 import dev.covey.model.Kind;
 import dev.covey.simulation.trace.SimulationTrace;
 import dev.covey.simulation.trace.TraceNames;

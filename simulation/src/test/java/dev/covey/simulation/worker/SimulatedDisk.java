@@ -1,7 +1,7 @@
 package dev.covey.simulation.worker;
 
-import dev.covey.agent.disk.AppendOnlyLog;
-import dev.covey.agent.session.MasterAddressBook;
+import dev.covey.agent.platform.disk.AppendOnlyLog;
+import dev.covey.agent.platform.session.MasterAddressBook;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,0 @@
-/**
- * Copies whole instances as archives: into and out of restic repositories, into new volumes, and to and from a master.
- * The masters decide what is copied, and create the instances.
- */
-@NullMarked
-package dev.covey.agent.archive;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Load-balances connections from this worker to the instances of elastic clusters, wherever they run. */
-@NullMarked
-package dev.covey.agent.balancer;
-
-import org.jspecify.annotations.NullMarked;

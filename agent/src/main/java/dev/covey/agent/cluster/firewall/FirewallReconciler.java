@@ -1,0 +1,219 @@
+package dev.covey.agent.cluster.firewall;
+
+import dev.covey.agent.platform.desired.DesiredState;
+import dev.covey.agent.platform.report.StatusReporter;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.runtime.task.StepLoop;
+import dev.covey.runtime.task.TaskRunner;
+import dev.covey.runtime.time.Clock;
+import dev.covey.wire.v1.FirewallItem;
+import dev.covey.wire.v1.FirewallReport;
+import dev.covey.wire.v1.FirewallRuleset;
+import dev.covey.wire.v1.FirewallTrial;
+import dev.covey.wire.v1.InspectFirewall;
+import dev.covey.wire.v1.Item;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps the kernel's rules equal to the assigned ones, and reports on them. Thread-safe. */
+public final class FirewallReconciler implements StepLoop.Step, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(FirewallReconciler.class);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration IDLE = Duration.ofHours(1);
+    private static final Duration MAX_TRIAL = Duration.ofSeconds(60);
+
+    private final DesiredState desired;
+    private final HostFirewall host;
+    private final StatusReporter reporter;
+    private final Clock clock;
+    private final LongSupplier clusterMillis;
+    private final FirewallPacketLog log;
+    private final ClosingPorts closingPorts = new ClosingPorts();
+
+    private FirewallItem attempted = FirewallItem.getDefaultInstance();
+    private @Nullable FirewallItem loaded;
+    private @Nullable FirewallRuleset saved;
+    private String fingerprint = "";
+    private long nextCheck;
+    private FirewallReport.State state = FirewallReport.State.DISABLED;
+    private List<String> warnings = List.of();
+
+    private String trialId = "";
+    private long trialDeadline;
+    private long trialLoadedAt;
+
+    /** Creates a reconciler, which runs no program until the node is assigned rules. */
+    public FirewallReconciler(
+            DesiredState desired,
+            HostFirewall host,
+            StatusReporter reporter,
+            Clock clock,
+            LongSupplier clusterMillis,
+            TaskRunner tasks) {
+        this.desired = desired;
+        this.host = host;
+        this.reporter = reporter;
+        this.clock = clock;
+        this.clusterMillis = clusterMillis;
+        this.log = new FirewallPacketLog(host.logGroup(), clusterMillis, tasks);
+        this.nextCheck = clock.nanos();
+    }
+
+    @Override
+    public synchronized Duration step(long now) {
+        FirewallItem item = assigned();
+        if (item.equals(attempted) && now - nextCheck < 0) {
+            return Duration.ofNanos(nextCheck - now);
+        }
+        attempted = item;
+        nextCheck = now + CHECK_INTERVAL.toNanos();
+        try {
+            reconcile(item);
+        } catch (ProblemException e) {
+            if (host.isSupported()) {
+                report(
+                        FirewallReport.State.FAILED,
+                        List.of("Cannot update the firewall: " + e.problem().message()));
+            } else {
+                report(
+                        FirewallReport.State.UNSUPPORTED,
+                        List.of("The firewall is not enforced. Run Covey as root with nftables" + " installed."));
+            }
+        }
+        return state == FirewallReport.State.DISABLED ? IDLE : CHECK_INTERVAL;
+    }
+
+    /** A lost copy of the desired state must not open the node; only a master can do that. */
+    private FirewallItem assigned() {
+        DesiredState.Section section = desired.withPrefix("firewall/");
+        return section.items().values().stream()
+                .findFirst()
+                .map(Item::getFirewall)
+                .orElseGet(() -> FirewallItem.newBuilder()
+                        .setError(section.said() == 0 && host.hasSavedRules() ? "no master has sent rules yet." : "")
+                        .build());
+    }
+
+    private void reconcile(FirewallItem item) {
+        if (!item.getError().isEmpty()) {
+            if (!host.isStopped() && host.fingerprint().isEmpty()) {
+                host.loadSaved();
+            }
+            throw new ProblemException(new Problem.Failed("firewall_failed", item.getError()));
+        }
+        FirewallItem wanted =
+                isTrialRunning(item) ? item : item.toBuilder().clearTrial().build();
+        if (!wanted.hasTrial() && wanted.getConfirmed().getRulesCount() == 0) {
+            unload();
+            save(wanted.getConfirmed());
+            report(FirewallReport.State.DISABLED, List.of());
+        } else if (host.isStopped()) {
+            unload();
+            save(wanted.getConfirmed());
+            report(
+                    FirewallReport.State.STOPPED,
+                    List.of("The firewall is stopped. Run 'covey firewall start' on this node."));
+        } else {
+            load(wanted);
+            save(wanted.getConfirmed());
+            host.enableAtBoot();
+            report(FirewallReport.State.ACTIVE, KernelFilterChecks.warnings(Path.of("/proc/sys/net"), inForce(wanted)));
+        }
+    }
+
+    /** A restart ends a trial, because the estimate of cluster time may then be behind. */
+    private boolean isTrialRunning(FirewallItem item) {
+        FirewallTrial trial = item.getTrial();
+        if (item.hasTrial() && !trial.getId().equals(trialId)) {
+            long remaining = host.claimTrial(trial.getId())
+                    ? Math.clamp(trial.getExpiresAtMillis() - clusterMillis.getAsLong(), 0, MAX_TRIAL.toMillis())
+                    : 0;
+            trialId = trial.getId();
+            trialDeadline = clock.nanos() + Duration.ofMillis(remaining).toNanos();
+        }
+        return item.hasTrial() && trialRemaining().isPositive();
+    }
+
+    private Duration trialRemaining() {
+        return Duration.ofNanos(trialDeadline - clock.nanos());
+    }
+
+    private void load(FirewallItem wanted) {
+        if (loaded != null && !host.fingerprint().equals(fingerprint)) {
+            LOG.warn("another program removed the firewall rules; loading them again");
+            loaded = null;
+        }
+        if (wanted.equals(loaded)) {
+            return;
+        }
+        NftablesScript script =
+                host.newScript(host.packets()).closing(closingPorts.update(inForce(wanted), clock.nanos()));
+        host.load(
+                wanted.hasTrial()
+                        ? script.render(wanted.getConfirmed(), wanted.getTrial().getRuleset(), trialRemaining())
+                        : script.render(wanted.getConfirmed()));
+        if (loaded == null || !loaded.getTrial().getId().equals(trialId)) {
+            trialLoadedAt = clock.nanos();
+        }
+        loaded = wanted;
+        fingerprint = host.fingerprint();
+        log.follow(inForce(wanted));
+    }
+
+    private void unload() {
+        // An earlier process may have left a table.
+        if (loaded != null || (saved == null && host.wasUsed())) {
+            host.unload();
+        }
+        loaded = null;
+        log.stop();
+    }
+
+    private void save(FirewallRuleset confirmed) {
+        if (!confirmed.equals(saved)) {
+            host.save(confirmed);
+            saved = confirmed;
+        }
+    }
+
+    private static FirewallRuleset inForce(FirewallItem item) {
+        return item.hasTrial() ? item.getTrial().getRuleset() : item.getConfirmed();
+    }
+
+    private void report(FirewallReport.State newState, List<String> newWarnings) {
+        state = newState;
+        warnings = newWarnings;
+        reporter.warnings("firewall", warnings);
+    }
+
+    /** Brings the kernel up to date and describes the result. Blocks. */
+    public synchronized FirewallReport inspect(InspectFirewall request) {
+        nextCheck = clock.nanos();
+        var _ = step(nextCheck);
+        FirewallReport.Builder report =
+                FirewallReport.newBuilder().setState(state).setMessage(String.join(" ", warnings));
+        if (loaded != null && warnings.isEmpty() && !FirewallBootUnit.hasSystemd()) {
+            report.setMessage("No systemd: after a reboot, the rules load when Covey starts.");
+        }
+        if (loaded != null && request.getDetails()) {
+            report.putAllPackets(host.packets()).addAllLog(log.entries());
+        }
+        if (loaded != null && loaded.hasTrial() && trialRemaining().isPositive()) {
+            report.setTrial(loaded.getTrial().getId())
+                    .setTrialAgeMillis(clock.since(trialLoadedAt).toMillis());
+        }
+        return report.build();
+    }
+
+    /** Stops reading the log. The rules stay in the kernel. */
+    @Override
+    public void close() {
+        log.stop();
+    }
+}

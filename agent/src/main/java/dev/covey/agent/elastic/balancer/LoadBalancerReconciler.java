@@ -1,0 +1,69 @@
+package dev.covey.agent.elastic.balancer;
+
+import dev.covey.agent.platform.desired.DesiredState;
+import dev.covey.agent.platform.report.StatusReporter;
+import dev.covey.runtime.task.StepLoop;
+import dev.covey.wire.v1.BalancerItem;
+import dev.covey.wire.v1.Item;
+import dev.covey.wire.v1.ItemStatus;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reconciles this worker's load balancers with the desired state and reports their status. Not thread-safe. */
+public final class LoadBalancerReconciler implements StepLoop.Step {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LoadBalancerReconciler.class);
+    private static final String PREFIX = "load-balancer/";
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration IDLE = Duration.ofSeconds(30);
+
+    private final DesiredState desired;
+    private final LoadBalancerDriver driver;
+    private final StatusReporter report;
+
+    /** Creates a reconciler that applies the desired load balancers through a driver. */
+    public LoadBalancerReconciler(DesiredState desired, LoadBalancerDriver driver, StatusReporter report) {
+        this.desired = desired;
+        this.driver = driver;
+        this.report = report;
+    }
+
+    @Override
+    public Duration step(long now) {
+        Map<String, BalancerItem> wanted = new TreeMap<>();
+        DesiredState.Section section = desired.withPrefix(PREFIX);
+        for (Item item : section.items().values()) {
+            wanted.put(item.getBalancer().getId(), item.getBalancer());
+        }
+        // The state on disk may be lost or behind, so only a master can stop a load balancer.
+        if (section.said() != 0) {
+            driver.keepOnly(wanted.keySet());
+        }
+        Map<String, ItemStatus> statuses = new TreeMap<>();
+        wanted.values().forEach(one -> statuses.put(PREFIX + one.getId(), serve(one)));
+        report.items(PREFIX, statuses);
+        return wanted.isEmpty() ? IDLE : POLL_INTERVAL;
+    }
+
+    private ItemStatus serve(BalancerItem balancer) {
+        ItemStatus.Builder status =
+                ItemStatus.newBuilder().setKey(PREFIX + balancer.getId()).setGeneration(balancer.getGeneration());
+        try {
+            if (balancer.getClosing()) {
+                return status.setState(driver.drain(balancer.getId()) ? ItemStatus.State.STOPPED : ItemStatus.State.DRAINING)
+                        .build();
+            }
+            return status.setState(ItemStatus.State.ACTIVE)
+                    .addAllMembers(driver.serve(balancer))
+                    .build();
+        } catch (LoadBalancerException e) {
+            LOG.debug("the load balancer on port {} is not serving", balancer.getPort(), e);
+            return status.setState(ItemStatus.State.FAILED)
+                    .setWhy(String.valueOf(e.getMessage()))
+                    .build();
+        }
+    }
+}

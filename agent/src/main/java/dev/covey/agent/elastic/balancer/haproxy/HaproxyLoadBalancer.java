@@ -1,0 +1,207 @@
+package dev.covey.agent.elastic.balancer.haproxy;
+
+import dev.covey.agent.elastic.balancer.LoadBalancerException;
+import dev.covey.model.ProblemException;
+import dev.covey.runtime.task.TaskRunner;
+import dev.covey.runtime.time.Clock;
+import dev.covey.wire.v1.BalancerItem;
+import dev.covey.wire.v1.MemberItem;
+import dev.covey.wire.v1.MemberStatus;
+import java.io.IOException;
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Starts, reconfigures and stops the HAProxy process of one load balancer. Not thread-safe. */
+final class HaproxyLoadBalancer implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(HaproxyLoadBalancer.class);
+    private static final Duration FIRST_CHECKS = Duration.ofSeconds(2);
+    private static final Duration POLL = Duration.ofMillis(100);
+
+    private final HaproxyProcess process;
+    private final HaproxyRuntimeApi api;
+    private final BackendMetrics metrics;
+
+    /** What this agent was told first. It may come from a disk that is behind the process. */
+    private @Nullable BalancerItem initial;
+
+    private boolean updated;
+
+    HaproxyLoadBalancer(Path program, Path directory, Clock clock) {
+        this.process = new HaproxyProcess(program, directory, clock);
+        this.api = process.api();
+        this.metrics = new BackendMetrics(clock);
+    }
+
+    BackendMetrics traffic() {
+        return metrics;
+    }
+
+    List<MemberStatus> serve(BalancerItem balancer) throws LoadBalancerException {
+        initial = initial == null ? balancer : initial;
+        updated |= !balancer.equals(initial);
+        try {
+            Optional<String> running = process.runningFingerprint();
+            if (running.isEmpty()) {
+                checkBeforeListening(balancer);
+            }
+            if (!running.orElse("").equals(process.fingerprint(balancer))) {
+                // First, so that members stay up to date even if the reload keeps failing.
+                syncMembers(balancer);
+                process.start(
+                        balancer,
+                        api.servers().values().stream()
+                                .filter(HaproxyRuntimeApi.Server::isUp)
+                                .toList());
+            }
+            syncMembers(balancer);
+            return statuses(balancer);
+        } catch (IOException | ProblemException e) {
+            throw new LoadBalancerException("HAProxy is not responding: " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Runs the first checks with the ports closed. A client that is refused tries the other load balancer; one that
+     * gets a 503 does not.
+     */
+    private void checkBeforeListening(BalancerItem balancer) throws IOException, LoadBalancerException {
+        process.start(balancer.toBuilder().clearPort().clearTlsPort().build(), List.of());
+        syncMembers(balancer);
+        for (int i = 0;
+                i < FIRST_CHECKS.dividedBy(POLL)
+                        && !api.servers().values().stream().allMatch(HaproxyRuntimeApi.Server::isUp);
+                i++) {
+            TaskRunner.pause(POLL);
+        }
+    }
+
+    /** Closes the ports; returns whether the last connection has ended. */
+    boolean drain() throws LoadBalancerException {
+        metrics.count(List.of());
+        try {
+            process.stopGracefully();
+            return process.count() == 0;
+        } catch (IOException e) {
+            throw new LoadBalancerException("HAProxy is not responding: " + e.getMessage(), e);
+        }
+    }
+
+    /** A member whose host does not resolve keeps the address that it has, if any. */
+    private static Optional<String> resolve(MemberItem member) {
+        try {
+            return Optional.of(address(member.getHost(), member.getPort()));
+        } catch (UnknownHostException e) {
+            LOG.debug("cannot resolve {}", member.getHost(), e);
+            return Optional.empty();
+        }
+    }
+
+    /** Normalizes an address, because HAProxy abbreviates IPv6 addresses and Java does not. */
+    static String address(String host, int port) throws UnknownHostException {
+        InetAddress address = InetAddress.getByName(host);
+        String text = address.getHostAddress();
+        return (address instanceof Inet6Address ? "[" + text + "]" : text) + ":" + port;
+    }
+
+    private void syncMembers(BalancerItem balancer) throws IOException {
+        Map<String, HaproxyRuntimeApi.Server> unlisted = new LinkedHashMap<>(api.servers());
+        // The masters may have heard from another load balancer that a successor is healthy.
+        boolean hasSuccessor = balancer.getMembersList().stream()
+                .filter(member -> !member.getLeaving())
+                .map(member -> unlisted.get(member.getInstance()))
+                .anyMatch(server -> server != null && server.isUp());
+        for (MemberItem member : balancer.getMembersList()) {
+            int weight = member.getLeaving() && hasSuccessor ? 0 : 1;
+            syncMembers(member, weight, unlisted.remove(member.getInstance()));
+        }
+        if (updated) {
+            for (String instance : unlisted.keySet()) {
+                remove(instance);
+            }
+        }
+    }
+
+    private void syncMembers(MemberItem member, int weight, HaproxyRuntimeApi.@Nullable Server server)
+            throws IOException {
+        Optional<String> address = resolve(member);
+        if (server == null) {
+            if (address.isPresent()) {
+                add(member.getInstance(), address.get(), weight);
+            }
+        } else if (server.status().startsWith("MAINT")
+                || !address.orElse(server.address()).equals(server.address())) {
+            // The next pass adds it again.
+            remove(server.name());
+        } else if (server.weight() != weight) {
+            sendCommand("set weight %s " + weight, server.name());
+        }
+    }
+
+    private List<MemberStatus> statuses(BalancerItem balancer) throws IOException {
+        Map<String, HaproxyRuntimeApi.Server> present = api.servers();
+        metrics.count(present.values());
+        // A process from before a reload may have requests that the statistics do not show.
+        boolean mayBeIdle =
+                present.values().stream().anyMatch(HaproxyRuntimeApi.Server::isIdle) && process.count() == 1;
+        List<MemberStatus> statuses = new ArrayList<>();
+        for (MemberItem member : balancer.getMembersList()) {
+            HaproxyRuntimeApi.Server server = present.get(member.getInstance());
+            statuses.add(MemberStatus.newBuilder()
+                    .setInstance(member.getInstance())
+                    .setUp(server != null && server.isUp())
+                    .setIdle(server != null && server.isIdle() && mayBeIdle)
+                    .build());
+        }
+        return statuses;
+    }
+
+    /**
+     * HAProxy before 3.1 takes a new server for healthy, so it has no weight until it is marked down. The commands are
+     * one line, so that an agent that is killed sends all or none.
+     */
+    private void add(String instance, String address, int weight) throws IOException {
+        String server = HaproxyConfig.BACKEND + "/" + instance;
+        String answer = api.execute(String.join(
+                ";",
+                "add server %s %s weight 0 %s".formatted(server, address, HaproxyConfig.CHECK),
+                "enable health " + server,
+                "enable server " + server,
+                "set server " + server + " health down",
+                "set weight " + server + " " + weight));
+        LOG.debug("add {}: {}", instance, answer);
+    }
+
+    /** Closes remaining connections: the masters have already allowed time to drain. */
+    private void remove(String instance) throws IOException {
+        sendCommand("set server %s state maint", instance);
+        sendCommand("shutdown sessions server %s", instance);
+        sendCommand("del server %s", instance);
+    }
+
+    private void sendCommand(String command, String instance) throws IOException {
+        String answer = api.execute(command.formatted(HaproxyConfig.BACKEND + "/" + instance));
+        LOG.debug("{} {}: {}", command, instance, answer);
+    }
+
+    /** Stops the process, even if a killed agent started it, and deletes its files. */
+    @Override
+    public void close() {
+        try {
+            process.remove();
+        } catch (IOException e) {
+            LOG.warn("could not remove the HAProxy at {}: {}", api.socket(), e.toString());
+        }
+    }
+}

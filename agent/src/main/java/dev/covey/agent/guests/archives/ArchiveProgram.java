@@ -1,0 +1,93 @@
+package dev.covey.agent.guests.archives;
+
+import dev.covey.runtime.task.TaskRunner;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+
+/** A running program that reads or writes archives. Closing it kills it. For one thread. */
+final class ArchiveProgram implements Closeable {
+    private static final int MAX_ERROR_BYTES = 600;
+    private static final int MAX_OUTPUT_BYTES = 64 << 20;
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(200);
+
+    private final Process process;
+    private final Path errors;
+    private final TaskRunner.Cancel watch;
+    private volatile boolean abandoned;
+
+    /**
+     * Starts a program.
+     *
+     * @param scratch holds its error messages
+     * @param abandon says when nobody waits for the result any longer
+     */
+    ArchiveProgram(ProcessBuilder builder, Path scratch, TaskRunner tasks, BooleanSupplier abandon) throws IOException {
+        errors = Files.createTempFile(scratch, "errors", "");
+        Process started = builder.redirectError(errors.toFile()).start();
+        process = started;
+        watch = tasks.every(CHECK_INTERVAL, () -> {
+            if (abandon.getAsBoolean()) {
+                abandoned = true;
+                started.toHandle().destroyForcibly();
+            }
+        });
+    }
+
+    OutputStream input() {
+        return process.getOutputStream();
+    }
+
+    /** Returns the output, which ends with an exception unless the program succeeds. */
+    InputStream output() {
+        return new CheckedInput(
+                process.getInputStream(),
+                count -> {
+                    if (count < 0) {
+                        awaitSuccess();
+                    }
+                },
+                this);
+    }
+
+    /** Returns the whole output of a program that succeeds. */
+    byte[] result() throws IOException {
+        InputStream output = output();
+        byte[] all = output.readNBytes(MAX_OUTPUT_BYTES);
+        if (output.read() >= 0) {
+            throw new IOException("The answer is larger than 64 MiB.");
+        }
+        return all;
+    }
+
+    /** Waits for the program's end, and throws its last words if it failed. */
+    void awaitSuccess() throws IOException {
+        if (process.onExit().join().exitValue() == 0) {
+            return;
+        }
+        String said;
+        try (InputStream in = Files.newInputStream(errors)) {
+            in.skipNBytes(Math.max(0, Files.size(errors) - MAX_ERROR_BYTES));
+            said = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+        if (said.contains("wrong password")) {
+            throw new IOException("The passphrase is wrong for this repository.");
+        }
+        throw new IOException(((abandoned ? "There was no answer in time. " : "") + said.replace("Fatal: ", ""))
+                .replaceAll("\\s+", " ")
+                .strip());
+    }
+
+    @Override
+    public void close() throws IOException {
+        watch.cancel();
+        process.destroyForcibly();
+        Files.deleteIfExists(errors);
+    }
+}

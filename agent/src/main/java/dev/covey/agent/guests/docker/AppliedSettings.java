@@ -1,0 +1,85 @@
+package dev.covey.agent.guests.docker;
+
+import dev.covey.agent.guests.instances.InstanceException;
+import dev.covey.model.ProblemException;
+import dev.covey.pki.secretfile.SecretFile;
+import dev.covey.wire.v1.InstanceItem;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * Remembers the assignment that each container was created from, because an engine cannot change most settings of an
+ * existing container. Thread-safe.
+ *
+ * @param directory holds one file for each container; the files contain secrets
+ */
+record AppliedSettings(Path directory) {
+
+    private static final int MAX_BYTES = 1 << 20;
+
+    /** The settings that need a new container, by their names in the API. */
+    private static final Map<String, Function<InstanceItem, Object>> FIXED = new TreeMap<>(Map.of(
+            "name", InstanceItem::getName,
+            "image", InstanceItem::getImage,
+            "command", InstanceItem::getCommandList,
+            "environment", InstanceItem::getEnvironmentList,
+            "ports", InstanceItem::getPortsList,
+            "network", InstanceItem::getNetwork,
+            "sshKey", InstanceItem::getAuthorizedKey,
+            "userData", InstanceItem::getUserData,
+            "privileges", item -> List.of(item.getCapabilitiesList(), ContainerLimits.processes(item)),
+            "volumes",
+                    item -> item.getVolumesList().stream()
+                            .map(volume -> volume.getId() + volume.getPath())
+                            .toList()));
+
+    /** Returns the names of the settings that differ and need a new container. */
+    static List<String> differences(InstanceItem applied, InstanceItem wanted) {
+        return FIXED.entrySet().stream()
+                .filter(setting -> !setting.getValue()
+                        .apply(applied)
+                        .equals(setting.getValue().apply(wanted)))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Returns what a container was created from. One from an earlier release counts as current. */
+    InstanceItem of(InstanceItem instance) throws InstanceException {
+        Optional<InstanceItem> applied = find(instance.getId());
+        if (applied.isEmpty()) {
+            save(instance);
+        }
+        return applied.orElse(instance);
+    }
+
+    Optional<InstanceItem> find(String instance) throws InstanceException {
+        try {
+            Optional<byte[]> bytes = SecretFile.read(directory.resolve(instance), MAX_BYTES);
+            return bytes.isEmpty() ? Optional.empty() : Optional.of(InstanceItem.parseFrom(bytes.get()));
+        } catch (IOException | ProblemException e) {
+            throw new InstanceException(e);
+        }
+    }
+
+    void save(InstanceItem instance) throws InstanceException {
+        try {
+            SecretFile.ensurePrivateDirectory(directory);
+            SecretFile.write(directory.resolve(instance.getId()), instance.toByteArray());
+        } catch (ProblemException e) {
+            throw new InstanceException(e);
+        }
+    }
+
+    void delete(String instance) throws InstanceException {
+        try {
+            SecretFile.delete(directory.resolve(instance));
+        } catch (ProblemException e) {
+            throw new InstanceException(e);
+        }
+    }
+}

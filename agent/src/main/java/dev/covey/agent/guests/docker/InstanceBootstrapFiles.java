@@ -1,0 +1,85 @@
+package dev.covey.agent.guests.docker;
+
+import dev.covey.agent.guests.network.HostsFiles;
+import dev.covey.wire.v1.InstanceItem;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+
+/** Builds the files that are copied into a new instance: its authorized SSH key and its user data. */
+record InstanceBootstrapFiles(InstanceItem instance) {
+
+    private static final String SCRIPT = "var/lib/covey/user-data";
+
+    /** The directory of cloud-init's NoCloud data source, which it checks before the network. */
+    private static final String SEED = "var/lib/cloud/seed/nocloud/";
+
+    /**
+     * Runs the script unless it has succeeded before, then the image's command. The marker file is named after the
+     * instance, because a snapshot contains another instance's marker.
+     */
+    private static final String RUN_ONCE =
+            "f=/%s; [ -e \"$f.$0\" ] || { \"$f\" && : >\"$f.$0\"; } || exit; exec \"$@\"".formatted(SCRIPT);
+
+    private static final int FOLDER = 0755;
+    private static final int OWN_FOLDER = 0700;
+    private static final int OWN_FILE = 0600;
+
+    boolean isEmpty() {
+        return instance.getAuthorizedKey().isEmpty() && instance.getUserData().isEmpty();
+    }
+
+    /** Returns whether the user data is a script to run before the image's command. */
+    boolean hasScript() {
+        return instance.getUserData().startsWith("#!");
+    }
+
+    /** Returns the entrypoint that runs the script and then its own arguments. */
+    List<String> entrypoint() {
+        return List.of("/bin/sh", "-c", RUN_ONCE, instance.getId());
+    }
+
+    /** Returns all files as a tar archive to extract in the root directory. */
+    byte[] archive() throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (TarArchiveOutputStream tar = new TarArchiveOutputStream(bytes)) {
+            if (!instance.getAuthorizedKey().isEmpty()) {
+                folder(tar, "root/.ssh/", OWN_FOLDER);
+                file(tar, "root/.ssh/authorized_keys", instance.getAuthorizedKey() + "\n", OWN_FILE);
+            }
+            if (hasScript()) {
+                folder(tar, "var/lib/covey/", OWN_FOLDER);
+                file(tar, SCRIPT, instance.getUserData(), OWN_FOLDER);
+            } else if (!instance.getUserData().isEmpty()) {
+                folder(tar, SEED, FOLDER);
+                file(tar, SEED + "user-data", instance.getUserData(), OWN_FILE);
+                file(tar, SEED + "meta-data", metadata(), OWN_FILE);
+            }
+        }
+        return bytes.toByteArray();
+    }
+
+    private String metadata() {
+        return "instance-id: %s\nlocal-hostname: %s\n".formatted(instance.getId(), HostsFiles.host(instance.getName()));
+    }
+
+    private static void folder(TarArchiveOutputStream tar, String name, int mode) throws IOException {
+        TarArchiveEntry entry = new TarArchiveEntry(name);
+        entry.setMode(mode);
+        tar.putArchiveEntry(entry);
+        tar.closeArchiveEntry();
+    }
+
+    private static void file(TarArchiveOutputStream tar, String name, String text, int mode) throws IOException {
+        byte[] content = text.getBytes(StandardCharsets.UTF_8);
+        TarArchiveEntry entry = new TarArchiveEntry(name);
+        entry.setMode(mode);
+        entry.setSize(content.length);
+        tar.putArchiveEntry(entry);
+        tar.write(content);
+        tar.closeArchiveEntry();
+    }
+}

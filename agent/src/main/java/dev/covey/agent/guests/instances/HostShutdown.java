@@ -1,0 +1,101 @@
+package dev.covey.agent.guests.instances;
+
+import dev.covey.agent.platform.desired.DesiredState;
+import dev.covey.agent.guests.network.HostPrograms;
+import dev.covey.runtime.task.TaskRunner;
+import dev.covey.runtime.time.Clock;
+import dev.covey.wire.v1.InstanceItem;
+import dev.covey.wire.v1.Item;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Shuts virtual machines down before their worker does. Otherwise systemd would end their processes, which is a power
+ * cut for a guest. Containers need no help: systemd's signal asks them to stop.
+ *
+ * @param engine the engine of the virtual machines, whose reconciler must not run any more
+ */
+public record HostShutdown(
+        DesiredState desired, InstanceEngine engine, InstanceMarks marks, TaskRunner tasks, Clock clock) {
+
+    /** For all virtual machines together. The node's systemd unit must allow more. */
+    public static final Duration TIMEOUT = Duration.ofMinutes(5);
+
+    private static final Logger LOG = LoggerFactory.getLogger(HostShutdown.class);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
+    /** Returns whether systemd is powering off or rebooting this machine. */
+    public static boolean isInProgress() {
+        try {
+            return Files.isDirectory(Path.of("/run/systemd/system"))
+                    && new HostPrograms("/usr/bin:/bin")
+                            .output("systemctl", "show", "--property=SystemState", "--value")
+                            .equals("stopping");
+        } catch (IOException e) {
+            LOG.warn("cannot tell whether this machine is shutting down: {}", e.getMessage());
+            return false;
+        }
+    }
+
+    /** Shuts down those without a boot order, then the others in reverse order. Blocks. */
+    public void run() {
+        long start = clock.nanos();
+        NavigableMap<Integer, List<InstanceItem>> groups =
+                desired.withPrefix(InstanceReconciler.PREFIX).items().values().stream()
+                        .map(Item::getInstance)
+                        .filter(InstanceItem::hasMachine)
+                        .collect(Collectors.groupingBy(
+                                one -> one.getBootOrder() == 0 ? Integer.MAX_VALUE : one.getBootOrder(),
+                                TreeMap::new,
+                                Collectors.toList()));
+        for (List<InstanceItem> group : groups.descendingMap().values()) {
+            CountDownLatch stopping = new CountDownLatch(group.size());
+            for (InstanceItem one : group) {
+                tasks.executeHeavy(() -> {
+                    try {
+                        stop(one, start);
+                    } finally {
+                        stopping.countDown();
+                    }
+                });
+            }
+            while (stopping.getCount() > 0 && hasTime(start)) {
+                TaskRunner.pause(POLL_INTERVAL);
+            }
+        }
+    }
+
+    private boolean hasTime(long start) {
+        return clock.since(start).compareTo(TIMEOUT) < 0;
+    }
+
+    /** A migration holds the lock until it has ended. The lock is kept, so that none begins. */
+    private void stop(InstanceItem instance, long start) {
+        while (!marks.tryLock(instance.getId())) {
+            if (!hasTime(start)) {
+                return;
+            }
+            TaskRunner.pause(POLL_INTERVAL);
+        }
+        try {
+            if (Optional.ofNullable(engine.containers().get(instance.getId()))
+                    .filter(InstanceEngine.Container::running)
+                    .isPresent()) {
+                LOG.info("shutting down instance {} before this machine", instance.getName());
+                engine.stop(instance.getId(), instance.getShutdownSeconds());
+            }
+        } catch (InstanceException e) {
+            LOG.warn("cannot shut down instance {}: {}", instance.getName(), e.getMessage());
+        }
+    }
+}

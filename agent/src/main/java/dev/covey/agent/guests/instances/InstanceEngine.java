@@ -1,0 +1,106 @@
+package dev.covey.agent.guests.instances;
+
+import dev.covey.model.InstanceExit;
+import dev.covey.wire.v1.InstanceItem;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Runs one type of instance on a worker. Calls are idempotent and block. Calls for different instances may come from
+ * different threads.
+ */
+public interface InstanceEngine {
+
+    /** The types of instances; each has an engine and a reconciler. */
+    enum Workload {
+        CONTAINERS,
+        MACHINES;
+
+        /** Returns the type of an instance. */
+        public static Workload of(InstanceItem instance) {
+            return instance.hasMachine() ? MACHINES : CONTAINERS;
+        }
+    }
+
+    /**
+     * The process of an instance.
+     *
+     * @param id by which the kernel's control groups know it
+     * @param exitCode of its last run, if it does not run; negative if there is none
+     * @param reason why its last run ended, as far as the engine knows
+     */
+    record Container(String id, boolean running, int exitCode, InstanceExit.ExitReason reason) {
+        /** One of which the engine knows only the exit code. */
+        public Container(String id, boolean running, int exitCode) {
+            this(id, running, exitCode, InstanceExit.ExitReason.EXITED);
+        }
+    }
+
+    /**
+     * What a running instance reports beyond its state.
+     *
+     * @param afterRestart the settings that could not be applied while it runs
+     * @param addresses its IP addresses, if the engine learns them from the guest
+     */
+    record Details(List<String> afterRestart, List<String> addresses) {
+        /** Nothing to report. */
+        public static final Details NONE = new Details(List.of(), List.of());
+    }
+
+    /** Returns the type of instance that this engine runs. */
+    Workload workload();
+
+    /** Returns whether the engine is available, if possible without contacting it. */
+    boolean isAvailable();
+
+    /** Returns this node's instances by id. */
+    Map<String, Container> containers() throws InstanceException;
+
+    /** Returns the size in bytes of each running instance's writable layer. May be slow. */
+    Map<String, Long> written() throws InstanceException;
+
+    /** Returns whether the engine must {@link #load} the instance's image. */
+    boolean needsImage(InstanceItem instance) throws InstanceException;
+
+    /** Imports an image from a file. */
+    void load(String digest, String layout, Path content) throws InstanceException;
+
+    /** Returns why an instance cannot start yet, such as a volume that is being created. */
+    Optional<String> whyNotReady(InstanceItem instance) throws InstanceException;
+
+    /** Returns whether an instance that does not exist has files here, after a failed rebuild. */
+    default boolean hasFiles(String instance) throws InstanceException {
+        return false;
+    }
+
+    /** Creates an instance without starting it. */
+    void create(InstanceItem instance) throws InstanceException;
+
+    /** Returns whether a stopped instance must be {@linkplain #rebuild rebuilt} before it starts. */
+    boolean isOutdated(InstanceItem instance) throws InstanceException;
+
+    /** Gives a stopped instance its new settings, and keeps its disk. May take minutes. */
+    void rebuild(InstanceItem instance) throws InstanceException;
+
+    /** Starts an instance. */
+    void start(InstanceItem instance) throws InstanceException;
+
+    /** Applies to a running instance what can change while it runs, and resumes a paused one. */
+    Details update(InstanceItem instance) throws InstanceException;
+
+    /**
+     * Asks an instance to shut down, and kills it if it is still running after a timeout.
+     *
+     * @param timeoutSeconds 0 for the engine's default
+     */
+    void stop(String instance, int timeoutSeconds) throws InstanceException;
+
+    /** Deletes an instance and the data that is not in volumes. */
+    void remove(String instance) throws InstanceException;
+
+    /** Deletes unused images, except the given ones. */
+    void keepImages(Set<String> digests) throws InstanceException;
+}

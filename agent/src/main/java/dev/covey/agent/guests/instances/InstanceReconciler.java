@@ -1,0 +1,239 @@
+package dev.covey.agent.guests.instances;
+
+import dev.covey.agent.platform.desired.DesiredState;
+import dev.covey.agent.platform.report.StatusReporter;
+import dev.covey.agent.platform.session.MasterAddressBook;
+import dev.covey.agent.guests.watchdog.SingletonLeases;
+import dev.covey.runtime.task.StepLoop;
+import dev.covey.wire.v1.Capacity;
+import dev.covey.wire.v1.InstanceItem;
+import dev.covey.wire.v1.Item;
+import dev.covey.wire.v1.ItemStatus;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Reconciles the instances of one engine with those that are assigned to this worker, and deletes those that no longer
+ * are. {@link InstanceLifecycle} handles each one. Not thread-safe.
+ */
+public final class InstanceReconciler implements StepLoop.Step {
+
+    /** The key prefix of the instances that this worker owns. */
+    public static final String PREFIX = "instance/";
+
+    /** The key prefix of the instances that this worker only holds during a migration. */
+    public static final String HELD_PREFIX = "migration/";
+
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration BUSY_POLL_INTERVAL = Duration.ofMillis(250);
+    private static final Duration IDLE = Duration.ofSeconds(30);
+
+    private final DesiredState desired;
+    private final Dependencies dependencies;
+    private final InstanceEngine engine;
+    private final StatusReporter report;
+    private final AssignmentHistory history;
+    private final UnassignedGrace grace;
+    private final String source;
+    private final Map<String, InstanceLifecycle> lifecycles = new HashMap<>();
+
+    /** The images kept by the last pruning; empty before this agent's first one. */
+    private Optional<Set<String>> kept = Optional.empty();
+
+    /**
+     * The reconciler's dependencies. All but the first two are shared between the engines.
+     *
+     * @param capacity the machine's resources
+     * @param inTouch whether a master acknowledges this node's heartbeats
+     * @param restarts restarts that users have requested
+     * @param leases decides which singletons may run
+     * @param sampler samples the instances' load
+     * @param disks enforces disk limits
+     * @param background runs shutdowns and rebuilds, which must not hold up other instances
+     */
+    public record Dependencies(
+            InstanceEngine engine,
+            ImageFetcher images,
+            Supplier<Capacity> capacity,
+            BooleanSupplier inTouch,
+            RestartRequests restarts,
+            SingletonLeases leases,
+            InstanceLoadSampler sampler,
+            DiskQuotaEnforcer disks,
+            ExitInspector exits,
+            InstanceMarks marks,
+            BootSequence boot,
+            Executor background) {}
+
+    /**
+     * Creates a reconciler.
+     *
+     * @param memory persists which instances were assigned
+     */
+    public InstanceReconciler(
+            DesiredState desired, Dependencies dependencies, StatusReporter report, MasterAddressBook.TextStorage memory) {
+        this.desired = desired;
+        this.dependencies = dependencies;
+        this.engine = dependencies.engine();
+        this.report = report;
+        this.history = new AssignmentHistory(memory);
+        this.grace = new UnassignedGrace(dependencies.inTouch());
+        this.source = PREFIX + engine.workload();
+    }
+
+    @Override
+    public Duration step(long now) {
+        report.capacity(dependencies.capacity().get());
+        DesiredState.Section section = desired.withPrefixes(PREFIX, HELD_PREFIX);
+        dependencies.leases()
+                .setDesired(instances(section, "")
+                        .filter(InstanceItem::getSingleton)
+                        .map(InstanceItem::getId)
+                        .collect(Collectors.toSet()));
+        Map<String, InstanceItem> wanted = own(instances(section, PREFIX));
+        Map<String, InstanceItem> assigned = own(instances(section, ""));
+        if (assigned.isEmpty() && (history.known().isEmpty() || !engine.isAvailable())) {
+            report.items(source, Map.of());
+            return IDLE;
+        }
+        Map<String, ItemStatus> statuses = new TreeMap<>();
+        try {
+            remember(assigned.keySet(), section.said());
+            Map<String, InstanceEngine.Container> containers = engine.containers();
+            unwatch(assigned, containers.keySet());
+            dependencies.sampler().watch(engine.workload(), wanted, containers);
+            List<InstanceItem> neighbours = instances(section, PREFIX).toList();
+            for (InstanceItem one : wanted.values()) {
+                InstanceLifecycle lifecycle =
+                        lifecycles.computeIfAbsent(one.getId(), _ -> new InstanceLifecycle(dependencies));
+                statuses.put(
+                        PREFIX + one.getId(),
+                        lifecycle.step(one, Optional.ofNullable(containers.get(one.getId())), neighbours, now));
+            }
+            lifecycles.keySet().retainAll(wanted.keySet());
+            clean(assigned, containers.keySet(), section.said(), now);
+        } catch (InstanceException e) {
+            wanted.values()
+                    .forEach(one -> statuses.put(
+                            PREFIX + one.getId(),
+                            InstanceLifecycle.status(one, ItemStatus.State.FAILED, String.valueOf(e.getMessage()))));
+        }
+        report.items(source, statuses);
+        return lifecycles.values().stream().anyMatch(InstanceLifecycle::isBusy) ? BUSY_POLL_INTERVAL : POLL_INTERVAL;
+    }
+
+    private static Stream<InstanceItem> instances(DesiredState.Section section, String prefix) {
+        return section.items().values().stream()
+                .filter(item -> item.getKey().startsWith(prefix))
+                .map(Item::getInstance);
+    }
+
+    private Map<String, InstanceItem> own(Stream<InstanceItem> instances) {
+        return instances
+                .filter(one -> InstanceEngine.Workload.of(one) == engine.workload())
+                .collect(Collectors.toMap(InstanceItem::getId, one -> one, (first, _) -> first, TreeMap::new));
+    }
+
+    private void unwatch(Map<String, InstanceItem> assigned, Set<String> there) throws InstanceException {
+        Set<String> free = history.known();
+        free.removeIf(id -> there.contains(id)
+                && (!assigned.containsKey(id) || assigned.get(id).getSingleton()));
+        try {
+            dependencies.leases().watchdog().unwatch(free);
+        } catch (IOException e) {
+            throw new InstanceException("Cannot update the singleton watchdog on this worker: " + e.getMessage(), e);
+        }
+    }
+
+    private void remember(Set<String> assigned, long said) throws InstanceException {
+        try {
+            history.recordAssigned(assigned, said);
+        } catch (IOException e) {
+            throw new InstanceException("Disk error on this worker: " + e.getMessage(), e);
+        }
+    }
+
+    /** A failed cleanup is only a warning, because it affects no instance. */
+    private void clean(Map<String, InstanceItem> assigned, Set<String> there, long said, long now) {
+        try {
+            remove(assigned.keySet(), there, said, now);
+            boolean told =
+                    assigned.values().stream().allMatch(one -> one.getError().isEmpty());
+            if (told && assigned.keySet().containsAll(there)) {
+                pruneImages(assigned);
+                forgetOthers(assigned.keySet());
+            }
+        } catch (InstanceException | IOException e) {
+            report.warnings(source, List.of(String.valueOf(e.getMessage())));
+        }
+    }
+
+    private void forgetOthers(Set<String> assigned) throws InstanceException, IOException {
+        for (String instance : history.known()) {
+            if (!assigned.contains(instance)) {
+                dependencies.marks().clear(instance);
+                dependencies.boot().forget(instance);
+            }
+        }
+        history.keepOnly(assigned);
+    }
+
+    private void remove(Set<String> assigned, Set<String> there, long said, long now) throws InstanceException {
+        Set<String> unnamed = new TreeSet<>(there);
+        unnamed.removeAll(assigned);
+        List<String> forgotten =
+                unnamed.stream().filter(each -> !history.wasDeleted(each, said)).toList();
+        report.warnings(source, forgotten.isEmpty() ? List.of() : List.of(orphanWarning(forgotten)));
+        forgotten.forEach(unnamed::remove);
+        for (String instance : grace.expired(unnamed, now)) {
+            if (dependencies.marks().tryLock(instance)) {
+                try {
+                    engine.remove(instance);
+                } finally {
+                    dependencies.marks().unlock(instance);
+                }
+            }
+        }
+    }
+
+    private String orphanWarning(List<String> forgotten) {
+        String names = forgotten.stream().map(each -> "covey-" + each).collect(Collectors.joining(", "));
+        return switch (engine.workload()) {
+            case CONTAINERS ->
+                "The cluster was restored and has no record of these containers on this worker: %s. Save any data you need, then delete them with podman or docker."
+                        .formatted(names);
+            case MACHINES ->
+                "The cluster was restored and has no record of these virtual machines on this worker: %s. See docs/guests.md."
+                        .formatted(names);
+        };
+    }
+
+    /** Deletes an image once its last instance is gone. */
+    private void pruneImages(Map<String, InstanceItem> assigned) throws InstanceException {
+        Set<String> digests =
+                assigned.values().stream().map(InstanceItem::getImage).collect(Collectors.toSet());
+        if (!kept.equals(Optional.of(digests))) {
+            engine.keepImages(digests);
+            kept = Optional.of(digests);
+        }
+        // The target of a migration may be downloading an image, too.
+        dependencies.images()
+                .keepOnly(assigned.values().stream()
+                        .filter(one -> !lifecycles.containsKey(one.getId())
+                                || lifecycles.get(one.getId()).awaitsImage())
+                        .map(InstanceItem::getImage)
+                        .collect(Collectors.toSet()));
+    }
+}

@@ -1,0 +1,57 @@
+package dev.covey.agent.guests.instances;
+
+import dev.covey.wire.v1.NodeRequest;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * The requests that users make of instances: logs, commands, restarts, snapshots and image pulls.
+ *
+ * @param operations returns the operations of the engine that has an instance, by its id
+ * @param scratch holds images on their way to a master
+ */
+public record InstanceTasks(Function<String, InstanceOperations> operations, RestartRequests restarts, Path scratch) {
+
+    /** Returns the tasks by the type of request. */
+    public Map<NodeRequest.TaskCase, NodeTask> all() {
+        return Map.of(
+                NodeRequest.TaskCase.READ_LOG,
+                this::readLog,
+                NodeRequest.TaskCase.RUN_COMMAND,
+                this::runCommand,
+                NodeRequest.TaskCase.RESTART,
+                this::restart,
+                NodeRequest.TaskCase.SNAPSHOT,
+                this::snapshot,
+                NodeRequest.TaskCase.PULL,
+                this::pull);
+    }
+
+    private int readLog(NodeRequest request, NodeReplyStream reply) throws InstanceException {
+        operations.apply(request.getInstance()).readLog(request.getInstance(), request.getReadLog(), reply);
+        return 0;
+    }
+
+    private int runCommand(NodeRequest request, NodeReplyStream reply) throws InstanceException {
+        return operations
+                .apply(request.getInstance())
+                .run(request.getInstance(), request.getRunCommand(), reply::input, reply);
+    }
+
+    private int restart(NodeRequest request, NodeReplyStream reply) throws InstanceException {
+        restarts.restart(request.getInstance());
+        return 0;
+    }
+
+    private int snapshot(NodeRequest request, NodeReplyStream reply) throws InstanceException, IOException {
+        new ImageExporter(operations.apply(request.getInstance()), scratch).snapshot(request.getInstance(), reply);
+        return 0;
+    }
+
+    private int pull(NodeRequest request, NodeReplyStream reply) throws InstanceException, IOException {
+        new ImageExporter(operations.apply(""), scratch).pull(request.getPull(), reply);
+        return 0;
+    }
+}

@@ -1,0 +1,250 @@
+package dev.covey.agent.guests.migration;
+
+import dev.covey.agent.guests.instances.NodeReplyStream;
+import dev.covey.agent.guests.transfer.TransferChannel;
+import dev.covey.agent.guests.volumes.BlockSync;
+import dev.covey.agent.guests.volumes.MirrorCheck;
+import dev.covey.agent.guests.volumes.VolumeStore;
+import dev.covey.agent.guests.watchdog.FreezeGuard;
+import dev.covey.runtime.task.TaskRunner;
+import dev.covey.runtime.time.Clock;
+import dev.covey.wire.v1.InstanceItem;
+import dev.covey.wire.v1.MigrationCommand;
+import dev.covey.wire.v1.MigrationProgress;
+import dev.covey.wire.v1.MigrationRequest;
+import dev.covey.wire.v1.NodeReply;
+import dev.covey.wire.v1.TransferRequest;
+import dev.covey.wire.v1.VolumeItem;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The source's side of one migration: its connections to the target, and its progress. One thread drives it. A timer
+ * closes all connections when the target falls silent or the masters abort, so that neither this thread nor the guest's
+ * writes wait for a dead peer.
+ */
+public final class OutgoingMigration implements AutoCloseable {
+
+    private static final Duration PING_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+    private static final Duration PING_TIMEOUT = Duration.ofSeconds(10);
+
+    /** Preparing may include the download of an ISO, and finishing the import of an image. */
+    private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(30);
+
+    private static final Duration REPORT_INTERVAL = Duration.ofSeconds(5);
+
+    private final MigrationSender sender;
+    private final InstanceItem instance;
+    private final MigrationRequest request;
+    private final NodeReplyStream reply;
+    private final Clock clock;
+    private final TransferChannel control;
+    private final ReentrantLock commands = new ReentrantLock();
+    private final Set<TransferChannel> channels = ConcurrentHashMap.newKeySet();
+    private final List<TaskRunner.Cancel> timers;
+    private volatile String failure = "";
+    private MigrationProgress.Stage stage = MigrationProgress.Stage.PREPARE;
+    private long reportedAt;
+    private long pausedAt;
+    private @Nullable FreezeGuard guard;
+
+    OutgoingMigration(MigrationSender sender, InstanceItem instance, MigrationRequest request, NodeReplyStream reply)
+            throws IOException {
+        this.sender = sender;
+        this.instance = instance;
+        this.request = request;
+        this.reply = reply;
+        this.clock = sender.client().clock();
+        this.reportedAt = clock.nanos();
+        this.pausedAt = reportedAt;
+        this.control = open(TransferRequest.newBuilder().setPurpose(TransferRequest.Purpose.MIGRATION));
+        this.timers = List.of(
+                sender.tasks().every(PING_INTERVAL, this::ping),
+                sender.tasks().every(PING_INTERVAL, this::watchMasters));
+    }
+
+    /** Returns the limits that the user has set. */
+    public MigrationRequest limits() {
+        return request;
+    }
+
+    /** Opens another connection to the target, which is closed with the migration at the latest. */
+    public TransferChannel open(TransferRequest.Builder purpose) throws IOException {
+        TransferChannel channel = sender.client()
+                .open(
+                        instance.getMigration().getTarget(),
+                        purpose.setSubject(instance.getId()).setMigration(request.getNumber()));
+        channels.add(channel);
+        if (!failure.isEmpty()) {
+            channel.close();
+        }
+        return channel;
+    }
+
+    /** Has the target carry out a command. */
+    void command(MigrationCommand.Builder command) throws IOException {
+        commands.lock();
+        try {
+            control.readTimeout(command.hasPing() ? PING_TIMEOUT : COMMAND_TIMEOUT);
+            control.send(command.build());
+            control.awaitSuccess();
+        } finally {
+            commands.unlock();
+        }
+    }
+
+    private void ping() {
+        try {
+            command(MigrationCommand.newBuilder().setPing(true));
+        } catch (IOException e) {
+            fail("The target stopped responding.");
+        }
+    }
+
+    private void watchMasters() {
+        if (reply.isDisconnected()
+                || sender.copying(instance.getId(), request.getNumber()).isEmpty()) {
+            fail("The migration was cancelled.");
+        }
+    }
+
+    private synchronized void fail(String why) {
+        failure = failure.isEmpty() ? why : failure;
+        channels.forEach(TransferChannel::close);
+    }
+
+    /** Throws if the migration cannot succeed any more. */
+    public void check() throws IOException {
+        if (!failure.isEmpty() || Thread.currentThread().isInterrupted()) {
+            throw new IOException(failure.isEmpty() ? "The source is shutting down." : failure);
+        }
+    }
+
+    /** Begins a stage, with a line for the operation's log, which may be empty. */
+    public void stage(MigrationProgress.Stage next, String text) throws IOException {
+        stage = next;
+        reportedAt = clock.nanos();
+        reply.send(NodeReply.newBuilder()
+                .setMigration(MigrationProgress.newBuilder().setStage(next).setText(text)));
+    }
+
+    /** Checks the migration, and every few seconds logs how much is done. */
+    public void progress(String what, long doneBytes, long totalBytes) throws IOException {
+        check();
+        if (clock.since(reportedAt).compareTo(REPORT_INTERVAL) >= 0) {
+            stage(stage, "%s: %d of %d MiB".formatted(what, doneBytes >> 20, totalBytes >> 20));
+        }
+    }
+
+    /** Keeps a guard, which resumes the instance without this agent, until the migration closes. */
+    public void guardWith(FreezeGuard started) {
+        guard = started;
+    }
+
+    /** Returns whether a master is following the migration now. */
+    public boolean hasMaster() {
+        return reply.isAttached();
+    }
+
+    /**
+     * Waits until a master is attached. Call it before a step that stops the instance, because only a master can end
+     * the pause.
+     */
+    public void awaitMaster() throws IOException {
+        while (!hasMaster()) {
+            check();
+            TaskRunner.pause(POLL_INTERVAL);
+        }
+    }
+
+    /** Records that the instance has stopped serving just now. */
+    public void paused() {
+        pausedAt = clock.nanos();
+    }
+
+    long pausedMillis() {
+        return clock.since(pausedAt).toMillis();
+    }
+
+    /** Returns the instance's volumes that the target does not see. */
+    public List<VolumeItem> localVolumes() {
+        return instance.getVolumesList().stream()
+                .filter(volume -> !VolumeStore.isShared(volume))
+                .toList();
+    }
+
+    /** Sends the volumes' snapshots, oldest first, each as its difference from the one before. */
+    void sendSnapshots() throws IOException {
+        for (VolumeItem volume : localVolumes()) {
+            for (String id : volume.getSnapshotsList()) {
+                sendDisk(
+                        "A snapshot of volume '%s'".formatted(volume.getName()),
+                        sender.volumes().backend(volume).snapshotPath(volume.getCopy(), id),
+                        volume.getSize(),
+                        volumeRequest(volume).setSnapshot(id));
+            }
+        }
+    }
+
+    /** Compares a volume with its mirror on the target, and returns the check to be finished. */
+    public MirrorCheck beginCheck(VolumeItem volume) throws IOException {
+        MirrorCheck check = new MirrorCheck(
+                sender.volumes().path(volume),
+                volume.getSize(),
+                open(volumeRequest(volume).setPurpose(TransferRequest.Purpose.MIGRATION_CHECK)));
+        check.begin((examined, _) ->
+                progress("Checksums of volume '%s'".formatted(volume.getName()), examined, volume.getSize()));
+        return check;
+    }
+
+    /** Sends what differs between the volumes and their copies, and returns its size in bytes. */
+    public long sendVolumes() throws IOException {
+        long sent = 0;
+        for (VolumeItem volume : localVolumes()) {
+            sent += sendDisk(
+                    "Volume '%s'".formatted(volume.getName()),
+                    sender.volumes().path(volume),
+                    volume.getSize(),
+                    volumeRequest(volume));
+        }
+        return sent;
+    }
+
+    private static TransferRequest.Builder volumeRequest(VolumeItem volume) {
+        return TransferRequest.newBuilder()
+                .setPurpose(TransferRequest.Purpose.MIGRATION_VOLUME)
+                .setVolume(volume.getId());
+    }
+
+    /** Sends what differs of one disk or file, within the rate limit, and returns its size in bytes. */
+    public long sendDisk(String what, Path disk, long bytes, TransferRequest.Builder purpose) throws IOException {
+        long start = clock.nanos();
+        try (TransferChannel channel = open(purpose)) {
+            return BlockSync.send(disk, bytes, channel, (examined, sent) -> {
+                progress(what, examined, bytes);
+                if (request.getMaxBytesPerSecond() > 0) {
+                    Duration ahead = Duration.ofMillis(sent * 1000 / request.getMaxBytesPerSecond())
+                            .minus(clock.since(start));
+                    TaskRunner.pause(ahead.isPositive() ? ahead : Duration.ZERO);
+                }
+            });
+        }
+    }
+
+    /** Throws if the guard has resumed the instance, which must then not be handed over. */
+    @Override
+    public void close() throws IOException {
+        timers.forEach(TaskRunner.Cancel::cancel);
+        channels.forEach(TransferChannel::close);
+        if (guard != null) {
+            guard.close();
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package dev.covey.agent.guests.network;
+
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+
+/** Derives the name of a network's bridge on a node, as the kernel and the container engine use it. */
+public final class BridgeNames {
+
+    /** Interface names are limited to 15 characters. */
+    private static final int BYTES = 5;
+
+    private BridgeNames() {}
+
+    /**
+     * Returns a bridge name that is unique even if nodes share a machine.
+     *
+     * @param node the node's id
+     * @param network the network's id
+     */
+    public static String name(String node, String network) {
+        return "cvy-" + digest(node + "/" + network);
+    }
+
+    /** Returns the first digits of a text's SHA-256. */
+    static String digest(String text) {
+        try {
+            byte[] all = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
+            return HexFormat.of().formatHex(all, 0, BYTES);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java platform has SHA-256", e);
+        }
+    }
+}

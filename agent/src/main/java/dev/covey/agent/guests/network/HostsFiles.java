@@ -1,0 +1,111 @@
+package dev.covey.agent.guests.network;
+
+import dev.covey.model.DisplayNames;
+import dev.covey.wire.v1.NeighbourItem;
+import dev.covey.wire.v1.SegmentItem;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * Maintains the hosts(5) files through which instances resolve each other's names. All containers of a network on this
+ * worker share one file, so they also see instances that are added later. Thread-safe.
+ */
+public final class HostsFiles {
+
+    private static final String LOCALHOST_ENTRIES = """
+            127.0.0.1 localhost
+            ::1 localhost ip6-localhost ip6-loopback
+            """;
+
+    private static final int MAX_HOST_LENGTH = 63;
+
+    private final String node;
+    private final Path directory;
+    private Map<String, String> known = Map.of();
+
+    /**
+     * Keeps the files in a directory.
+     *
+     * @param node the node's id
+     * @param directory must not be shared with another agent
+     */
+    public HostsFiles(String node, Path directory) {
+        this.node = node;
+        this.directory = directory;
+    }
+
+    /** Converts an instance's name to a host name. */
+    public static String host(String name) {
+        String plain = name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9-]+", "-");
+        // A resolver would read a name without letters as an address.
+        String named = plain.matches("[0-9-]*") ? "instance-" + plain.replaceAll("^-+", "") : plain;
+        return DisplayNames.prefix(named.replaceAll("^-+", ""), MAX_HOST_LENGTH).replaceAll("-+$", "");
+    }
+
+    /** Returns the hosts file of a bridge, creating it if necessary. */
+    public synchronized Path file(String bridge) throws IOException {
+        Path file = directory.resolve(bridge);
+        if (!Files.exists(file)) {
+            Files.createDirectories(directory);
+            write(file, known.getOrDefault(bridge, LOCALHOST_ENTRIES));
+        }
+        return file;
+    }
+
+    /** Deletes the hosts file of a bridge that no container uses. */
+    public synchronized void forget(String bridge) throws IOException {
+        Files.deleteIfExists(directory.resolve(bridge));
+    }
+
+    synchronized void update(List<SegmentItem> segments) throws IOException {
+        Map<String, String> now = new HashMap<>();
+        segments.forEach(s -> now.put(BridgeNames.name(node, s.getNetwork()), text(s)));
+        for (Map.Entry<String, String> each : now.entrySet()) {
+            Path file = directory.resolve(each.getKey());
+            if (!each.getValue().equals(known.get(each.getKey())) && Files.exists(file)) {
+                write(file, each.getValue());
+            }
+        }
+        known = now;
+    }
+
+    /** Returns the content of a network's hosts file; only localhost for an unknown network. */
+    public synchronized String entries(String network) {
+        return known.getOrDefault(BridgeNames.name(node, network), LOCALHOST_ENTRIES);
+    }
+
+    private static String text(SegmentItem segment) {
+        StringBuilder text = new StringBuilder(LOCALHOST_ENTRIES);
+        for (NeighbourItem each : segment.getNeighboursList()) {
+            text.append(each.getAddress())
+                    .append(' ')
+                    .append(host(each.getName()))
+                    .append('\n');
+        }
+        return text.toString();
+    }
+
+    /** Writes in place, because a bind mount follows the inode and not the path. */
+    private static void write(Path file, String text) throws IOException {
+        ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII));
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            long length = bytes.remaining();
+            while (bytes.hasRemaining()) {
+                channel.write(bytes);
+            }
+            channel.truncate(length);
+        }
+        // Programs in containers often do not run as root.
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
+    }
+}

@@ -1,0 +1,53 @@
+package dev.covey.agent.guests.network;
+
+import dev.covey.agent.platform.desired.DesiredState;
+import dev.covey.agent.platform.report.StatusReporter;
+import dev.covey.runtime.task.StepLoop;
+import dev.covey.wire.v1.Item;
+import dev.covey.wire.v1.SegmentItem;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reconciles this worker's tunnels and hosts files with its assigned private networks. Not thread-safe. */
+public final class NetworkReconciler implements StepLoop.Step {
+
+    private static final String PREFIX = "segment/";
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration IDLE = Duration.ofSeconds(30);
+
+    private final DesiredState desired;
+    private final TunnelDriver tunnels;
+    private final HostsFiles files;
+    private final StatusReporter report;
+
+    /** Creates a reconciler for the networks of a desired state. */
+    public NetworkReconciler(DesiredState desired, TunnelDriver tunnels, HostsFiles files, StatusReporter report) {
+        this.desired = desired;
+        this.tunnels = tunnels;
+        this.files = files;
+        this.report = report;
+    }
+
+    @Override
+    public Duration step(long now) {
+        List<SegmentItem> segments = desired.withPrefix(PREFIX).items().values().stream()
+                .map(Item::getSegment)
+                .toList();
+        // Tunnels and hosts files are independent: a failure of one must not block the other.
+        List<String> warnings = new ArrayList<>();
+        try {
+            tunnels.reconcile(segments);
+        } catch (TunnelException e) {
+            warnings.add(String.valueOf(e.getMessage()));
+        }
+        try {
+            files.update(segments);
+        } catch (IOException e) {
+            warnings.add("Cannot update the instances' hosts files: " + e.getMessage());
+        }
+        report.warnings("networks", warnings);
+        return segments.isEmpty() ? IDLE : POLL_INTERVAL;
+    }
+}

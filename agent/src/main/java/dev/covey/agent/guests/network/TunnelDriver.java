@@ -1,0 +1,16 @@
+package dev.covey.agent.guests.network;
+
+import dev.covey.wire.v1.SegmentItem;
+import java.util.List;
+
+/**
+ * Connects this node's private networks to other nodes through tunnels. Calls block; only {@link #key} is thread-safe.
+ */
+public interface TunnelDriver {
+
+    /** Returns this node's public key in base64; empty if it cannot create tunnels. Thread-safe. */
+    String key();
+
+    /** Configures tunnels for exactly these network segments. Idempotent. */
+    void reconcile(List<SegmentItem> segments) throws TunnelException;
+}

@@ -1,0 +1,134 @@
+package dev.covey.agent.guests.qemu;
+
+import dev.covey.agent.platform.host.DescriptorPassing;
+import dev.covey.agent.guests.volumes.VolumeStore;
+import dev.covey.agent.guests.volumes.VolumeUser;
+import dev.covey.agent.guests.watchdog.FreezeGuard;
+import dev.covey.runtime.task.TaskRunner;
+import dev.covey.wire.v1.VolumeItem;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Takes snapshots of the disks of running virtual machines. The guest agent freezes the file systems; without one, a
+ * snapshot is what a power failure at that moment would have left.
+ *
+ * <p>In a pool without instant snapshots, QEMU mirrors the disk into the snapshot's file and stops doing so at the
+ * snapshot's moment. Unlike its backup job, a mirror keeps the file sparse, and a full pool fails the mirror instead of
+ * the guest's writes.
+ */
+public record MachineSnapshots(QemuEngine engine) implements VolumeUser {
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
+    @Override
+    public boolean hasOpen(VolumeItem volume) throws IOException {
+        return engine.userOf(volume).isPresent();
+    }
+
+    @Override
+    public void snapshot(List<VolumeItem> volumes, String id) throws IOException {
+        QemuMachine machine = engine.userOf(volumes.getFirst())
+                .orElseThrow(() -> new IOException("The virtual machine has stopped."));
+        // One at a time, because a snapshot ends all block jobs and thaws the guest.
+        machine.snapshotLock().lock();
+        try {
+            try (QmpSession monitor = machine.monitor()) {
+                requireRunning(machine, monitor);
+            }
+            take(machine, volumes, id);
+        } finally {
+            machine.snapshotLock().unlock();
+        }
+    }
+
+    private void take(QemuMachine machine, List<VolumeItem> volumes, String id) throws IOException {
+        try {
+            startMirrors(machine, volumes, id);
+            while (!haveCaughtUp(machine)) {
+                if (Thread.currentThread().isInterrupted()) {
+                    throw new InterruptedIOException("This worker is shutting down.");
+                }
+                TaskRunner.pause(POLL_INTERVAL);
+            }
+            snapshotWhileFrozen(machine, volumes, id);
+        } finally {
+            try (QmpSession monitor = machine.monitor()) {
+                new BlockJobs(machine, monitor).clear();
+            }
+        }
+    }
+
+    private void snapshotWhileFrozen(QemuMachine machine, List<VolumeItem> volumes, String id) throws IOException {
+        try (FreezeGuard _ = MachineResumer.guard(machine)) {
+            machine.agent().freeze();
+            try (QmpSession monitor = machine.monitor()) {
+                snapshotWhilePaused(machine, monitor, volumes, id);
+            } finally {
+                machine.agent().thaw();
+            }
+        }
+    }
+
+    /** A machine that a migration has paused must stay paused. */
+    private static void requireRunning(QemuMachine machine, QmpSession monitor) throws IOException {
+        if (machine.needsRecovery() || !QemuEngine.status(monitor).equals("running")) {
+            throw new IOException(
+                    "The virtual machine is starting, stopping or migrating. Try again in a" + " moment.");
+        }
+    }
+
+    private void startMirrors(QemuMachine machine, List<VolumeItem> volumes, String id) throws IOException {
+        VolumeStore store = engine.host().volumes();
+        try (QmpSession monitor = machine.monitor()) {
+            for (VolumeItem volume : volumes) {
+                if (!store.backend(volume).hasInstantSnapshots()) {
+                    VirtualHardware.Disk disk = diskOf(machine, volume);
+                    machine.addBlockNode(
+                            monitor,
+                            BlockJobs.targetOf(disk),
+                            store.emptySnapshot(volume, id),
+                            DescriptorPassing.READ_WRITE,
+                            false);
+                    new BlockJobs(machine, monitor).startMirror(disk, 0);
+                }
+            }
+        }
+    }
+
+    private static boolean haveCaughtUp(QemuMachine machine) throws IOException {
+        try (QmpSession monitor = machine.monitor()) {
+            return new BlockJobs(machine, monitor).progress().ready();
+        }
+    }
+
+    /** Pauses the guest, takes the instant snapshots, completes the mirrors, and resumes it. */
+    private void snapshotWhilePaused(QemuMachine machine, QmpSession monitor, List<VolumeItem> volumes, String id)
+            throws IOException {
+        VolumeStore store = engine.host().volumes();
+        requireRunning(machine, monitor);
+        monitor.run("stop");
+        try {
+            List<VirtualHardware.Disk> mirrored = new ArrayList<>();
+            for (VolumeItem volume : volumes) {
+                if (store.backend(volume).hasInstantSnapshots()) {
+                    store.snapshotQuiet(volume, id);
+                } else {
+                    mirrored.add(diskOf(machine, volume));
+                }
+            }
+            new BlockJobs(machine, monitor).completeMirrors(mirrored);
+        } finally {
+            monitor.run("cont");
+        }
+    }
+
+    private static VirtualHardware.Disk diskOf(QemuMachine machine, VolumeItem volume) throws IOException {
+        return machine.hardware()
+                .disk(volume.getId())
+                .orElseThrow(() -> new IOException("The volume was detached meanwhile."));
+    }
+}

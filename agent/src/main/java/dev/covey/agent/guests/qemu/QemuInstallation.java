@@ -1,0 +1,192 @@
+package dev.covey.agent.guests.qemu;
+
+import dev.covey.agent.guests.network.HostPrograms;
+import dev.covey.model.MachineSettings;
+import dev.covey.model.json.Json;
+import dev.covey.pki.Sha256Digests;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The QEMU of this worker, and what it can do here.
+ *
+ * @param version such as {@code 7.2}
+ * @param accelerator {@code kvm} where it works, else {@code tcg}, which emulates the processor
+ * @param cpuModel the best portable model
+ * @param hostCpu a digest of the processor's features
+ */
+record QemuInstallation(Path program, String version, String accelerator, String cpuModel, String hostCpu) {
+
+    /** The programs that virtual machines need. */
+    static final List<String> PROGRAMS =
+            List.of("qemu-system-x86_64", "qemu-img", "genisoimage", "dnsmasq", "nft", "ip");
+
+    static final Path UEFI_CODE = Path.of("/usr/share/OVMF/OVMF_CODE_4M.fd");
+    static final Path UEFI_VARIABLES = Path.of("/usr/share/OVMF/OVMF_VARS_4M.fd");
+
+    /** What each portable model adds to the one before; the first is QEMU's {@code qemu64}. */
+    private static final List<String> FEATURES = List.of(
+            "",
+            "popcnt pni sse4.1 sse4.2 ssse3",
+            "aes pclmulqdq",
+            // Linux does not boot in QEMU 7.2's emulation with xsave but without xsaveopt.
+            "avx avx2 bmi1 bmi2 f16c fma abm movbe xsave xsaveopt",
+            "avx512f avx512bw avx512cd avx512dq avx512vl");
+
+    private static final String PROBE = """
+            {"execute": "qmp_capabilities"}
+            {"execute": "query-cpu-model-expansion", "id": "cpu",
+             "arguments": {"type": "static", "model": {"name": "max"}}}
+            {"execute": "quit"}
+            """;
+
+    /** Asks QEMU what it can do, with KVM if that works. Takes some tenths of a second. */
+    static QemuInstallation probe(HostPrograms programs) throws IOException {
+        // Some virtual servers have the device without being able to run ordinary guests.
+        if (Files.exists(Path.of("/dev/kvm"))
+                && Pattern.compile("\\b(vmx|svm)\\b")
+                        .matcher(Files.readString(Path.of("/proc/cpuinfo")))
+                        .find()) {
+            try {
+                return probe(programs, "kvm");
+            } catch (IOException e) {
+                return probe(programs, "tcg");
+            }
+        }
+        return probe(programs, "tcg");
+    }
+
+    private static QemuInstallation probe(HostPrograms programs, String accelerator) throws IOException {
+        List<JsonNode> answers = programs.pipe(
+                        PROBE,
+                        "timeout",
+                        "20",
+                        PROGRAMS.getFirst(),
+                        "-nodefaults",
+                        "-machine",
+                        "none",
+                        "-accel",
+                        accelerator,
+                        "-display",
+                        "none",
+                        "-qmp",
+                        "stdio")
+                .lines()
+                .filter(line -> line.startsWith("{"))
+                .map(line -> Json.readTree(Json.utf8(line)))
+                .toList();
+        JsonNode features = answers.stream()
+                .filter(answer -> answer.has("id") && answer.has("return"))
+                .findFirst()
+                .orElseThrow(() -> new IOException("QEMU does not list its processor features."))
+                .at("/return/model/props");
+        int level = 0;
+        while (level + 1 < FEATURES.size()
+                && Stream.of(FEATURES.get(level + 1).split(" "))
+                        .allMatch(feature -> features.path(feature).asBoolean(false))) {
+            level++;
+        }
+        JsonNode version = answers.getFirst().at("/QMP/version/qemu");
+        return new QemuInstallation(
+                programs.find(PROGRAMS.getFirst()).orElseThrow(),
+                version.path("major").asInt(0) + "." + version.path("minor").asInt(0),
+                accelerator,
+                MachineSettings.PORTABLE_CPU_MODELS.get(level),
+                Sha256Digests.hex(Json.bytes(features)));
+    }
+
+    /** The i440FX chipset takes hot-plugged cards without slots that were set aside for them. */
+    String machineType() {
+        return "pc-i440fx-" + version;
+    }
+
+    /** A memory module cannot have the odd size that keeps emulation from missing writes. */
+    boolean missesWritesToModules() {
+        return accelerator.equals("tcg") && Integer.parseInt(version.substring(0, version.indexOf('.'))) < 9;
+    }
+
+    static boolean hasUefi() {
+        return Files.exists(UEFI_CODE) && Files.exists(UEFI_VARIABLES);
+    }
+
+    /** Returns why a running machine cannot continue under this installation. */
+    Optional<String> incompatibility(VirtualHardware.BootSettings boot) {
+        if (!boot.accelerator().equals(accelerator)) {
+            return Optional.of("The guest runs with accelerator %s, but the target has %s."
+                    .formatted(boot.accelerator(), accelerator));
+        }
+        if (!MachineSettings.supports(cpuModel, boot.cpuModel())
+                || !(boot.hostCpu().isEmpty() || boot.hostCpu().equals(hostCpu))) {
+            return Optional.of(
+                    "The guest runs with processor model %s, which the target cannot provide. Restart it with '--cpu-model %s'."
+                            .formatted(boot.cpuModel(), cpuModel));
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Under emulation, QEMU before 9.0 misses writes during a migration if the memory's size is a multiple of 256 KiB,
+     * and the guest crashes on the target (fixed by "physmem: Fix migration dirty bitmap coherency with TCG memory
+     * access"). Any other size takes a correct path.
+     */
+    private static String memory(VirtualHardware.BootSettings boot) {
+        long extraKibibytes = boot.accelerator().equals("tcg") ? 64 : 0;
+        return "-m %dK,slots=%d,maxmem=%dK"
+                .formatted(
+                        (boot.memoryBytes() >> 20 << 10) + extraKibibytes,
+                        VirtualHardware.MEMORY_SLOTS,
+                        (boot.maxMemoryBytes() >> 20 << 10) + extraKibibytes);
+    }
+
+    /** Returns QEMU's arguments for a paused machine without disks and network cards. */
+    static List<String> arguments(String instance, VirtualHardware.BootSettings boot, boolean incoming) {
+        List<String> words = new ArrayList<>();
+        Consumer<String> add = option -> words.addAll(List.of(option.split(" ")));
+        add.accept("-nodefaults -no-user-config -S -no-shutdown -name covey-%s -uuid %s"
+                .formatted(instance, UUID.nameUUIDFromBytes(Json.utf8(instance))));
+        add.accept("-sandbox on,obsolete=deny,elevateprivileges=deny,spawn=deny,resourcecontrol=deny");
+        add.accept("-machine %s -accel %s -cpu %s".formatted(boot.machineType(), boot.accelerator(), cpu(boot)));
+        add.accept("-smp %d,sockets=%2$d,cores=1,threads=1,maxcpus=%2$d".formatted(boot.cpus(), boot.maxCpus()));
+        add.accept(memory(boot));
+        add.accept("-rtc base=utc,driftfix=slew -device VGA,addr=2 -vnc unix:vnc.sock");
+        add.accept("-device virtio-scsi-pci,id=scsi,addr=3 -device virtio-serial-pci,addr=4");
+        add.accept("-device virtio-rng-pci,addr=5 -device piix3-usb-uhci,addr=6 -device usb-tablet");
+        add.accept("-device pvpanic -action panic=pause");
+        add.accept("-qmp unix:qmp.sock,server=on,wait=off -qmp unix:files.sock,server=on,wait=off");
+        add.accept("-chardev"
+                + " socket,id=serial,path=serial.sock,server=on,wait=off,logfile=serial.log,logappend=on"
+                + " -serial chardev:serial");
+        add.accept("-chardev socket,id=agent,path=agent.sock,server=on,wait=off");
+        add.accept("-device virtserialport,chardev=agent,name=org.qemu.guest_agent.0");
+        if (boot.uefi()) {
+            add.accept("-drive if=pflash,format=raw,readonly=on,file=" + UEFI_CODE);
+            add.accept("-drive if=pflash,format=raw,file=" + QemuMachine.UEFI_VARIABLES);
+        }
+        if (incoming) {
+            add.accept("-incoming defer");
+        }
+        return words;
+    }
+
+    /** With {@code enforce}, QEMU refuses to start rather than leave a feature out. */
+    private static String cpu(VirtualHardware.BootSettings boot) {
+        if (boot.cpuModel().equals(MachineSettings.HOST_CPU)) {
+            return boot.accelerator().equals("kvm") ? "host" : "max";
+        }
+        int level = MachineSettings.PORTABLE_CPU_MODELS.indexOf(boot.cpuModel());
+        return FEATURES.subList(1, level + 1).stream()
+                .flatMap(names -> Stream.of(names.split(" ")))
+                .map(name -> "," + name + "=on")
+                .collect(Collectors.joining("", "qemu64,enforce=on,svm=off", ""));
+    }
+}

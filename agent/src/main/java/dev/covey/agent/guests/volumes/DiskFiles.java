@@ -1,0 +1,95 @@
+package dev.covey.agent.guests.volumes;
+
+import dev.covey.model.disk.DurableFiles;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
+
+/** Reads, sizes and syncs raw disks, whether they are files or block devices. */
+public final class DiskFiles {
+
+    /** The unit in which disks are compared and copied. */
+    static final int BLOCK_BYTES = 256 << 10;
+
+    static final byte[] ZEROS = new byte[BLOCK_BYTES];
+
+    private DiskFiles() {}
+
+    /** Creates a sparse file that only its owner can read, or lengthens an existing one. */
+    public static void extend(Path file, long bytes) throws IOException {
+        if (!Files.exists(file)) {
+            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        }
+        try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
+            if (open.length() < bytes) {
+                open.setLength(bytes);
+                open.getFD().sync();
+            }
+        }
+    }
+
+    /** Returns the size of a file or block device, in bytes. */
+    public static long size(Path disk) throws IOException {
+        try (FileChannel channel = FileChannel.open(disk)) {
+            return channel.size();
+        }
+    }
+
+    /** Returns once a file, directory or block device is on disk. */
+    public static void sync(Path path) throws IOException {
+        if (isReadOnlyDevice(path)) {
+            return; // a snapshot of LVM or ZFS has nothing to write, and may refuse the request
+        }
+        DurableFiles.sync(path);
+    }
+
+    private static boolean isReadOnlyDevice(Path path) throws IOException {
+        Path real = path.toRealPath();
+        Path flag = Path.of("/sys/class/block", String.valueOf(real.getFileName()), "ro");
+        return real.startsWith("/dev")
+                && Files.exists(flag)
+                && Files.readString(flag).startsWith("1");
+    }
+
+    /** Makes a disk equal to another, with zeros beyond that one's end. Writes only what differs. */
+    public static void copy(Path from, Path to) throws IOException {
+        try (FileChannel source = FileChannel.open(from);
+                FileChannel target = FileChannel.open(to, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+            byte[] wanted = new byte[BLOCK_BYTES];
+            byte[] present = new byte[BLOCK_BYTES];
+            long size = target.size();
+            for (long offset = 0; offset < size; offset += BLOCK_BYTES) {
+                read(source, offset, wanted);
+                read(target, offset, present);
+                if (!Arrays.equals(wanted, present)) {
+                    write(target, offset, wanted, size);
+                }
+            }
+            target.force(true);
+        }
+    }
+
+    /** Reads one block, with zeros beyond the disk's end. */
+    static void read(FileChannel disk, long offset, byte[] block) throws IOException {
+        ByteBuffer buffer = ByteBuffer.wrap(block);
+        int count = 0;
+        while (buffer.hasRemaining() && count >= 0) {
+            count = disk.read(buffer, offset + buffer.position());
+        }
+        Arrays.fill(block, buffer.position(), block.length, (byte) 0);
+    }
+
+    /** Writes one block, or the part of it that lies below {@code size}. */
+    static void write(FileChannel disk, long offset, byte[] block, long size) throws IOException {
+        ByteBuffer buffer = ByteBuffer.wrap(block, 0, (int) Math.min(block.length, size - offset));
+        while (buffer.hasRemaining()) {
+            disk.write(buffer, offset + buffer.position());
+        }
+    }
+}

@@ -1,0 +1,185 @@
+package dev.covey.agent.guests.volumes;
+
+import dev.covey.agent.guests.network.HostPrograms;
+import dev.covey.agent.guests.watchdog.FreezeGuard;
+import dev.covey.model.disk.DurableFiles;
+import dev.covey.pki.secretfile.SecretFile;
+import dev.covey.runtime.task.TaskRunner;
+import dev.covey.wire.v1.VolumeItem;
+import java.io.File;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Mounts volumes for containers. A blank volume gets an XFS file system, which can grow and be frozen while it is
+ * mounted. Thread-safe.
+ *
+ * <p>A volume is mounted on the worker only while a container starts. Afterwards the container's own mount is the last
+ * one, so the kernel closes the volume when the container ends, even if the watchdog kills it while the agent is away.
+ */
+public final class VolumeMounts implements VolumeUser {
+
+    private static final Logger LOG = LoggerFactory.getLogger(VolumeMounts.class);
+
+    private final VolumeStore store;
+    private final HostPrograms programs;
+    private final TaskRunner tasks;
+
+    /** Runs while volumes are mounted. */
+    @FunctionalInterface
+    public interface MountedWork {
+        /** Does the work. */
+        void run() throws IOException;
+    }
+
+    /** Creates the mounts of a store's volumes. */
+    public VolumeMounts(VolumeStore store, HostPrograms programs, TaskRunner tasks) {
+        this.tasks = tasks;
+        this.store = store;
+        this.programs = programs;
+    }
+
+    /** Returns the directory to bind into a container. It is empty except in {@link #whileMounted}. */
+    public Path mountPoint(VolumeItem volume) throws IOException {
+        SecretFile.ensurePrivateDirectory(store.mountPoints());
+        return DurableFiles.createDirectories(store.mountPoint(volume.getId()));
+    }
+
+    /** Thaws and unmounts what an agent that died has left. */
+    public void recover() {
+        for (File directory :
+                Objects.requireNonNullElse(store.mountPoints().toFile().listFiles(), new File[0])) {
+            try {
+                if (programs.tryRun(onHost("mountpoint", "-q", directory.getPath()))) {
+                    programs.tryRun(onHost("fsfreeze", "--unfreeze", directory.getPath()));
+                    programs.output(onHost("umount", directory.getPath()));
+                }
+            } catch (IOException e) {
+                LOG.warn("cannot unmount {}: {}", directory, e.getMessage());
+            }
+        }
+    }
+
+    /** Mounts volumes and grows their file systems to the volumes' sizes, for the time of a task. */
+    public void whileMounted(List<VolumeItem> volumes, MountedWork work) throws IOException {
+        try (VolumeStore.Locks _ = store.lock(volumes)) {
+            mountNext(volumes, work);
+        }
+    }
+
+    private void mountNext(List<VolumeItem> volumes, MountedWork work) throws IOException {
+        if (volumes.isEmpty()) {
+            work.run();
+            return;
+        }
+        VolumeItem volume = volumes.getFirst();
+        String directory = mountPoint(volume).toString();
+        String disk = store.path(volume).toString();
+        if (isBlank(store.path(volume))) {
+            // The root directory is open to all, because many images do not run as root.
+            Path prototype = Files.writeString(Path.of(directory + ".prototype"), "boot\n0 0\nd--777 0 0\n$\n");
+            try {
+                programs.output("mkfs.xfs", "-q", "-K", "-p", prototype.toString(), disk);
+            } finally {
+                Files.delete(prototype);
+            }
+        }
+        // mount(8) reuses the loop device of a running container. A clone has its original's UUID.
+        programs.output(onHost("mount", "-t", "xfs", "-o", "loop,nouuid,nodev,discard", disk, directory));
+        try {
+            String device =
+                    loopDevice(volume).orElseThrow(() -> new IOException("The volume's loop device is missing."));
+            programs.output("losetup", "--set-capacity", device);
+            if (VolumeStore.isShared(volume)) {
+                programs.output("losetup", "--direct-io=on", device);
+            }
+            programs.output(onHost("xfs_growfs", "-d", directory));
+            mountNext(volumes.subList(1, volumes.size()), work);
+        } finally {
+            programs.output(onHost("umount", directory));
+        }
+    }
+
+    private static boolean isBlank(Path disk) throws IOException {
+        byte[] block = new byte[DiskFiles.BLOCK_BYTES];
+        try (FileChannel channel = FileChannel.open(disk)) {
+            DiskFiles.read(channel, 0, block);
+        }
+        if (Arrays.equals(block, DiskFiles.ZEROS)) {
+            return true;
+        }
+        if (!new String(block, 0, 4, StandardCharsets.ISO_8859_1).equals("XFSB")) {
+            throw new IOException(
+                    "A container can mount only a blank volume or one with XFS, but this one holds" + " other data.");
+        }
+        return false;
+    }
+
+    /** Under systemd the agent has a mount namespace of its own, which the engine cannot see. */
+    private static String[] onHost(String... command) {
+        boolean confined = System.getenv("INVOCATION_ID") != null && Files.isDirectory(Path.of("/run/systemd/system"));
+        return Stream.concat(
+                        confined ? Stream.of("nsenter", "--target=1", "--mount") : Stream.empty(), Stream.of(command))
+                .toArray(String[]::new);
+    }
+
+    private Optional<String> loopDevice(VolumeItem volume) throws IOException {
+        return programs.output(
+                        "losetup",
+                        "--list",
+                        "--noheadings",
+                        "--output=NAME",
+                        "--associated",
+                        store.path(volume).toString())
+                .lines()
+                .map(String::strip)
+                .filter(line -> line.startsWith("/dev/"))
+                .findFirst();
+    }
+
+    @Override
+    public boolean hasOpen(VolumeItem volume) throws IOException {
+        return Files.exists(store.mountPoint(volume.getId()))
+                && loopDevice(volume).isPresent();
+    }
+
+    @Override
+    public void snapshot(List<VolumeItem> volumes, String id) throws IOException {
+        for (VolumeItem volume : volumes) {
+            if (!store.backend(volume).hasInstantSnapshots()) {
+                store.snapshotQuiet(volume, id); // a first pass, to keep the freeze short
+            }
+        }
+        whileMounted(volumes, () -> snapshotWhileFrozen(volumes, id));
+    }
+
+    private void snapshotWhileFrozen(List<VolumeItem> volumes, String id) throws IOException {
+        List<List<String>> thaw = fsfreeze("--unfreeze", volumes);
+        try (FreezeGuard _ = FreezeGuard.start(fsfreeze("--freeze", volumes), thaw, tasks)) {
+            try {
+                for (VolumeItem volume : volumes) {
+                    store.snapshotQuiet(volume, id);
+                }
+            } finally {
+                thaw.forEach(command -> programs.tryRun(command.toArray(String[]::new)));
+            }
+        }
+    }
+
+    private List<List<String>> fsfreeze(String option, List<VolumeItem> volumes) {
+        return volumes.stream()
+                .map(volume -> store.mountPoint(volume.getId()).toString())
+                .map(directory -> List.of(onHost("fsfreeze", option, directory)))
+                .toList();
+    }
+}

@@ -1,0 +1,245 @@
+package dev.covey.agent.guests.volumes;
+
+import dev.covey.agent.platform.desired.DesiredState;
+import dev.covey.agent.guests.instances.AssignmentHistory;
+import dev.covey.agent.guests.instances.ImageFetcher;
+import dev.covey.agent.guests.instances.InstanceException;
+import dev.covey.agent.guests.instances.InstanceReconciler;
+import dev.covey.agent.guests.instances.UnassignedGrace;
+import dev.covey.agent.platform.report.StatusReporter;
+import dev.covey.runtime.task.StepLoop;
+import dev.covey.wire.v1.Item;
+import dev.covey.wire.v1.ItemStatus;
+import dev.covey.wire.v1.VolumeItem;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Creates, grows and deletes the copies of volumes that this worker's assignments name. The work runs in the
+ * background, so that a slow pool holds up no other volume. One thread steps it.
+ */
+public final class VolumeReconciler implements StepLoop.Step {
+
+    /** The key prefix of the volumes that this worker owns. */
+    public static final String PREFIX = "volume/";
+
+    /** The key prefix of the replicas that this worker keeps. */
+    public static final String REPLICA_PREFIX = "replica/";
+
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration IDLE = Duration.ofSeconds(30);
+
+    private final DesiredState desired;
+    private final VolumeStore store;
+    private final VolumeReplicator replicator;
+    private final ImageFetcher images;
+    private final StatusReporter report;
+    private final AssignmentHistory history;
+    private final UnassignedGrace grace;
+    private final Executor background;
+    private final Set<String> working = ConcurrentHashMap.newKeySet();
+    private final Set<String> deleted = ConcurrentHashMap.newKeySet();
+    private final Map<String, String> deletionFailures = new ConcurrentHashMap<>();
+    private final Map<String, Long> lastAttempt = new HashMap<>();
+    private volatile Runnable listener = () -> {};
+
+    /** Creates a reconciler that deletes only what {@code history} and {@code grace} allow. */
+    public VolumeReconciler(
+            DesiredState desired,
+            VolumeStore store,
+            VolumeReplicator replicator,
+            ImageFetcher images,
+            StatusReporter report,
+            AssignmentHistory history,
+            UnassignedGrace grace,
+            Executor background) {
+        this.desired = desired;
+        this.store = store;
+        this.replicator = replicator;
+        this.images = images;
+        this.report = report;
+        this.history = history;
+        this.grace = grace;
+        this.background = background;
+    }
+
+    /** Registers a listener that runs when a volume has become ready or has failed. */
+    public void onChange(Runnable wake) {
+        listener = wake;
+    }
+
+    @Override
+    public Duration step(long now) {
+        DesiredState.Section section =
+                desired.withPrefixes(PREFIX, REPLICA_PREFIX, InstanceReconciler.PREFIX, InstanceReconciler.HELD_PREFIX);
+        Map<String, VolumeItem> wanted = new TreeMap<>();
+        section.items().values().stream()
+                .flatMap(item ->
+                        item.hasVolume() ? Stream.of(item.getVolume()) : item.getInstance().getVolumesList().stream())
+                .filter(volume -> !volume.getCopy().isEmpty())
+                .forEach(volume -> wanted.put(volume.getCopy(), volume));
+        List<String> warnings = new ArrayList<>(deletionFailures.values());
+        try {
+            history.recordAssigned(wanted.keySet(), section.said());
+            wanted.values().forEach(volume -> reconcile(volume, now));
+            deleteUnassigned(wanted.keySet(), section.said(), now, warnings);
+        } catch (IOException e) {
+            warnings.add("Disk error on this worker: " + e.getMessage());
+        }
+        if (!history.known().isEmpty()) {
+            images.keepOnly(wanted.values().stream()
+                    .filter(volume -> !store.isReady(volume))
+                    .map(VolumeItem::getImage)
+                    .collect(Collectors.toSet()));
+        }
+        replicator.sendDue(now);
+        report.warnings(PREFIX, warnings);
+        report.items(
+                PREFIX,
+                section.items().values().stream()
+                        .filter(Item::hasVolume)
+                        .collect(Collectors.toMap(Item::getKey, this::status)));
+        return history.known().isEmpty() ? IDLE : POLL_INTERVAL;
+    }
+
+    private void reconcile(VolumeItem volume, long now) {
+        String copy = volume.getCopy();
+        if (volume.getPrimaryNode().isEmpty()) {
+            store.records(copy).promote();
+        }
+        boolean done = volume.getDelete()
+                ? deleted.contains(copy)
+                : store.isReady(volume) && store.failure(volume).isEmpty();
+        boolean failed = store.failure(volume).isPresent() || deletionFailures.containsKey(copy);
+        if (done
+                || (failed
+                        && now - lastAttempt.getOrDefault(copy, now - RETRY_INTERVAL.toNanos())
+                                < RETRY_INTERVAL.toNanos())) {
+            return;
+        }
+        lastAttempt.put(copy, now);
+        deleted.remove(copy);
+        inBackground(
+                copy,
+                () -> {
+                    if (volume.getDelete()) {
+                        deleteShared(volume);
+                    } else {
+                        store.prepare(volume, images);
+                    }
+                },
+                () -> store.isReady(volume) || store.failure(volume).isPresent() || deleted.contains(copy));
+    }
+
+    private void inBackground(String copy, Runnable work, BooleanSupplier changed) {
+        if (working.add(copy)) {
+            background.execute(() -> {
+                try {
+                    work.run();
+                } finally {
+                    working.remove(copy);
+                }
+                if (changed.getAsBoolean()) {
+                    listener.run();
+                }
+            });
+        }
+    }
+
+    private void deleteShared(VolumeItem volume) {
+        try {
+            store.records(volume.getCopy()).rememberPool(volume.getPool());
+            if (!store.isOpen(volume)) {
+                delete(volume.getCopy(), true);
+            }
+        } catch (IOException e) {
+            deletionFailures.put(
+                    volume.getCopy(),
+                    "Cannot delete volume '%s': %s".formatted(volume.getName(), InstanceException.reason(e)));
+        }
+    }
+
+    private void delete(String copy, boolean ordered) {
+        try {
+            store.delete(copy, ordered);
+            deleted.add(copy);
+            deletionFailures.remove(copy);
+        } catch (IOException e) {
+            deletionFailures.put(
+                    copy, "Cannot delete the unused disk %s: %s".formatted(copy, InstanceException.reason(e)));
+        }
+    }
+
+    private void deleteUnassigned(Set<String> wanted, long said, long now, List<String> warnings) throws IOException {
+        Set<String> remaining = history.known();
+        remaining.removeIf(copy -> !wanted.contains(copy)
+                && !working.contains(copy)
+                && !Files.exists(store.records(copy).directory()));
+        history.keepOnly(remaining);
+        deleted.retainAll(wanted);
+        lastAttempt.keySet().retainAll(wanted);
+        remaining.removeAll(wanted);
+        List<String> forgotten = remaining.stream()
+                .filter(copy -> !history.wasDeleted(copy, said))
+                .toList();
+        if (!forgotten.isEmpty() && said > 0) {
+            warnings.add(
+                    "The cluster was restored and has no record of these disks on this worker: %s. See docs/guests.md."
+                            .formatted(String.join(", ", forgotten)));
+        }
+        forgotten.forEach(remaining::remove);
+        grace.expired(remaining, now).forEach(copy -> inBackground(copy, () -> delete(copy, false), () -> false));
+    }
+
+    private ItemStatus status(Item item) {
+        VolumeItem volume = item.getVolume();
+        ItemStatus.Builder status = ItemStatus.newBuilder()
+                .setKey(item.getKey())
+                .setGeneration(volume.getGeneration())
+                .setCopy(volume.getCopy());
+        if (volume.getDelete()) {
+            return status.setState(deleted.contains(volume.getCopy()) ? ItemStatus.State.DELETED : ItemStatus.State.PREPARING)
+                    .setWhy(deletionFailures.getOrDefault(volume.getCopy(), ""))
+                    .build();
+        }
+        Optional<String> failure = store.failure(volume);
+        if (failure.isPresent() || !store.isReady(volume)) {
+            return status.setState(failure.isPresent() ? ItemStatus.State.FAILED : ItemStatus.State.PREPARING)
+                    .setWhy(failure.orElse(""))
+                    .build();
+        }
+        if (!volume.getPrimaryNode().isEmpty()) {
+            status.setReplicatedMillis(store.records(volume.getCopy()).replicatedMillis());
+        }
+        return status.setState(ItemStatus.State.ACTIVE)
+                .setWhy(replicator.failure(volume))
+                .setOpen(mayBeOpen(volume))
+                .build();
+    }
+
+    /** The masters need to know only when another worker could take the volume. */
+    private boolean mayBeOpen(VolumeItem volume) {
+        try {
+            return VolumeStore.isShared(volume)
+                    && (!volume.getInstance().isEmpty()
+                            || store.records(volume.getCopy()).isRollingBack()
+                            || store.isOpen(volume));
+        } catch (IOException e) {
+            return true;
+        }
+    }
+}

@@ -1,0 +1,416 @@
+package dev.covey.agent.guests.volumes;
+
+import dev.covey.agent.guests.instances.ImageFetcher;
+import dev.covey.agent.guests.instances.InstanceException;
+import dev.covey.agent.guests.network.HostPrograms;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.disk.DurableFiles;
+import dev.covey.pki.secretfile.SecretFile;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.wire.v1.PoolItem;
+import dev.covey.wire.v1.VolumeItem;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * This worker's volumes in all pools: where they are, whether they are ready, and their snapshots. Thread-safe. Whoever
+ * opens a closed volume, or changes it without opening it, holds its lock.
+ */
+public final class VolumeStore {
+
+    /** The ids of snapshots that no master knows begin with this. A new agent deletes them. */
+    static final String TEMPORARY = "t";
+
+    /** The most that a virtual machine's UEFI variables may take, in bytes. */
+    public static final int MAX_FIRMWARE_BYTES = 4 << 20;
+
+    private final String node;
+    private final Path directory;
+    private final HostPrograms programs;
+    private final IdGenerator ids;
+    private final List<VolumeUser> users = new CopyOnWriteArrayList<>();
+    private final Map<PoolItem, VolumeBackend> backends = new ConcurrentHashMap<>();
+    private final Map<String, ReentrantLock> locks = new ConcurrentHashMap<>();
+    private final Map<String, Long> readyBytes = new ConcurrentHashMap<>();
+    private final Map<String, Failure> failures = new ConcurrentHashMap<>();
+
+    /** Why a generation of a volume's specification could not be applied. */
+    private record Failure(long generation, String why) {}
+
+    /** Locks that the thread that took them must release. */
+    public interface Locks extends AutoCloseable {
+        @Override
+        void close();
+    }
+
+    /** A snapshot that is deleted when it is closed. */
+    public record TemporarySnapshot(VolumeStore store, List<VolumeItem> volumes, String id) implements AutoCloseable {
+
+        /** Returns the file or block device with one volume's data. */
+        public Path path(VolumeItem volume) throws IOException {
+            return store.backend(volume).snapshotPath(volume.getCopy(), id);
+        }
+
+        @Override
+        public void close() throws IOException {
+            for (VolumeItem volume : volumes) {
+                store.backend(volume).deleteSnapshot(volume.getCopy(), id);
+            }
+        }
+    }
+
+    /**
+     * Creates a store; touches nothing.
+     *
+     * @param directory holds the default pool, and the records of all copies
+     */
+    public VolumeStore(String node, Path directory, HostPrograms programs, IdGenerator ids) {
+        this.node = node;
+        this.directory = directory.toAbsolutePath();
+        this.programs = programs;
+        this.ids = ids;
+    }
+
+    /** Returns whether the default pool of a store in this directory holds any volume. */
+    public static boolean hasData(Path directory) {
+        return Objects.requireNonNullElse(directory.resolve("data").toFile().list(), new String[0]).length > 0;
+    }
+
+    /** Registers an engine that opens volumes. */
+    public void register(VolumeUser user) {
+        users.add(user);
+    }
+
+    /** Returns whether other workers see a volume's data, so that no cache may hold its writes. */
+    public static boolean isShared(VolumeItem volume) {
+        return volume.getPool().getDriver().equals("shared");
+    }
+
+    /** Returns the backend of a volume's pool. */
+    public VolumeBackend backend(VolumeItem volume) {
+        return backend(volume.getPool());
+    }
+
+    VolumeBackend backend(PoolItem pool) {
+        return backends.computeIfAbsent(pool, this::open);
+    }
+
+    /** Several nodes may share a machine, so each has its own folder or prefix in a local pool. */
+    private VolumeBackend open(PoolItem pool) {
+        return switch (pool.getDriver()) {
+            case "" -> new DirectoryBackend(directory.resolve("data"), false, node, programs);
+            case "shared" ->
+                new DirectoryBackend(Path.of(pool.getSource(), "covey-" + pool.getId()), false, node, programs);
+            case "directory", "btrfs" ->
+                new DirectoryBackend(
+                        Path.of(pool.getSource(), "covey-" + node),
+                        pool.getDriver().equals("btrfs"),
+                        node,
+                        programs);
+            case "lvmThin" -> new LvmThinBackend(pool.getSource(), node, programs);
+            case "zfs" -> new ZfsBackend(pool.getSource(), node, programs);
+            default ->
+                throw new ProblemException(new Problem.Failed(
+                        "unknown_driver",
+                        "This worker does not know the pool driver '%s'. Upgrade it.".formatted(pool.getDriver())));
+        };
+    }
+
+    /** Returns the file or block device of a volume. */
+    public Path path(VolumeItem volume) {
+        return backend(volume).path(volume.getCopy());
+    }
+
+    VolumeRecords records(String copy) {
+        return new VolumeRecords(directory.resolve("records").resolve(copy));
+    }
+
+    /**
+     * Returns the UEFI variables of the virtual machine that boots from a volume; none if there is no such machine.
+     * They name its boot loader, so they go wherever the volume's data goes.
+     */
+    public byte[] firmwareVariables(VolumeItem volume) throws IOException {
+        try {
+            return SecretFile.read(firmwareFile(volume), MAX_FIRMWARE_BYTES).orElse(new byte[0]);
+        } catch (ProblemException e) {
+            throw new IOException(e.problem().message(), e);
+        }
+    }
+
+    /** Keeps UEFI variables with a volume. Empty ones change nothing. */
+    public void saveFirmwareVariables(VolumeItem volume, byte[] variables) throws IOException {
+        if (variables.length > MAX_FIRMWARE_BYTES) {
+            throw new IOException("The UEFI variables are too large.");
+        }
+        if (variables.length > 0 && !Arrays.equals(variables, firmwareVariables(volume))) {
+            DurableFiles.write(firmwareFile(volume), variables);
+        }
+    }
+
+    private Path firmwareFile(VolumeItem volume) {
+        return isShared(volume)
+                ? Path.of(path(volume) + ".uefi")
+                : records(volume.getCopy()).firmwareVariables();
+    }
+
+    /** Returns the directory at which a volume is mounted for a moment. */
+    Path mountPoint(String volume) {
+        return mountPoints().resolve(volume);
+    }
+
+    Path mountPoints() {
+        return directory.resolve("mounts");
+    }
+
+    /** Waits for the locks of these volumes. They are reentrant. */
+    public Locks lock(List<VolumeItem> volumes) {
+        List<ReentrantLock> held = volumes.stream()
+                .map(VolumeItem::getCopy)
+                .sorted()
+                .map(this::lockOf)
+                .toList();
+        held.forEach(ReentrantLock::lock);
+        return () -> held.forEach(ReentrantLock::unlock);
+    }
+
+    private ReentrantLock lockOf(String copy) {
+        return locks.computeIfAbsent(copy, _ -> new ReentrantLock());
+    }
+
+    /** Returns whether a volume exists here with at least its assigned size. */
+    public boolean isReady(VolumeItem volume) {
+        return readyBytes.getOrDefault(volume.getCopy(), -1L) >= volume.getSize();
+    }
+
+    /** Returns whether somebody holds a volume's lock, for example to take a snapshot. */
+    public boolean isBusy(VolumeItem volume) {
+        return lockOf(volume.getCopy()).isLocked();
+    }
+
+    /** Returns why preparing a volume last failed, unless the volume has changed since. */
+    public Optional<String> failure(VolumeItem volume) {
+        return Optional.ofNullable(failures.get(volume.getCopy()))
+                .filter(failure -> failure.generation() >= volume.getGeneration())
+                .map(Failure::why);
+    }
+
+    /** Returns whether an instance has a volume open. */
+    public boolean isOpen(VolumeItem volume) throws IOException {
+        return userOf(volume).isPresent();
+    }
+
+    private Optional<VolumeUser> userOf(VolumeItem volume) throws IOException {
+        for (VolumeUser user : users) {
+            if (user.hasOpen(volume)) {
+                return Optional.of(user);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Returns why an instance that does not have these volumes open cannot open them yet.
+     *
+     * @throws InstanceException if one of them has failed
+     */
+    public Optional<String> whyNotReady(List<VolumeItem> volumes) throws InstanceException {
+        for (VolumeItem volume : volumes) {
+            Optional<String> failure = failure(volume);
+            if (failure.isPresent()) {
+                throw new InstanceException("Volume '%s': %s".formatted(volume.getName(), failure.get()));
+            }
+            // Once it has data, the masters must know that it exists, or they could create it anew.
+            boolean known = !volume.getCreate() || volume.getEphemeral();
+            if (!known || !isReady(volume) || isBusy(volume)) {
+                return Optional.of("Waiting for volume '%s'.".formatted(volume.getName()));
+            }
+            try {
+                if (isOpen(volume)) {
+                    return Optional.of(
+                            "Waiting for another instance to close volume '%s'.".formatted(volume.getName()));
+                }
+            } catch (IOException e) {
+                throw new InstanceException(e);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Creates or grows a volume and finishes interrupted work on it. The outcome is available from {@link #isReady} and
+     * {@link #failure}.
+     *
+     * @param images provides its initial content; the volume stays unready during the download
+     */
+    void prepare(VolumeItem volume, ImageFetcher images) {
+        String copy = volume.getCopy();
+        try (Locks _ = lock(List.of(volume))) {
+            VolumeBackend backend = backend(volume);
+            records(copy).rememberPool(volume.getPool());
+            if (volume.getPool().getId().isEmpty()) {
+                backend.inspect(true);
+            }
+            if (backend.exists(copy) || create(volume, images)) {
+                backend.grow(copy, volume.getSize());
+                records(copy).finishPending(backend, copy);
+                if (!readyBytes.containsKey(copy)) {
+                    deleteTemporarySnapshots(backend, copy);
+                }
+                readyBytes.put(copy, DiskFiles.size(backend.path(copy)));
+            }
+            failures.remove(copy);
+        } catch (IOException | InstanceException | ProblemException e) {
+            failures.put(copy, new Failure(volume.getGeneration(), InstanceException.reason(e)));
+        }
+    }
+
+    private static void deleteTemporarySnapshots(VolumeBackend backend, String copy) throws IOException {
+        for (String id : backend.snapshots(copy)) {
+            if (id.startsWith(TEMPORARY)) {
+                backend.deleteSnapshot(copy, id);
+            }
+        }
+    }
+
+    private boolean create(VolumeItem volume, ImageFetcher images) throws IOException, InstanceException {
+        if (!volume.getCreate()) {
+            throw new IOException(
+                    "Its data is missing from %s. Covey never replaces it with an empty disk.".formatted(path(volume)));
+        }
+        SecretFile.delete(records(volume.getCopy()).directory().resolve("replicated"));
+        if (volume.getImage().isEmpty()) {
+            backend(volume).create(volume.getCopy(), volume.getSize(), _ -> {});
+            return true;
+        }
+        Optional<Path> image = images.get(volume.getImage(), volume.getImageLength());
+        if (image.isPresent()) {
+            DiskImages converter = new DiskImages(programs);
+            long needed = converter.diskBytes(image.get(), volume.getLayout());
+            if (needed > volume.getSize() && volume.getSize() > 0) {
+                throw new IOException("Its image needs %d MiB, but it has %d MiB. Make it larger."
+                        .formatted(Math.ceilDiv(needed, 1 << 20), volume.getSize() >> 20));
+            }
+            backend(volume)
+                    .create(
+                            volume.getCopy(),
+                            Math.max(needed, volume.getSize()),
+                            disk -> converter.write(image.get(), volume.getLayout(), disk));
+        }
+        return image.isPresent();
+    }
+
+    /** Deletes a copy with its snapshots. One in a shared pool is only forgotten, unless ordered. */
+    void delete(String copy, boolean ordered) throws IOException {
+        try (Locks _ = lock(List.of(VolumeItem.newBuilder().setCopy(copy).build()))) {
+            readyBytes.remove(copy);
+            failures.remove(copy);
+            Optional<PoolItem> pool = records(copy).pool();
+            if (pool.isPresent() && (ordered || !pool.get().getDriver().equals("shared"))) {
+                backend(pool.get()).delete(copy);
+            }
+            records(copy).delete();
+        }
+        locks.remove(copy);
+    }
+
+    /** Takes a snapshot of one instance's volumes, all at the same moment, even while it runs. */
+    public void snapshot(List<VolumeItem> volumes, String id) throws IOException {
+        try (Locks _ = lock(volumes)) {
+            Map<VolumeUser, List<VolumeItem>> open = new LinkedHashMap<>();
+            for (VolumeItem volume : volumes) {
+                requireReady(volume);
+                backend(volume).deleteSnapshot(volume.getCopy(), id);
+                if (!id.startsWith(TEMPORARY)) {
+                    records(volume.getCopy()).beginSnapshot(id);
+                }
+                Optional<VolumeUser> user = userOf(volume);
+                if (user.isPresent()) {
+                    open.computeIfAbsent(user.get(), _ -> new ArrayList<>()).add(volume);
+                } else {
+                    snapshotQuiet(volume, id);
+                }
+            }
+            for (Map.Entry<VolumeUser, List<VolumeItem>> each : open.entrySet()) {
+                each.getKey().snapshot(each.getValue(), id);
+            }
+            for (VolumeItem volume : volumes) {
+                DiskFiles.sync(backend(volume).snapshotPath(volume.getCopy(), id));
+                records(volume.getCopy()).endSnapshot();
+            }
+        } catch (IOException e) {
+            new TemporarySnapshot(this, volumes, id).close();
+            throw e;
+        }
+    }
+
+    /** Like {@link #snapshot}, for a backup, a clone or a replica. The caller must close it. */
+    public TemporarySnapshot temporarySnapshot(List<VolumeItem> volumes) throws IOException {
+        String id = TEMPORARY + HexFormat.of().formatHex(ids.secret(4));
+        snapshot(volumes, id);
+        return new TemporarySnapshot(this, volumes, id);
+    }
+
+    /**
+     * Takes a snapshot of a volume that nothing writes to. Without instant snapshots, a second call copies only what
+     * has changed since the first.
+     */
+    public void snapshotQuiet(VolumeItem volume, String id) throws IOException {
+        VolumeBackend backend = backend(volume);
+        if (backend.hasInstantSnapshots()) {
+            backend.snapshot(volume.getCopy(), id);
+        } else {
+            DiskFiles.copy(path(volume), emptySnapshot(volume, id));
+        }
+    }
+
+    /** Creates the file for a snapshot that the caller fills, in a pool without instant ones. */
+    public Path emptySnapshot(VolumeItem volume, String id) throws IOException {
+        Path file = backend(volume).snapshotPath(volume.getCopy(), id);
+        DiskFiles.extend(file, DiskFiles.size(path(volume)));
+        return file;
+    }
+
+    /** Returns a closed volume to a snapshot's data. Its size and all its snapshots stay. */
+    void rollBack(VolumeItem volume, String id) throws IOException {
+        try (Locks _ = lock(List.of(volume))) {
+            requireReady(volume);
+            if (isOpen(volume)) {
+                throw new IOException("An instance has the volume open. Stop it first.");
+            }
+            String copy = volume.getCopy();
+            if (!backend(volume).snapshots(copy).contains(id)) {
+                throw new IOException("The snapshot's data is missing on this worker.");
+            }
+            records(copy).beginRollback(id);
+            finishPending(volume);
+        }
+    }
+
+    /** If this fails, the volume is unready until the reconciler has finished the work. */
+    void finishPending(VolumeItem volume) throws IOException {
+        try {
+            records(volume.getCopy()).finishPending(backend(volume), volume.getCopy());
+        } catch (IOException e) {
+            readyBytes.remove(volume.getCopy());
+            throw e;
+        }
+    }
+
+    private void requireReady(VolumeItem volume) throws IOException {
+        if (!isReady(volume)) {
+            throw new IOException("Volume '%s' is not ready on this worker.".formatted(volume.getName()));
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package dev.covey.agent.guests.volumes;
+
+import dev.covey.agent.platform.desired.DesiredState;
+import dev.covey.agent.guests.instances.NodeReplyStream;
+import dev.covey.agent.guests.instances.NodeTask;
+import dev.covey.wire.v1.Item;
+import dev.covey.wire.v1.NodeRequest;
+import dev.covey.wire.v1.VolumeItem;
+import dev.covey.wire.v1.VolumeRequest;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+
+/** The masters' requests about volumes and pools. */
+public record VolumeTasks(DesiredState desired, VolumeStore store, VolumeReplicator replicator) {
+
+    /** Returns the tasks by the type of request. */
+    public Map<NodeRequest.TaskCase, NodeTask> all() {
+        return Map.of(NodeRequest.TaskCase.VOLUME, this::act, NodeRequest.TaskCase.INSPECT_POOL, this::inspect);
+    }
+
+    private int act(NodeRequest request, NodeReplyStream reply) throws IOException {
+        VolumeRequest what = request.getVolume();
+        VolumeItem volume = desired.get(VolumeReconciler.PREFIX + what.getVolume())
+                .map(Item::getVolume)
+                .orElseThrow(() -> new IOException("The volume is not on this worker."));
+        reply.begun();
+        switch (what.getActionCase()) {
+            case TAKE_SNAPSHOT -> store.snapshot(List.of(volume), what.getTakeSnapshot());
+            case DELETE_SNAPSHOT -> {
+                try (VolumeStore.Locks _ = store.lock(List.of(volume))) {
+                    store.finishPending(volume); // a rollback may still need it
+                    store.backend(volume).deleteSnapshot(volume.getCopy(), what.getDeleteSnapshot());
+                }
+            }
+            case ROLL_BACK -> store.rollBack(volume, what.getRollBack());
+            case REPLICATE -> replicator.send(volume);
+            case ACTION_NOT_SET -> throw new IOException("The worker runs an older version of Covey.");
+        }
+        return 0;
+    }
+
+    private int inspect(NodeRequest request, NodeReplyStream reply) throws IOException {
+        reply.begun();
+        store.backend(request.getInspectPool().getPool())
+                .inspect(request.getInspectPool().getCreate());
+        return 0;
+    }
+}

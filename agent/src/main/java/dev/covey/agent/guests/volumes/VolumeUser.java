@@ -1,0 +1,18 @@
+package dev.covey.agent.guests.volumes;
+
+import dev.covey.wire.v1.VolumeItem;
+import java.io.IOException;
+import java.util.List;
+
+/** An engine whose instances open volumes. Thread-safe; calls block. */
+public interface VolumeUser {
+
+    /** Returns whether one of its instances has a volume open. */
+    boolean hasOpen(VolumeItem volume) throws IOException;
+
+    /**
+     * Takes a snapshot of volumes that one of its instances has open, all at the same moment and with their file
+     * systems frozen where possible. The caller holds their locks.
+     */
+    void snapshot(List<VolumeItem> volumes, String id) throws IOException;
+}

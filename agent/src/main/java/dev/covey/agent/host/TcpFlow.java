@@ -1,8 +1,0 @@
-package dev.covey.agent.host;
-
-import java.net.InetSocketAddress;
-
-/**
- * Identifies a TCP connection of this machine by its two endpoints. IPv4-mapped IPv6 addresses are represented as IPv4.
- */
-public record TcpFlow(InetSocketAddress local, InetSocketAddress remote) {}

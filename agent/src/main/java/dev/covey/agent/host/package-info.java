@@ -1,8 +1,0 @@
-/**
- * Gives the agent access to the Linux host: load metrics, listing and closing TCP connections, temporary IP addresses,
- * and ARP.
- */
-@NullMarked
-package dev.covey.agent.host;
-
-import org.jspecify.annotations.NullMarked;

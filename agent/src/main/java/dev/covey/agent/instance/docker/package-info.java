@@ -1,5 +1,0 @@
-/** Runs containers on Podman or Docker. No other package uses the Docker API. */
-@NullMarked
-package dev.covey.agent.instance.docker;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Runs virtual machines as QEMU processes, driven over QMP (decision 36). Each has its own user and sees no file of the
- * worker: the agent passes it the descriptors of its disks.
- */
-@NullMarked
-package dev.covey.agent.instance.qemu;
-
-import org.jspecify.annotations.NullMarked;

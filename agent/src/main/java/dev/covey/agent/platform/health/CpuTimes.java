@@ -1,0 +1,68 @@
+package dev.covey.agent.platform.health;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.stream.Stream;
+
+/**
+ * CPU and garbage collection counters that can explain why this process paused. The first four are ticks of all
+ * processors since boot.
+ *
+ * @param steal ticks that the hypervisor gave to other guests
+ * @param gcMillis the time that this process has spent in garbage collection
+ */
+record CpuTimes(long busy, long idle, long ioWait, long steal, long gcMillis) {
+
+    /** Reads the counters; the ticks are zero where {@code /proc} is missing. */
+    static CpuTimes read() {
+        long gcMillis = ManagementFactory.getGarbageCollectorMXBeans().stream()
+                .mapToLong(GarbageCollectorMXBean::getCollectionTime)
+                .sum();
+        try (BufferedReader stat = Files.newBufferedReader(Path.of("/proc/stat"))) {
+            return parse(String.valueOf(stat.readLine()), gcMillis);
+        } catch (IOException e) {
+            return new CpuTimes(0, 0, 0, 0, gcMillis);
+        }
+    }
+
+    /** The line is "cpu user nice system idle iowait irq softirq steal", see proc_stat(5). */
+    static CpuTimes parse(String line, long gcMillis) {
+        long[] found =
+                Stream.of(line.split(" +")).skip(1).mapToLong(Long::parseLong).toArray();
+        long[] t = Arrays.copyOf(found, 8);
+        return new CpuTimes(t[0] + t[1] + t[2] + t[5] + t[6], t[3], t[4], t[7], gcMillis);
+    }
+
+    /** Names the most likely cause of a pause between an earlier reading and this one. */
+    String explain(CpuTimes before, Duration pause) {
+        long ticks = Math.max(1, total() - before.total());
+        long stolen = stealPercent(before);
+        long waiting = (ioWait - before.ioWait) * 100 / ticks;
+        long working = (busy - before.busy) * 100 / ticks;
+        if (stolen >= 20) {
+            return "processor steal " + stolen + " %";
+        }
+        if ((gcMillis - before.gcMillis) * 2 >= pause.toMillis()) {
+            return "garbage collection in Covey";
+        }
+        if (waiting >= 30) {
+            return "waiting for disk or swap " + waiting + " %";
+        }
+        return working >= 90 ? "processor load " + working + " %" : "the process was stopped, throttled or suspended";
+    }
+
+    /** Returns the share of the time since an earlier reading that went to other guests. */
+    long stealPercent(CpuTimes before) {
+        return (steal - before.steal) * 100 / Math.max(1, total() - before.total());
+    }
+
+    private long total() {
+        return busy + idle + ioWait + steal;
+    }
+}

@@ -1,0 +1,30 @@
+package dev.covey.agent.platform.health;
+
+import dev.covey.model.HostAlert;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** The free and total space of a file system, with the thresholds for disk alerts. */
+public record DiskSpace(long freeBytes, long totalBytes) {
+
+    private static final long MB = 1_000_000;
+
+    /** The database allocates its log in files of this size. */
+    private static final long FULL_BYTES = 64 * MB;
+
+    /** Measures the file system that holds an existing path. */
+    public static DiskSpace of(Path path) {
+        return new DiskSpace(path.toFile().getUsableSpace(), path.toFile().getTotalSpace());
+    }
+
+    /** A disk is full below 64 MB, and nearly full below 5 % (at least 300 MB, at most 2 GB). */
+    public Optional<HostAlert> alert() {
+        String free = freeBytes / MB + " MB are free.";
+        if (freeBytes < FULL_BYTES) {
+            return Optional.of(new HostAlert(HostAlert.Cause.DISK_FULL, "The disk is full: " + free));
+        }
+        return freeBytes < Math.clamp(totalBytes / 20, 300 * MB, 2000 * MB)
+                ? Optional.of(new HostAlert(HostAlert.Cause.DISK_LOW, "The disk is nearly full: " + free))
+                : Optional.empty();
+    }
+}

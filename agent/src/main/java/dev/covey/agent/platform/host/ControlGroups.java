@@ -1,0 +1,200 @@
+package dev.covey.agent.platform.host;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+
+/**
+ * Reads containers' CPU and memory usage from {@code cgroups(7)}, version 1 or 2. It relies on every engine naming a
+ * container's group after its id. Not thread-safe.
+ */
+public final class ControlGroups {
+
+    private static final int MAX_DEPTH = 5;
+    private static final long NANOS_PER_MICRO = 1_000;
+    private static final long QUOTA_PERIOD_NANOS = 100_000_000;
+    private static final int MAX_THREADS = 256;
+
+    private final Path root;
+    private final Map<String, Path> groups = new HashMap<>();
+
+    /**
+     * Creates a reader.
+     *
+     * @param root usually {@code /sys/fs/cgroup}
+     */
+    public ControlGroups(Path root) {
+        this.root = root;
+    }
+
+    /**
+     * A container's resource usage.
+     *
+     * @param cpuNanos CPU time since it started
+     * @param memoryBytes current memory usage
+     */
+    public record Usage(long cpuNanos, long memoryBytes) {}
+
+    /** Returns a running container's usage; empty if it cannot be read. */
+    public Optional<Usage> read(String container) {
+        try {
+            if (Files.exists(root.resolve("cgroup.controllers"))) {
+                Path group = group(root, container);
+                Path memory = group.resolve("memory.current"); // the controller may be off
+                return Optional.of(
+                        new Usage(cpuMicros(group) * NANOS_PER_MICRO, Files.exists(memory) ? number(memory) : 0));
+            }
+            return Optional.of(new Usage(
+                    number(group(root.resolve("cpuacct"), container).resolve("cpuacct.usage")),
+                    number(group(root.resolve("memory"), container).resolve("memory.usage_in_bytes"))));
+        } catch (IOException e) {
+            forget(container);
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * How long a container has waited for a CPU since it was started.
+     *
+     * @param throttledNanos because it had used up its quota
+     * @param pressureNanos for any reason (PSI, "some"); empty if the kernel does not count it per group
+     */
+    public record CpuWait(long throttledNanos, OptionalLong pressureNanos) {}
+
+    /** Returns how long a container has waited; counters that are missing count as no wait. */
+    public CpuWait cpuWait(String container) {
+        String stat = cpuFile(container, "cpu.stat");
+        long nanos = KernelFiles.numberAfter(stat, "throttled_usec ").orElse(0) * NANOS_PER_MICRO
+                + KernelFiles.numberAfter(stat, "throttled_time ").orElse(0);
+        // The kernel sums throttled time over all CPUs; the throttled periods bound the real time.
+        long periods = KernelFiles.numberAfter(stat, "nr_throttled ").orElse(0);
+        return new CpuWait(
+                Math.min(nanos, periods * QUOTA_PERIOD_NANOS),
+                KernelFiles.numberAfter(cpuFile(container, "cpu.pressure"), "total=").stream()
+                        .map(micros -> micros * NANOS_PER_MICRO)
+                        .findFirst());
+    }
+
+    /** Returns the ids of a container's threads, up to a bound. */
+    public List<String> threads(String container) {
+        // Under systemd, crun puts the processes into the subgroup "container".
+        return Stream.of("tasks", "cgroup.threads", "container/cgroup.threads")
+                .flatMap(file -> cpuFile(container, file).lines())
+                .limit(MAX_THREADS)
+                .toList();
+    }
+
+    /**
+     * Raises or sets the limits of a running container until its next start.
+     *
+     * @param cpuMillis thousandths of a processor
+     * @param memoryBytes not less than its current limit
+     */
+    public void limit(String container, int cpuMillis, long memoryBytes) throws IOException {
+        long periodMicros = QUOTA_PERIOD_NANOS / NANOS_PER_MICRO;
+        String quota = String.valueOf(cpuMillis * periodMicros / 1000);
+        if (Files.exists(root.resolve("cgroup.controllers"))) {
+            Path group = find(root, container);
+            // Under systemd, crun repeats the limits in a subgroup.
+            for (Path each : Stream.of(group, group.resolve("container"))
+                    .filter(Files::isDirectory)
+                    .toList()) {
+                Files.writeString(each.resolve("cpu.max"), quota + " " + periodMicros);
+                Files.writeString(each.resolve("memory.max"), String.valueOf(memoryBytes));
+            }
+            return;
+        }
+        Files.writeString(find(root.resolve("cpu").toRealPath(), container).resolve("cpu.cfs_quota_us"), quota);
+        Path memory = find(root.resolve("memory").toRealPath(), container);
+        Path withSwap = memory.resolve("memory.memsw.limit_in_bytes");
+        if (Files.exists(withSwap)) {
+            Files.writeString(withSwap, String.valueOf(2 * memoryBytes)); // as the engines set it
+        }
+        Files.writeString(memory.resolve("memory.limit_in_bytes"), String.valueOf(memoryBytes));
+    }
+
+    /** Moves a process into a new group, unless systemd has put it into one with that name. */
+    public void enter(String name, long pid) throws IOException {
+        if (Files.readString(Path.of("/proc", String.valueOf(pid), "cgroup")).contains(name)) {
+            return;
+        }
+        for (Path hierarchy : hierarchies()) {
+            Path group = hierarchy.resolve(name);
+            if (!Files.isDirectory(group)) {
+                Files.createDirectory(group);
+            }
+            Files.writeString(group.resolve("cgroup.procs"), String.valueOf(pid));
+        }
+    }
+
+    /** Deletes the empty group that {@link #enter} made, if there is one. */
+    public void delete(String name) throws IOException {
+        for (Path hierarchy : hierarchies()) {
+            Files.deleteIfExists(hierarchy.resolve(name));
+        }
+    }
+
+    private List<Path> hierarchies() {
+        return Files.exists(root.resolve("cgroup.controllers"))
+                ? List.of(root)
+                : Stream.of("cpu", "cpuacct", "memory").map(root::resolve).toList();
+    }
+
+    /** Drops what is cached about a container that no longer runs. */
+    public void forget(String container) {
+        groups.keySet().removeIf(key -> key.endsWith(container));
+    }
+
+    private String cpuFile(String container, String name) {
+        Path hierarchy = Files.exists(root.resolve("cgroup.controllers")) ? root : root.resolve("cpu");
+        try {
+            return KernelFiles.read(group(hierarchy, container).resolve(name));
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
+    private Path group(Path below, String container) throws IOException {
+        String key = below + " " + container;
+        Path known = groups.get(key);
+        if (known == null) {
+            known = find(below.toRealPath(), container);
+            groups.put(key, known);
+        }
+        return known;
+    }
+
+    private static Path find(Path below, String container) throws IOException {
+        try (Stream<Path> all =
+                Files.find(below, MAX_DEPTH, (path, kind) -> kind.isDirectory() && isGroupOf(path, container))) {
+            return all.findFirst().orElseThrow(() -> new IOException("no cgroup for " + container));
+        } catch (UncheckedIOException e) {
+            throw e.getCause(); // a group was removed during the walk
+        }
+    }
+
+    /** Under systemd, the scope of the container's monitor has its id in the name too. */
+    private static boolean isGroupOf(Path group, String container) {
+        String name = group.getFileName().toString();
+        return name.contains(container) && !name.contains("conmon");
+    }
+
+    private static long cpuMicros(Path group) throws IOException {
+        return Files.readAllLines(group.resolve("cpu.stat")).stream()
+                .filter(line -> line.startsWith("usage_usec "))
+                .mapToLong(line -> Long.parseLong(line.substring("usage_usec ".length())))
+                .findFirst()
+                .orElseThrow(() -> new IOException("no usage_usec"));
+    }
+
+    private static long number(Path file) throws IOException {
+        return Long.parseLong(Files.readString(file).strip());
+    }
+}

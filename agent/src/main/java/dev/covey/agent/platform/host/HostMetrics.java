@@ -1,0 +1,35 @@
+package dev.covey.agent.platform.host;
+
+import java.io.IOException;
+
+/**
+ * A sample of a machine's CPU, memory, network and disk usage.
+ *
+ * @param cpu busy fraction of all cores since the previous sample, 0-1
+ * @param memoryUsedBytes total minus available memory
+ * @param receivedBytesPerSecond on all interfaces except loopback
+ * @param diskTotalBytes of the file system that holds the data directory
+ */
+public record HostMetrics(
+        double cpu,
+        long memoryUsedBytes,
+        long memoryTotalBytes,
+        long receivedBytesPerSecond,
+        long sentBytesPerSecond,
+        long diskUsedBytes,
+        long diskTotalBytes) {
+
+    /** The value before the first sample. */
+    public static final HostMetrics NONE = new HostMetrics(0, 0, 0, 0, 0, 0, 0);
+
+    /** Samples a machine's metrics. Not thread-safe. */
+    @FunctionalInterface
+    public interface Source {
+        /**
+         * Takes a sample. Rates cover the time since the previous call and are zero on the first.
+         *
+         * @param now monotonic nanoseconds
+         */
+        HostMetrics read(long now) throws IOException;
+    }
+}

@@ -1,0 +1,116 @@
+package dev.covey.agent.platform.report;
+
+import dev.covey.model.HostAlert;
+import dev.covey.wire.v1.Alert;
+import dev.covey.wire.v1.Capacity;
+import dev.covey.wire.v1.ItemStatus;
+import dev.covey.wire.v1.StatusReport;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the item statuses, warnings and alerts that the agent reports to the active master. Thread-safe. */
+public final class StatusReporter {
+
+    private static final int MAX_WARNINGS = 20;
+
+    private final Map<String, Map<String, ItemStatus>> items = new TreeMap<>();
+    private final Map<String, List<String>> warnings = new TreeMap<>();
+    private final Map<String, List<HostAlert>> alerts = new TreeMap<>();
+    private @Nullable Capacity capacity;
+    private long seq;
+    private long acknowledged;
+    private Runnable listener = () -> {};
+
+    /** Registers a listener that runs after each change, on the thread that made it. */
+    public synchronized void onChange(Runnable wake) {
+        listener = wake;
+    }
+
+    /** Replaces the item statuses of one source, by their keys. */
+    public void items(String source, Map<String, ItemStatus> now) {
+        synchronized (this) {
+            if (now.equals(items.getOrDefault(source, Map.of()))) {
+                return;
+            }
+            items.put(source, new TreeMap<>(now));
+            seq++;
+        }
+        listener.run();
+    }
+
+    /** Sets the resources that the node offers to instances. */
+    public void capacity(Capacity now) {
+        synchronized (this) {
+            if (now.equals(capacity)) {
+                return;
+            }
+            capacity = now;
+            seq++;
+        }
+        listener.run();
+    }
+
+    /** Replaces the warnings of one source. */
+    public void warnings(String source, List<String> now) {
+        synchronized (this) {
+            List<String> bounded = now.stream().distinct().limit(MAX_WARNINGS).toList();
+            if (bounded.equals(warnings.getOrDefault(source, List.of()))) {
+                return;
+            }
+            warnings.put(source, bounded);
+            seq++;
+        }
+        listener.run();
+    }
+
+    /** Replaces the alerts of one source. */
+    public void alerts(String source, List<HostAlert> now) {
+        synchronized (this) {
+            if (now.equals(alerts.getOrDefault(source, List.of()))) {
+                return;
+            }
+            alerts.put(source, List.copyOf(now));
+            seq++;
+        }
+        listener.run();
+    }
+
+    /** Returns whether any source has an alert with this cause. */
+    public synchronized boolean hasAlert(HostAlert.Cause cause) {
+        return alerts.values().stream().flatMap(List::stream).anyMatch(alert -> alert.cause() == cause);
+    }
+
+    /** Returns the current report. */
+    public synchronized StatusReport current() {
+        StatusReport.Builder report = StatusReport.newBuilder().setSeq(seq);
+        items.values().forEach(statuses -> report.addAllItems(statuses.values()));
+        warnings.values().forEach(report::addAllWarnings);
+        alerts.values().stream()
+                .flatMap(List::stream)
+                .forEach(alert -> report.addAlerts(
+                        Alert.newBuilder().setKind(alert.cause().code()).setText(alert.text())));
+        if (capacity != null) {
+            report.setCapacity(capacity);
+        }
+        return report.build();
+    }
+
+    /** Returns the current report unless a master has acknowledged it. */
+    public synchronized Optional<StatusReport> unacknowledged() {
+        return seq > acknowledged ? Optional.of(current()) : Optional.empty();
+    }
+
+    /** Marks the report as unacknowledged, for a new session. */
+    public synchronized void resetAcknowledgement() {
+        seq++;
+        acknowledged = seq - 1;
+    }
+
+    /** Records that a master has acknowledged a report. */
+    public synchronized void acknowledged(long seenSeq) {
+        acknowledged = Math.max(acknowledged, Math.min(seenSeq, seq));
+    }
+}

@@ -1,0 +1,111 @@
+package dev.covey.agent.platform.session;
+
+import dev.covey.model.OwnClusterSpec;
+import dev.covey.runtime.time.AdaptiveTimeout;
+import dev.covey.runtime.time.SingletonTimeouts;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Decides how long an agent waits for a master. It starts short, so that a dead master is left quickly, and grows with
+ * the delays that it sees, because a new session costs a slow machine more than waiting does. The bounds follow the
+ * cluster's node timeout. Not thread-safe.
+ */
+final class SessionTimeouts {
+
+    private static final Duration MIN = Duration.ofMillis(2_500);
+
+    /** Leaves time to renew the leases at another master. */
+    private static final Duration MAX_WITH_SINGLETONS = SingletonTimeouts.STOPPED.dividedBy(2);
+
+    private static final Duration MAX_NODE_TIMEOUT = Duration.ofMinutes(5);
+    private static final int MAX_DOUBLINGS = 4;
+
+    private final BooleanSupplier starved;
+    private final AdaptiveTimeout delays = new AdaptiveTimeout();
+    private final Map<String, Integer> missedWelcomes = new HashMap<>();
+    private Duration nodeTimeout = OwnClusterSpec.DEFAULT_NODE_TIMEOUT;
+    private String vouchedFor = "";
+    private String abandoned = "";
+    private Duration abandonedAfter = Duration.ZERO;
+
+    /** {@code starved} tells whether this machine is short of processor time. */
+    SessionTimeouts(BooleanSupplier starved) {
+        this.starved = starved;
+    }
+
+    /** Adopts the cluster's node timeout. */
+    void follow(long millis) {
+        nodeTimeout = Duration.ofMillis(
+                Math.clamp(millis, OwnClusterSpec.DEFAULT_NODE_TIMEOUT.toMillis(), MAX_NODE_TIMEOUT.toMillis()));
+    }
+
+    /** Returns the time for connecting and registering; it doubles each time a master misses it. */
+    Duration welcome(String master, long now) {
+        Duration usual = delays.between(min(), max(), now);
+        Duration limit = max().multipliedBy(master.equals(vouchedFor) ? 3 : 1);
+        return shorter(usual.multipliedBy(1L << missedWelcomes.getOrDefault(master, 0)), limit);
+    }
+
+    /** Returns how long the master of an open session may be silent. */
+    Duration silence(boolean runsSingletons, long now) {
+        Duration usual = delays.between(min(), max(), now);
+        return runsSingletons ? shorter(usual, MAX_WITH_SINGLETONS) : usual;
+    }
+
+    /** Notes the time between two messages of a session. */
+    void heard(Duration gap, long now) {
+        delays.record(gap, now);
+    }
+
+    /**
+     * Notes that a standby calls a master active. One that keeps missing its welcome and still leads is slow, not dead,
+     * and there is no other to hurry to.
+     */
+    void namedActive(String master) {
+        vouchedFor = master;
+    }
+
+    void missedWelcome(String master) {
+        vouchedFor = master.equals(vouchedFor) ? "" : vouchedFor;
+        missedWelcomes.merge(master, 1, (missed, _) -> Math.min(missed + 1, MAX_DOUBLINGS));
+    }
+
+    /** Notes that the agent has left a master that was silent. */
+    void abandoned(String master, Duration silence) {
+        abandoned = master;
+        abandonedAfter = silence;
+    }
+
+    /** Notes a new session. If its master is the one just left, that master was only slow. */
+    void welcomed(String master, Duration took, long now) {
+        delays.record(took, now);
+        if (master.equals(abandoned)) {
+            delays.record(abandonedAfter, now);
+        }
+        abandoned = "";
+        vouchedFor = "";
+        missedWelcomes.clear();
+    }
+
+    private Duration min() {
+        return scaled(Collections.max(List.of(MIN, nodeTimeout.dividedBy(5))));
+    }
+
+    /** Leaves a third of the node timeout to reach another master. */
+    private Duration max() {
+        return scaled(nodeTimeout.multipliedBy(2).dividedBy(3));
+    }
+
+    private Duration scaled(Duration time) {
+        return starved.getAsBoolean() ? time.multipliedBy(OwnClusterSpec.SLOW_NODE_FACTOR) : time;
+    }
+
+    private static Duration shorter(Duration a, Duration b) {
+        return a.compareTo(b) < 0 ? a : b;
+    }
+}

@@ -1,8 +1,0 @@
-/**
- * Probes inbounds with a real Xray client when the active master asks (decision 28). It reports single outcomes; the
- * master decides what they prove.
- */
-@NullMarked
-package dev.covey.agent.probe;
-
-import org.jspecify.annotations.NullMarked;

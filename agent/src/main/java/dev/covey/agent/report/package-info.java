@@ -1,5 +1,0 @@
-/** Builds the node's status report, which the agent resends until a master acknowledges it. */
-@NullMarked
-package dev.covey.agent.report;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,20 @@
+package dev.covey.agent.vpn;
+
+import dev.covey.agent.vpn.driver.InboundConfig;
+import java.util.Optional;
+
+/**
+ * An inbound as the masters want it.
+ *
+ * @param inbound empty if what they sent is none
+ * @param why it is none
+ * @param probeCredential of the probe user; empty if the masters sent none
+ */
+record AssignedInbound(
+        long generation, String route, Optional<InboundConfig> inbound, String why, String probeCredential) {
+
+    @Override
+    public String toString() {
+        return "AssignedInbound[" + inbound + "]";
+    }
+}

@@ -1,0 +1,295 @@
+package dev.covey.agent.vpn;
+
+import dev.covey.agent.platform.desired.DesiredState;
+import dev.covey.agent.platform.desired.DesiredStateStore;
+import dev.covey.agent.vpn.driver.DriverException;
+import dev.covey.agent.vpn.driver.InboundConfig;
+import dev.covey.agent.vpn.driver.VpnDriver;
+import dev.covey.agent.platform.report.StatusReporter;
+import dev.covey.agent.platform.time.ClusterTimeEstimate;
+import dev.covey.runtime.task.StepLoop;
+import dev.covey.wire.v1.Item;
+import dev.covey.wire.v1.ItemStatus;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reconciles the VPN core's inbounds and users with this worker's desired state. Each step persists the changes, then
+ * applies them, removing users before adding any. Failures are retried with exponential backoff. Not thread-safe.
+ */
+public final class VpnReconciler implements StepLoop.Step {
+
+    private static final Logger LOG = LoggerFactory.getLogger(VpnReconciler.class);
+    private static final String SOURCE = "worker";
+    private static final String INBOUND = "inbound/";
+    private static final Duration MAX_SLEEP = Duration.ofSeconds(60);
+    private static final Duration REWRITE_PAUSE = Duration.ofSeconds(5);
+    private static final long SAVE_TIME_NANOS = Duration.ofMinutes(10).toNanos();
+
+    private final DesiredState desired;
+    private final DesiredStateStore store;
+    private final VpnDriver driver;
+    private final ClusterTimeEstimate time;
+    private final StatusReporter report;
+
+    private final VpnAccessTable table = new VpnAccessTable();
+    private final OpenInbounds inbounds;
+    private final Set<Long> dirtyUsers = new HashSet<>();
+    private final Map<String, InboundFailure> failures = new HashMap<>();
+    private String core = "";
+    private boolean dirtyInbounds = true;
+    private boolean needsRefresh;
+    private int stepsBack;
+    private long timeSavedAt;
+    private OptionalLong rewrittenAt = OptionalLong.empty();
+    private Optional<DesiredState.Changes> unsaved = Optional.empty();
+
+    /** Creates a reconciler for a desired state that was loaded from {@code store}. */
+    public VpnReconciler(
+            DesiredState desired,
+            DesiredStateStore store,
+            VpnDriver driver,
+            ClusterTimeEstimate time,
+            StatusReporter report) {
+        this.desired = desired;
+        this.store = store;
+        this.driver = driver;
+        this.time = time;
+        this.report = report;
+        this.inbounds = new OpenInbounds(driver);
+        store.time().ifPresent(time::resume);
+    }
+
+    @Override
+    public Duration step(long now) {
+        desired.drain().ifPresent(this::take);
+        save(now);
+        long clusterMillis = time.millis();
+        expire(clusterMillis);
+        Map<String, ItemStatus> statuses = new TreeMap<>();
+        try {
+            if (hasWork()) {
+                syncWithCore(driver.ensureRunning());
+                serve(now, clusterMillis, statuses);
+            }
+        } catch (DriverException e) {
+            LOG.debug("the VPN driver failed", e);
+            fail(String.valueOf(e.getMessage()), statuses);
+        }
+        report.items(INBOUND, statuses);
+        report.warnings("driver", driver.warnings());
+        report.alerts("driver", driver.alerts());
+        return sleep(now, clusterMillis, statuses);
+    }
+
+    // A node that serves nothing needs no core, and must not complain that it has none.
+    private boolean hasWork() {
+        return !table.inbounds().isEmpty() || !core.isEmpty() || driver.mayHaveOrphanedCore();
+    }
+
+    private void take(DesiredState.Changes changes) {
+        changes.items().forEach((key, item) -> {
+            OptionalLong user = table.change(key, item);
+            user.ifPresentOrElse(dirtyUsers::add, () -> dirtyInbounds = true);
+            failures.remove(key);
+        });
+        unsaved = Optional.of(unsaved.map(before -> joined(before, changes)).orElse(changes));
+    }
+
+    private static DesiredState.Changes joined(DesiredState.Changes before, DesiredState.Changes after) {
+        Map<String, Optional<Item>> items = new HashMap<>(before.items());
+        items.putAll(after.items());
+        return new DesiredState.Changes(items, after.hash(), after.epoch());
+    }
+
+    /**
+     * Credentials that were deleted leave the disk with a rewrite. Its cost grows with the state, so rewrites are five
+     * seconds and one millisecond for each item apart.
+     */
+    private Duration untilRewrite(long now) {
+        return rewrittenAt.isEmpty()
+                ? Duration.ZERO
+                : REWRITE_PAUSE.plusMillis(desired.size()).minusNanos(now - rewrittenAt.getAsLong());
+    }
+
+    private void save(long now) {
+        try {
+            if (unsaved.isPresent()) {
+                store.save(unsaved.get(), time.mark());
+                unsaved = Optional.empty();
+                timeSavedAt = now;
+            } else if (now - timeSavedAt > SAVE_TIME_NANOS) {
+                store.saveTime(time.mark());
+                timeSavedAt = now;
+            }
+            if (store.holdsOutdatedItems() && !untilRewrite(now).isPositive()) {
+                rewrittenAt = OptionalLong.of(now);
+                store.rewrite(time.mark());
+            }
+            report.warnings(SOURCE, damage());
+        } catch (IOException e) {
+            LOG.error("cannot save the desired state", e);
+            report.warnings(
+                    SOURCE,
+                    List.of("The node cannot save its assignments ("
+                            + e.getMessage()
+                            + ") and would use outdated ones after a restart. Check the"
+                            + " disk."));
+        }
+    }
+
+    private List<String> damage() {
+        return store.damaged()
+                ? List.of("The node's assignment file was damaged, so it used older assignments until"
+                        + " it reached a master. Check the disk.")
+                : List.of();
+    }
+
+    private void expire(long clusterMillis) {
+        if (stepsBack != time.stepsBack()) {
+            stepsBack = time.stepsBack();
+            table.rearm();
+            dirtyInbounds = true;
+        }
+        dirtyUsers.addAll(table.expire(clusterMillis));
+    }
+
+    private void syncWithCore(String running) throws DriverException {
+        if (running.equals(core) && !needsRefresh) {
+            return;
+        }
+        inbounds.refresh();
+        if (!running.equals(core)) {
+            failures.clear();
+        }
+        core = running;
+        needsRefresh = false;
+        dirtyInbounds = true;
+    }
+
+    private void serve(long now, long clusterMillis, Map<String, ItemStatus> statuses) throws DriverException {
+        Map<String, String> refused = refused();
+        if (dirtyInbounds) {
+            Set<String> servable = new HashSet<>(table.inbounds().keySet());
+            servable.removeAll(refused.keySet());
+            inbounds.keepOnly(servable);
+            driver.route(table.inbounds().values().stream()
+                    .flatMap(assignedInbound -> assignedInbound.inbound().stream())
+                    .filter(inbound -> servable.contains(inbound.id()))
+                    .toList());
+        }
+        for (Map.Entry<String, AssignedInbound> entry : table.inbounds().entrySet()) {
+            String key = INBOUND + entry.getKey();
+            String why = refused.get(entry.getKey());
+            if (why == null) {
+                why = serveOne(key, entry.getValue(), now, clusterMillis);
+            }
+            statuses.put(key, status(key, entry.getValue(), why));
+        }
+        dirtyInbounds = false;
+        dirtyUsers.clear();
+    }
+
+    /** Returns the invalid or unsupported inbounds with the reasons. They never reach the core. */
+    private Map<String, String> refused() {
+        Map<String, String> refused = new HashMap<>();
+        table.inbounds()
+                .forEach((id, assignedInbound) -> assignedInbound
+                        .inbound()
+                        .map(driver::unsupportedReason)
+                        .orElse(Optional.of(assignedInbound.why()))
+                        .ifPresent(why -> refused.put(id, why)));
+        return refused;
+    }
+
+    /** Reconciles one inbound. Returns the reason for a failure; empty on success. */
+    private String serveOne(String key, AssignedInbound assignedInbound, long now, long clusterMillis) {
+        InboundFailure failure = failures.get(key);
+        if (failure != null && now < failure.retryAt()) {
+            return failure.why();
+        }
+        try {
+            converge(assignedInbound, dirtyInbounds || failure != null, clusterMillis);
+            failures.remove(key);
+            return "";
+        } catch (DriverException e) {
+            String why = String.valueOf(e.getMessage());
+            LOG.warn("{} is not serving: {}", key, why);
+            failures.put(key, InboundFailure.after(failure, why, now));
+            needsRefresh = true;
+            return why;
+        }
+    }
+
+    private void converge(AssignedInbound assignedInbound, boolean fullSync, long clusterMillis) throws DriverException {
+        InboundConfig inbound = assignedInbound.inbound().orElseThrow();
+        String route = assignedInbound.route();
+        if (!inbounds.isOpen(inbound.id(), inbound.fingerprint())) {
+            inbounds.open(inbound, table.admitted(assignedInbound, clusterMillis));
+        } else if (fullSync) {
+            inbounds.syncUsers(inbound.id(), table.admitted(assignedInbound, clusterMillis));
+        } else if (!dirtyUsers.isEmpty()) {
+            inbounds.syncUsers(inbound.id(), changedCredentials(route, clusterMillis), dirtyUsers);
+        }
+    }
+
+    private Map<Long, String> changedCredentials(String route, long clusterMillis) {
+        Map<Long, String> some = new HashMap<>();
+        for (Long number : dirtyUsers) {
+            String credential = table.credential(number, route, clusterMillis);
+            if (credential != null) {
+                some.put(number, credential);
+            }
+        }
+        return some;
+    }
+
+    private void fail(String why, Map<String, ItemStatus> statuses) {
+        core = "";
+        table.inbounds().forEach((id, assignedInbound) -> {
+            String key = INBOUND + id;
+            statuses.put(key, status(key, assignedInbound, why));
+        });
+    }
+
+    private static ItemStatus status(String key, AssignedInbound assignedInbound, String why) {
+        return ItemStatus.newBuilder()
+                .setKey(key)
+                .setGeneration(assignedInbound.generation())
+                .setState(why.isEmpty() ? ItemStatus.State.ACTIVE : ItemStatus.State.FAILED)
+                .setWhy(why)
+                .build();
+    }
+
+    private Duration sleep(long now, long clusterMillis, Map<String, ItemStatus> statuses) {
+        Duration sleep = MAX_SLEEP;
+        OptionalLong expiry = table.nextExpiry();
+        if (expiry.isPresent() && clusterMillis > 0) {
+            sleep = shorter(sleep, Duration.ofMillis(expiry.getAsLong() - clusterMillis));
+        }
+        for (InboundFailure failure : failures.values()) {
+            sleep = shorter(sleep, Duration.ofNanos(failure.retryAt() - now));
+        }
+        if (store.holdsOutdatedItems() && unsaved.isEmpty()) {
+            sleep = shorter(sleep, untilRewrite(now));
+        }
+        boolean coreless = core.isEmpty() && !statuses.isEmpty();
+        return coreless || unsaved.isPresent() ? shorter(sleep, InboundFailure.FIRST_PAUSE) : sleep;
+    }
+
+    private static Duration shorter(Duration a, Duration b) {
+        Duration least = Duration.ofMillis(1);
+        Duration shorter = a.compareTo(b) < 0 ? a : b;
+        return shorter.compareTo(least) < 0 ? least : shorter;
+    }
+}

@@ -1,0 +1,173 @@
+package dev.covey.agent.vpn.egress;
+
+import dev.covey.agent.guests.network.HostPrograms;
+import dev.covey.agent.guests.network.TunnelException;
+import dev.covey.agent.platform.process.ManagedDaemon;
+import dev.covey.model.CidrBlock;
+import dev.covey.model.HostLiterals;
+import dev.covey.wire.v1.NodeAddress;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Installs the nftables table that confines the users of one VPN core. The table stays while the agent is down. Methods
+ * block and are thread-safe.
+ */
+public final class EgressFilter {
+    private static final Logger LOG = LoggerFactory.getLogger(EgressFilter.class);
+
+    private static final HostPrograms PROGRAMS =
+            new HostPrograms(System.getenv().getOrDefault("PATH", ""));
+    private final ManagedDaemon core;
+    private final TrafficClasses classes;
+    private final Map<String, List<InetAddress>> resolved = new ConcurrentHashMap<>();
+    private volatile Map<String, EgressPolicy> policies = Map.of();
+    private Map<String, Integer> assigned = Map.of();
+    private @Nullable EgressRuleset installed;
+    private String failure = "";
+
+    /**
+     * Creates a filter; installs nothing yet.
+     *
+     * @param stateFile keeps the traffic classes of inbounds
+     */
+    public EgressFilter(ManagedDaemon core, Path stateFile) {
+        this.core = core;
+        this.classes = new TrafficClasses(stateFile);
+    }
+
+    /** Enforces the policies of all inbounds, by inbound id. A failure shows in {@link #warnings}. */
+    public synchronized void enforce(Map<String, EgressPolicy> wanted) {
+        policies = new TreeMap<>(wanted);
+        assigned = classes.assign(policies);
+        install();
+    }
+
+    /** Returns whether the kernel enforces the policies. */
+    public synchronized boolean isActive() {
+        return installed != null;
+    }
+
+    /** Returns the class of an inbound's traffic. */
+    public synchronized int classOf(String inbound) {
+        return assigned.getOrDefault(inbound, TrafficClasses.INTERNET);
+    }
+
+    /** Returns the public TCP ports of the cluster's nodes by address, as far as names are resolved. */
+    public Map<InetAddress, Set<Integer>> nodes() {
+        Map<InetAddress, Set<Integer>> nodes = new LinkedHashMap<>();
+        for (NodeAddress node : nodeAddresses()) {
+            List<InetAddress> addresses = HostLiterals.isAddress(node.getHost())
+                    ? List.of(InetAddress.ofLiteral(node.getHost()))
+                    : resolved.getOrDefault(node.getHost(), List.of());
+            addresses.forEach(address ->
+                    nodes.computeIfAbsent(address, _ -> new TreeSet<>()).addAll(node.getPublicPortsList()));
+        }
+        return nodes;
+    }
+
+    private List<NodeAddress> nodeAddresses() {
+        return policies.values().stream()
+                .flatMap(policy -> policy.nodes().stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Looks up the nodes that have DNS names, for the next {@link #repair}. It can be slow. */
+    public void resolveNames() {
+        List<String> names = nodeAddresses().stream()
+                .map(NodeAddress::getHost)
+                .filter(host -> !HostLiterals.isAddress(host))
+                .toList();
+        resolved.keySet().retainAll(names);
+        for (String name : names) {
+            try {
+                resolved.put(
+                        name,
+                        Stream.of(InetAddress.getAllByName(name))
+                                .filter(each -> !each.isLinkLocalAddress())
+                                .toList());
+            } catch (UnknownHostException e) {
+                LOG.debug("keeping the last addresses of {}", name, e);
+            }
+        }
+    }
+
+    /** Installs the table again if it is missing, for example after {@code nft flush ruleset}. */
+    public synchronized void repair() {
+        if (installed != null
+                && !PROGRAMS.tryRun("nft", "list", "chain", "inet", EgressRuleset.tableName(installed.uid()), "pass")) {
+            LOG.warn("another program removed the VPN egress filter; installing it again");
+            installed = null;
+        }
+        if (!policies.isEmpty()) {
+            install();
+        }
+    }
+
+    private void install() {
+        Map<Integer, List<CidrBlock>> allowed = new TreeMap<>();
+        policies.forEach((inbound, policy) -> allowed.put(classOf(inbound), policy.allowed()));
+        allowed.remove(TrafficClasses.INTERNET);
+        try {
+            int uid = core.ownUser().orElseThrow(() -> new IOException("the VPN core has no user of its own"));
+            EgressRuleset wanted = new EgressRuleset(uid, allowed, nodes());
+            if (!wanted.equals(installed)) {
+                PROGRAMS.runOrThrow(wanted.text(), "nft", "-f", "-");
+                installed = wanted;
+            }
+        } catch (IOException | TunnelException e) {
+            failure = PROGRAMS.find("nft").isPresent()
+                    ? String.valueOf(e.getMessage()).lines().findFirst().orElse("")
+                    : "nft is missing";
+            installed = null;
+        }
+    }
+
+    /** Returns warnings for the node's administrator. */
+    public synchronized List<String> warnings() {
+        if (installed == null && !policies.isEmpty()) {
+            return List.of("The kernel does not filter VPN traffic, so users can reach nodes' public"
+                    + " addresses by name on any port. Run Covey as root with nftables"
+                    + " installed ("
+                    + failure
+                    + ").");
+        }
+        boolean tooMany = policies.entrySet().stream()
+                .anyMatch(each -> !each.getValue().allowed().isEmpty() && !assigned.containsKey(each.getKey()));
+        return tooMany
+                ? List.of(
+                        "More than 64 inbounds on this node have an allow list; the additional" + " lists are ignored.")
+                : List.of();
+    }
+
+    /** Removes the table. Stop the core first. */
+    public synchronized void remove() {
+        policies = Map.of();
+        installed = null;
+        removeTable(core);
+    }
+
+    /** Removes the table of a stopped core while no agent runs. */
+    public static void removeTable(ManagedDaemon core) {
+        try {
+            core.ownUser()
+                    .ifPresent(uid -> PROGRAMS.tryRun("nft", "delete", "table", "inet", EgressRuleset.tableName(uid)));
+        } catch (IOException e) {
+            LOG.debug("the core never ran", e);
+        }
+    }
+}

@@ -1,0 +1,137 @@
+package dev.covey.agent.vpn.egress;
+
+import dev.covey.model.CidrBlock;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Writes the nftables table for one core. It uses no connection tracking, whose table a busy VPN server would overflow.
+ *
+ * @param uid the user that the core runs as
+ * @param allowed allow lists by {@linkplain TrafficClasses class}
+ * @param nodes public TCP ports by address of the cluster's nodes
+ */
+record EgressRuleset(int uid, Map<Integer, List<CidrBlock>> allowed, Map<InetAddress, Set<Integer>> nodes) {
+
+    // The output hook runs before destination NAT, so it sees the address that the user asked for.
+    // Dropping a UDP packet fails the core's sendto(), which ends the user's whole UDP session;
+    // WebRTC tries private addresses all the time. So such packets go to a port that nobody has.
+    private static final String CHAINS = """
+            chain refuse {
+              meta l4proto tcp reject with tcp reset
+              udp dport set 0 ip daddr set 127.0.0.1 accept
+              udp dport set 0 ip6 daddr set ::1 accept
+              drop
+            }
+            chain pass {
+              ip ttl set 64 accept
+              ip6 hoplimit set 64 accept
+            }
+            chain output {
+              type route hook output priority -150;
+              meta skuid $uid jump classify
+            }
+            """;
+
+    // A user needs only the site's first answer. A stranger needs to reply to it, and cannot.
+    private static final String HANDSHAKE_RULES = """
+            tcp flags syn update @unchecked_$ip { $ip daddr . tcp sport }
+            tcp flags syn delete @answered_$ip { $ip daddr . tcp sport }
+            $ip daddr . tcp sport != @unchecked_$ip goto refuse
+            $ip daddr . tcp sport @answered_$ip tcp flags psh goto refuse
+            $ip daddr . tcp sport @answered_$ip meta length > 120 goto refuse
+            """;
+    private static final String ANSWER_RULE =
+            "tcp flags psh $ip saddr . tcp dport @unchecked_$ip update @answered_$ip { $ip saddr ." + " tcp dport }\n";
+    private static final String HANDSHAKE_SETS = """
+            set unchecked_$ip { type $type . inet_service; flags dynamic; size 65535; timeout 1m; }
+            set answered_$ip { type $type . inet_service; flags dynamic; size 131070; timeout 1m; }
+            """;
+
+    static String tableName(int uid) {
+        return "covey_vpn_" + uid;
+    }
+
+    /** Returns input for {@code nft -f} that replaces the table in one transaction. */
+    String text() {
+        StringBuilder text = new StringBuilder(
+                "table inet %1$s\ndelete table inet %1$s\ntable inet %1$s {\n".formatted(tableName(uid)));
+        text.append(bothFamilies(HANDSHAKE_SETS)).append(CHAINS.replace("$uid", Integer.toString(uid)));
+        text.append(chain("input", "type filter hook input priority 0;\n" + bothFamilies(ANSWER_RULE)));
+        text.append(chain("handshake", bothFamilies(HANDSHAKE_RULES) + "goto pass\n"));
+        text.append(chain("nodes", nodeRules()));
+        text.append(chain("internet", "jump nodes\n" + match(SpecialNetworks.ALL, "goto refuse") + "goto pass\n"));
+        allowed.forEach((number, networks) -> text.append(chain("allow_" + number, allowRules(networks))));
+        return text.append(chain("classify", classRules())).append("}\n").toString();
+    }
+
+    /** The core's own traffic has no class. Multicast has a TTL of 1, whatever its class. */
+    private String classRules() {
+        String users = TrafficClasses.forUsers().stream()
+                .map(each -> each + " : goto " + (allowed.containsKey(each) ? "allow_" + each : "internet"))
+                .collect(Collectors.joining(", "));
+        String map =
+                "vmap { 1 : goto refuse, %d : goto handshake, %s }\n".formatted(TrafficClasses.HANDSHAKE_ONLY, users);
+        return "ip ttl " + map + "ip6 hoplimit " + map;
+    }
+
+    /** A range does not open the nodes in it; a single address does. */
+    private static String allowRules(List<CidrBlock> networks) {
+        List<CidrBlock> single =
+                networks.stream().filter(CidrBlock::isSingleAddress).toList();
+        return match(SpecialNetworks.METADATA, "goto refuse")
+                + match(single, "goto pass")
+                + "jump nodes\n"
+                + match(networks, "goto pass")
+                + "goto internet\n";
+    }
+
+    private String nodeRules() {
+        Map<String, Set<String>> open = new TreeMap<>();
+        nodes.forEach(
+                (address, ports) -> ports.forEach(port -> open.computeIfAbsent(family(address), _ -> new TreeSet<>())
+                        .add(address.getHostAddress() + " . " + port)));
+        return rules(open, "daddr . tcp dport", "return")
+                + match(nodes.keySet().stream().map(EgressRuleset::single).toList(), "goto refuse")
+                // Every address of this machine, whether the masters know it or not.
+                + "oif lo goto refuse\n"
+                + "fib daddr type { broadcast, anycast } goto refuse\n";
+    }
+
+    private static String match(List<CidrBlock> networks, String verdict) {
+        Map<String, Set<String>> elements = new TreeMap<>();
+        networks.forEach(each -> elements.computeIfAbsent(family(each.address()), _ -> new TreeSet<>())
+                .add(each.toString()));
+        return rules(elements, "daddr", verdict);
+    }
+
+    private static String rules(Map<String, Set<String>> byFamily, String key, String verdict) {
+        StringBuilder rules = new StringBuilder();
+        byFamily.forEach((family, elements) ->
+                rules.append("%s %s { %s } %s\n".formatted(family, key, String.join(", ", elements), verdict)));
+        return rules.toString();
+    }
+
+    private static String chain(String name, String rules) {
+        return "chain " + name + " {\n" + rules + "}\n";
+    }
+
+    private static String bothFamilies(String template) {
+        return template.replace("$ip", "ip").replace("$type", "ipv4_addr")
+                + template.replace("$ip", "ip6").replace("$type", "ipv6_addr");
+    }
+
+    private static String family(InetAddress address) {
+        return address instanceof Inet4Address ? "ip" : "ip6";
+    }
+
+    private static CidrBlock single(InetAddress address) {
+        return new CidrBlock(address, address.getAddress().length * Byte.SIZE);
+    }
+}

@@ -1,0 +1,109 @@
+package dev.covey.agent.vpn.meter;
+
+import dev.covey.agent.vpn.driver.TrafficReading;
+import dev.covey.agent.vpn.driver.VpnDriver;
+import dev.covey.agent.platform.host.HostMetrics;
+import dev.covey.agent.platform.report.StatusReporter;
+import dev.covey.runtime.task.StepLoop;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads the VPN core's counters and the host's load every second, for the usage journal and the heartbeat. Not
+ * thread-safe.
+ */
+public final class TrafficMeter implements StepLoop.Step {
+
+    private static final Logger LOG = LoggerFactory.getLogger(TrafficMeter.class);
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+    private static final String SOURCE = "meter";
+
+    private final VpnDriver driver;
+    private final UsageJournal journal;
+    private final HeartbeatMetrics metrics;
+    private final HostMetrics.Source hostMetricsSource;
+    private final StatusReporter report;
+    private Runnable listener = () -> {};
+
+    /** Creates a meter. */
+    public TrafficMeter(
+            VpnDriver driver,
+            UsageJournal journal,
+            HeartbeatMetrics metrics,
+            HostMetrics.Source hostMetricsSource,
+            StatusReporter report) {
+        this.driver = driver;
+        this.journal = journal;
+        this.metrics = metrics;
+        this.hostMetricsSource = hostMetricsSource;
+        this.report = report;
+    }
+
+    /** Registers a listener that runs when a new batch is ready to send. */
+    public void onChange(Runnable wake) {
+        listener = wake;
+    }
+
+    @Override
+    public Duration step(long now) {
+        Optional<TrafficReading> reading = driver.read();
+        metrics.update(readHostMetrics(now), reading, now);
+        try {
+            if (reading.isPresent()) {
+                journal.count(reading.get());
+            }
+            if (journal.seal()) {
+                listener.run();
+            }
+            report.warnings(SOURCE, damage());
+        } catch (IOException e) {
+            LOG.error("cannot write the traffic journal", e);
+            report.warnings(
+                    SOURCE,
+                    List.of("The node cannot write its traffic journal ("
+                            + e.getMessage()
+                            + ") and is counting in memory. Check the disk."));
+        }
+        return INTERVAL;
+    }
+
+    /**
+     * Takes a final reading before a clean shutdown.
+     *
+     * @param coreEnds false if the core keeps running and will be read again
+     */
+    public void finish(boolean coreEnds) {
+        try {
+            Optional<TrafficReading> last = driver.read();
+            if (last.isPresent()) {
+                journal.count(last.get());
+                if (coreEnds) {
+                    journal.end();
+                }
+            }
+            journal.seal();
+        } catch (IOException e) {
+            LOG.error("cannot write the final reading to the journal", e);
+        }
+    }
+
+    private HostMetrics readHostMetrics(long now) {
+        try {
+            return hostMetricsSource.read(now);
+        } catch (IOException | RuntimeException e) {
+            LOG.warn("cannot read the host metrics", e);
+            return HostMetrics.NONE;
+        }
+    }
+
+    private List<String> damage() {
+        return journal.damaged()
+                ? List.of("The node's traffic journal was damaged. Traffic since the last report may"
+                        + " be missing or counted twice. Check the disk.")
+                : List.of();
+    }
+}

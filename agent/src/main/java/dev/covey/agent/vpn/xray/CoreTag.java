@@ -1,0 +1,34 @@
+package dev.covey.agent.vpn.xray;
+
+import dev.covey.agent.vpn.driver.InboundConfig;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The tag that identifies an inbound in the VPN core. It encodes all that a restarted agent needs to know about the
+ * inbound. Changed settings give a new tag, so the old and new listeners can briefly overlap.
+ *
+ * @param fingerprint see {@link InboundConfig#fingerprint}
+ */
+record CoreTag(String id, int port, String fingerprint) {
+
+    private static final Pattern FORM = Pattern.compile("covey/([^/]+)/(\\d{1,5})/([0-9a-f]+)");
+
+    static CoreTag of(InboundConfig inbound) {
+        return new CoreTag(inbound.id(), inbound.port(), inbound.fingerprint());
+    }
+
+    /** Reads a tag; empty for the core's own inbounds. */
+    static Optional<CoreTag> parse(String tag) {
+        Matcher form = FORM.matcher(tag);
+        return form.matches()
+                ? Optional.of(new CoreTag(form.group(1), Integer.parseInt(form.group(2)), form.group(3)))
+                : Optional.empty();
+    }
+
+    @Override
+    public String toString() {
+        return "covey/" + id + "/" + port + "/" + fingerprint;
+    }
+}

@@ -1,0 +1,68 @@
+package dev.covey.agent.vpn.xray;
+
+import dev.covey.agent.vpn.driver.DriverException;
+import dev.covey.model.HostLiterals;
+import dev.covey.model.HostPort;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A loopback listener in the core between Reality and a masquerade site. Reality forwards whatever a stranger sends;
+ * the relay lets routing check the TLS server name first.
+ */
+record MasqueradeRelay(int port, HostPort site) {
+    private static final String LOOPBACK = "127.0.0.1";
+    private static final Pattern TAG = Pattern.compile("relay/(\\d{1,5})/(.+)");
+
+    static MasqueradeRelay onFreePort(HostPort site) throws DriverException {
+        try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.ofLiteral(LOOPBACK))) {
+            return new MasqueradeRelay(probe.getLocalPort(), site);
+        } catch (IOException e) {
+            throw new DriverException("No loopback port is free: " + e.getMessage(), e);
+        }
+    }
+
+    /** Reads the tag of one of the core's listeners; empty if it is not a relay. */
+    static Optional<MasqueradeRelay> parse(String tag) {
+        Matcher parts = TAG.matcher(tag);
+        return parts.matches()
+                ? Optional.of(new MasqueradeRelay(
+                        Integer.parseInt(parts.group(1)), HostPort.parse("site", parts.group(2), 443)))
+                : Optional.empty();
+    }
+
+    String tag() {
+        return "relay/" + port + "/" + site;
+    }
+
+    String address() {
+        return LOOPBACK + ":" + port;
+    }
+
+    /** A client that knows only an address sends no server name (RFC 6066), or the address. */
+    List<String> serverNames() {
+        return HostLiterals.isAddress(site.host()) ? List.of("", site.host()) : List.of(site.host());
+    }
+
+    Map<String, Object> config() {
+        return Map.of(
+                "tag",
+                tag(),
+                "listen",
+                LOOPBACK,
+                "port",
+                port,
+                "protocol",
+                "dokodemo-door",
+                "settings",
+                Map.of("address", site.host(), "port", site.port(), "network", "tcp"),
+                "sniffing",
+                Map.of("enabled", true, "destOverride", List.of("tls"), "routeOnly", true));
+    }
+}

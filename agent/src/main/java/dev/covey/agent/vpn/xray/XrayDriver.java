@@ -1,0 +1,382 @@
+package dev.covey.agent.vpn.xray;
+
+import dev.covey.agent.vpn.driver.DriverException;
+import dev.covey.agent.vpn.driver.InboundConfig;
+import dev.covey.agent.vpn.driver.TrafficReading;
+import dev.covey.agent.vpn.driver.VpnDriver;
+import dev.covey.agent.vpn.egress.EgressFilter;
+import dev.covey.agent.platform.host.TcpFlow;
+import dev.covey.agent.platform.process.ManagedDaemon;
+import dev.covey.model.HostAlert;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.task.TaskRunner;
+import dev.covey.runtime.time.Clock;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs a worker's VPN inbounds and users on Xray-core. The package documentation explains the design. */
+public final class XrayDriver implements VpnDriver {
+
+    private static final Logger LOG = LoggerFactory.getLogger(XrayDriver.class);
+    private static final String PROTOCOL = "vlessReality";
+    private static final long SWEEP_NANOS = Duration.ofSeconds(30).toNanos();
+    private static final Duration FILTER_CHECK = Duration.ofSeconds(3);
+    private static final Duration ALERT_LIFETIME = Duration.ofMinutes(10);
+    private static final int MAX_FAILED_READINGS = 20;
+
+    private final CoreHome home;
+    private final CoreProcess processes;
+    private final ConfigCompiler compiler;
+    private final EgressFilter filter;
+    private final CoreRouter router;
+    private final List<TaskRunner.Cancel> timers;
+    private final TaskRunner tasks;
+    private final Clock clock;
+    private final CoreSupervisor supervisor;
+    private final UserConnections connections = new UserConnections();
+    private final ConnectionKiller killer = new ConnectionKiller();
+    private final RemovedUserMonitor monitor = new RemovedUserMonitor();
+
+    private final Map<String, Set<CoreTag>> tags = new HashMap<>();
+    private final Map<String, Set<Long>> admitted = new HashMap<>();
+    private volatile Optional<String> strayConnectionWarning = Optional.empty();
+    private final AtomicBoolean routingStale = new AtomicBoolean();
+    private volatile List<HostAlert> alerts = List.of();
+    private volatile Runnable listener = () -> {};
+    private @Nullable EventSocket events;
+    private String core = "";
+    private long sweptAt;
+    private int failedReadings;
+
+    /** Creates a driver. The core does not start until {@link #ensureRunning}. */
+    public XrayDriver(XraySettings settings, Clock clock, IdGenerator ids, TaskRunner tasks) {
+        this.home = CoreHome.in(settings.home());
+        this.processes = new CoreProcess(settings.binary(), home, ids);
+        this.compiler = new ConfigCompiler(settings.binary(), tasks);
+        this.filter = new EgressFilter(home.daemon(), home.trafficClasses());
+        this.router = new CoreRouter(compiler, filter, ids);
+        this.tasks = tasks;
+        this.clock = clock;
+        this.supervisor = new CoreSupervisor(processes, home, tasks, clock);
+        this.timers =
+                List.of(tasks.every(FILTER_CHECK, this::repairFilter), tasks.every(FILTER_CHECK, filter::resolveNames));
+    }
+
+    /** Stops the core that an agent left running in {@code home}, and removes its egress filter. */
+    public static void stopCore(Path home) {
+        ManagedDaemon daemon = new ManagedDaemon("xray", home);
+        daemon.stop();
+        EgressFilter.removeTable(daemon);
+    }
+
+    private void repairFilter() {
+        boolean wasActive = filter.isActive();
+        filter.repair();
+        if (filter.isActive() != wasActive) {
+            routingStale.set(true);
+            listener.run();
+        }
+    }
+
+    @Override
+    public void onChange(Runnable wake) {
+        listener = wake;
+        supervisor.onChange(wake);
+    }
+
+    @Override
+    public Optional<String> unsupportedReason(InboundConfig inbound) {
+        return inbound.protocol().equals(PROTOCOL)
+                ? Optional.empty()
+                : Optional.of("This node's VPN core supports only "
+                        + PROTOCOL
+                        + ", not the protocol '"
+                        + inbound.protocol()
+                        + "'. Update Covey on this node.");
+    }
+
+    @Override
+    public boolean mayHaveOrphanedCore() {
+        return Files.exists(home.epoch());
+    }
+
+    @Override
+    public String ensureRunning() throws DriverException {
+        listen();
+        String running = supervisor.ensureRunning().core().epoch();
+        if (!running.equals(core)) {
+            core = running;
+            connections.clear();
+            tags.clear();
+            admitted.clear();
+            router.reset();
+            failedReadings = 0;
+        }
+        if (routingStale.getAndSet(false)) {
+            router.apply(api());
+        }
+        return running;
+    }
+
+    @Override
+    public void route(Collection<InboundConfig> inbounds) throws DriverException {
+        router.route(api(), inbounds);
+    }
+
+    private void listen() throws DriverException {
+        if (events != null) {
+            return;
+        }
+        try {
+            events = new EventSocket(home.events(), tasks, this::opened);
+        } catch (IOException e) {
+            throw new DriverException(
+                    "The core cannot report connections: " + home.events() + ": " + e.getMessage(), e);
+        }
+    }
+
+    private void opened(TcpFlow flow, UserConnections.Owner owner) {
+        if (!connections.opened(flow, owner, clock.nanos())) {
+            killer.kill(flow);
+        }
+    }
+
+    @Override
+    public Map<String, Served> served() throws DriverException {
+        CoreApi api = api();
+        Map<String, Served> served = new HashMap<>();
+        tags.clear();
+        admitted.clear();
+        for (String text : api.tags()) {
+            Optional<CoreTag> parsed = CoreTag.parse(text);
+            if (parsed.isEmpty()) {
+                continue;
+            }
+            CoreTag tag = parsed.get();
+            Map<Long, String> users = api.users(text);
+            tagsOf(tag.id()).add(tag);
+            admitted.put(tag.id(), new HashSet<>(users.keySet()));
+            // A crash left two versions of one inbound. An empty fingerprint gets both replaced.
+            served.merge(tag.id(), new Served(tag.fingerprint(), users), (_, _) -> new Served("", users));
+        }
+        return served;
+    }
+
+    @Override
+    public void open(InboundConfig inbound, Map<Long, String> users) throws DriverException {
+        CoreApi api = api();
+        CoreTag tag = CoreTag.of(inbound);
+        Set<CoreTag> before = Set.copyOf(tagsOf(inbound.id()));
+        checkPort(inbound.port());
+        if (before.contains(tag)) {
+            remove(api, tag);
+        }
+        connections.admit(inbound.id(), users.keySet());
+        monitor.unwatch(users.keySet());
+        api.addInbound(compiler.inbound(inbound, router.prepare(api, inbound)), users);
+        tagsOf(inbound.id()).add(tag);
+        admitted.put(inbound.id(), new HashSet<>(users.keySet()));
+        for (CoreTag old : before) {
+            if (!old.equals(tag)) {
+                remove(api, old);
+            }
+        }
+        router.apply(api);
+    }
+
+    // The core uses SO_REUSEPORT, so two processes could listen on one port unnoticed.
+    private void checkPort(int port) throws DriverException {
+        boolean ours = tags.values().stream().flatMap(Set::stream).anyMatch(tag -> tag.port() == port);
+        if (ours) {
+            return;
+        }
+        try (ServerSocket probe = new ServerSocket()) {
+            probe.setReuseAddress(true);
+            probe.bind(new InetSocketAddress(port));
+        } catch (IOException e) {
+            throw new DriverException(
+                    "Cannot listen on port "
+                            + port
+                            + " ("
+                            + e.getMessage()
+                            + "). Free it, or choose another port for the inbound.",
+                    e);
+        }
+    }
+
+    private void remove(CoreApi api, CoreTag tag) throws DriverException {
+        api.removeInbound(tag.toString());
+        tagsOf(tag.id()).remove(tag);
+    }
+
+    @Override
+    public void close(String inbound) throws DriverException {
+        CoreApi api = api();
+        Set<CoreTag> gone = Set.copyOf(tagsOf(inbound));
+        for (CoreTag tag : gone) {
+            remove(api, tag);
+        }
+        tags.remove(inbound);
+        admitted.remove(inbound);
+        killer.kill(connections.close(inbound));
+        // Nothing listens on the port any more, so the remaining connections belong to this
+        // inbound.
+        gone.forEach(tag -> killer.kill(killer.listOnPort(tag.port())));
+    }
+
+    @Override
+    public void addUsers(String inbound, Map<Long, String> users) throws DriverException {
+        CoreApi api = api();
+        connections.admit(inbound, users.keySet());
+        monitor.unwatch(users.keySet());
+        for (CoreTag tag : tagsOf(inbound)) {
+            api.addUsers(tag.toString(), users);
+        }
+        admitted.computeIfAbsent(inbound, _ -> new HashSet<>()).addAll(users.keySet());
+    }
+
+    @Override
+    public void removeUsers(String inbound, Collection<Long> users) throws DriverException {
+        CoreApi api = api();
+        for (CoreTag tag : tagsOf(inbound)) {
+            api.removeUsers(tag.toString(), users);
+        }
+        admitted.getOrDefault(inbound, Set.of()).removeAll(users);
+        for (Long user : users) {
+            killer.kill(connections.expel(new UserConnections.Owner(user, inbound)));
+        }
+        monitor.watch(users.stream()
+                .filter(u -> admitted.values().stream().noneMatch(a -> a.contains(u)))
+                .toList());
+    }
+
+    @Override
+    public Optional<TrafficReading> read() {
+        // The exit of an adopted core is not signalled until its new parent reaps it.
+        if (supervisor.hasDied()) {
+            listener.run();
+        }
+        Optional<CoreSupervisor.CoreHandle> living = supervisor.runningCore();
+        return living.isEmpty() ? Optional.empty() : read(living.get());
+    }
+
+    private Optional<TrafficReading> read(CoreSupervisor.CoreHandle handle) {
+        try {
+            TrafficReading reading =
+                    CounterReading.of(handle.core().epoch(), handle.api().counters(), connections.users());
+            failedReadings = 0;
+            sweepConnections(handle, reading);
+            restartIfStale(handle);
+            return Optional.of(reading);
+        } catch (DriverException e) {
+            LOG.warn("cannot read the core's counters: {}", e.getMessage());
+            if (++failedReadings >= MAX_FAILED_READINGS) {
+                LOG.error("the core is not responding; killing it");
+                supervisor.kill(handle);
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** Runs right after a reading, so that the traffic served without an agent is counted. */
+    private void restartIfStale(CoreSupervisor.CoreHandle handle) {
+        List<String> stale = handle.core().staleSettings();
+        if (stale.isEmpty()) {
+            return;
+        }
+        String text = "The VPN core was restarted because it cannot change these settings while it runs: "
+                + String.join(", ", stale)
+                + ".";
+        LOG.warn(text);
+        alerts = List.of(new HostAlert(HostAlert.Cause.CORE_RESTARTED, text));
+        var _ = tasks.after(ALERT_LIFETIME, () -> alerts = List.of());
+        supervisor.kill(handle);
+    }
+
+    @Override
+    public List<HostAlert> alerts() {
+        return alerts;
+    }
+
+    private void sweepConnections(CoreSupervisor.CoreHandle current, TrafficReading reading) {
+        long now = clock.nanos();
+        List<Long> growing = monitor.next(reading);
+        if (!growing.isEmpty()) {
+            StrayConnectionSweeper sweeper = new StrayConnectionSweeper(current.api(), connections, killer);
+
+            growing.forEach(user -> strayConnectionWarning = sweeper.sweep(user));
+            listener.run();
+        }
+        if (now - sweptAt > SWEEP_NANOS) {
+            sweptAt = now;
+            processes.trimLog();
+            Set<TcpFlow> living = new HashSet<>();
+            connections.ports().forEach(port -> living.addAll(killer.listOnPort(port)));
+            connections.keepOnly(living, now);
+        }
+    }
+
+    @Override
+    public List<String> warnings() {
+        List<String> warnings = new ArrayList<>(filter.warnings());
+        supervisor
+                .runningCore()
+                .map(CoreSupervisor.CoreHandle::core)
+                .filter(CoreProcess.Running::staleProgram)
+                .ifPresent(old -> warnings.add(
+                        "The VPN core still runs the previous version of Xray. At a quiet time, run 'kill %d' on this node; users then reconnect."
+                                .formatted(old.process().pid())));
+        killer.warning().ifPresent(warnings::add);
+        strayConnectionWarning.ifPresent(warnings::add);
+        supervisor.problem().ifPresent(warnings::add);
+        return warnings;
+    }
+
+    @Override
+    public void stop(StopMode end) {
+        timers.forEach(TaskRunner.Cancel::cancel);
+        supervisor.stop(end);
+        if (end == StopMode.ENDS) {
+            filter.remove();
+        }
+        closeEvents();
+        home.sockets().close();
+    }
+
+    private void closeEvents() {
+        try {
+            if (events != null) {
+                events.close();
+            }
+        } catch (IOException e) {
+            LOG.debug("cannot close the event socket", e);
+        }
+    }
+
+    private Set<CoreTag> tagsOf(String inbound) {
+        return tags.computeIfAbsent(inbound, _ -> new HashSet<>());
+    }
+
+    private CoreApi api() throws DriverException {
+        return supervisor
+                .runningCore()
+                .map(CoreSupervisor.CoreHandle::api)
+                .orElseThrow(() -> new DriverException("The VPN core is not running."));
+    }
+}

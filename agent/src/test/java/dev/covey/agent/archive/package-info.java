@@ -1,4 +1,0 @@
-@NullMarked
-package dev.covey.agent.archive;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,300 @@
+package dev.covey.agent.elastic.balancer.haproxy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.covey.agent.elastic.balancer.LoadBalancerException;
+import dev.covey.runtime.time.Clock;
+import dev.covey.wire.v1.BalancerItem;
+import dev.covey.wire.v1.CertificateItem;
+import dev.covey.wire.v1.MemberItem;
+import dev.covey.wire.v1.MemberStatus;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** With the real program, and with web servers as members. */
+final class HaproxyDriverTest {
+
+    private static final Duration BOUND = Duration.ofSeconds(20);
+
+    private final List<HttpServer> servers = new ArrayList<>();
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final HttpClient client = HttpClient.newHttpClient();
+    private final CountDownLatch slow = new CountDownLatch(1);
+    private int port;
+    private HaproxyDriver haproxy;
+
+    @BeforeEach
+    void begin(@TempDir Path directory) throws IOException {
+        haproxy = new HaproxyDriver(directory, System.getenv(), Clock.system());
+        assumeTrue(haproxy.isAvailable(), "haproxy is not installed");
+        port = freePort();
+    }
+
+    private static int freePort() throws IOException {
+        try (ServerSocket free = new ServerSocket(0)) {
+            return free.getLocalPort();
+        }
+    }
+
+    @AfterEach
+    void end() {
+        slow.countDown();
+        haproxy.keepOnly(Set.of());
+        client.close();
+        servers.forEach(server -> server.stop(0));
+        threads.close();
+    }
+
+    private MemberItem.Builder member(String name) throws IOException {
+        return member(name, "127.0.0.1");
+    }
+
+    private MemberItem.Builder member(String name, String host) throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getByName(host), 0), 0);
+        server.setExecutor(threads);
+        server.createContext("/", exchange -> {
+            if (exchange.getRequestURI().getPath().equals("/slow")) {
+                hold();
+            }
+            byte[] body = name.getBytes(StandardCharsets.UTF_8);
+            exchange.sendResponseHeaders(200, body.length);
+            exchange.getResponseBody().write(body);
+            exchange.close();
+        });
+        server.start();
+        servers.add(server);
+        return MemberItem.newBuilder()
+                .setInstance(name)
+                .setHost(host)
+                .setPort(server.getAddress().getPort());
+    }
+
+    private void hold() {
+        try {
+            slow.await();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private BalancerItem balancer(MemberItem.Builder... members) {
+        BalancerItem.Builder balancer =
+                BalancerItem.newBuilder().setId("b").setPort(port).setHttp(true);
+        List.of(members).forEach(balancer::addMembers);
+        return balancer.setHealthPath("/health").build();
+    }
+
+    private String get(String path) throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+                .build();
+        HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
+        assertThat(response.statusCode()).isEqualTo(200);
+        return response.body();
+    }
+
+    private void until(BalancerItem balancer, String instance, MemberStatus.Builder status) {
+        MemberStatus wanted = status.setInstance(instance).build();
+        await().atMost(BOUND).until(() -> haproxy.serve(balancer).stream().anyMatch(wanted::equals));
+    }
+
+    private Set<String> answers() throws IOException, InterruptedException {
+        Set<String> answers = new TreeSet<>();
+        for (int i = 0; i < 20; i++) {
+            answers.add(get("/"));
+        }
+        return answers;
+    }
+
+    @Test
+    void membersAreAddedAndRemovedWithoutLosingARequest() throws Exception {
+        MemberItem.Builder one = member("one");
+        BalancerItem first = balancer(one);
+        until(first, "one", MemberStatus.newBuilder().setUp(true));
+        assertThat(answers()).containsExactly("one");
+
+        MemberItem.Builder two = member("two");
+        BalancerItem both = balancer(one, two);
+        until(both, "two", MemberStatus.newBuilder().setUp(true));
+        assertThat(answers()).containsExactly("one", "two");
+
+        Future<String> last = threads.submit(() -> get("/slow"));
+        Future<String> other = threads.submit(() -> get("/slow"));
+        BalancerItem leaving = balancer(one.setLeaving(true), two);
+        await().atMost(BOUND).until(() -> haproxy.serve(leaving).stream().anyMatch(m -> !m.getIdle() && m.getUp()));
+        slow.countDown();
+        assertThat(Set.of(last.get(), other.get())).isSubsetOf("one", "two");
+        until(leaving, "one", MemberStatus.newBuilder().setUp(true).setIdle(true));
+        assertThat(answers()).containsExactly("two");
+
+        assertThat(haproxy.serve(balancer(two))).hasSize(1);
+        assertThat(answers()).containsExactly("two");
+    }
+
+    @Test
+    void aConfigurationReloadLosesNoRequest() throws Exception {
+        MemberItem.Builder one = member("one");
+        until(balancer(one), "one", MemberStatus.newBuilder().setUp(true));
+        Future<String> slowOne = threads.submit(() -> get("/slow"));
+        AtomicBoolean over = new AtomicBoolean();
+        Future<Integer> asking = threads.submit(() -> {
+            int asked = 0;
+            for (; !over.get(); asked++) {
+                assertThat(get("/")).isEqualTo("one");
+            }
+            return asked;
+        });
+        for (String path : List.of("/a", "/b", "/c")) {
+            BalancerItem other = balancer(one).toBuilder().setHealthPath(path).build();
+            until(other, "one", MemberStatus.newBuilder().setUp(true));
+        }
+        over.set(true);
+        assertThat(asking.get(BOUND.toSeconds(), TimeUnit.SECONDS)).isPositive();
+        slow.countDown();
+        assertThat(slowOne.get(BOUND.toSeconds(), TimeUnit.SECONDS)).isEqualTo("one");
+    }
+
+    @Test
+    void eachHostNameGetsItsOwnCertificate() throws Exception {
+        BalancerItem.Builder secure = balancer(member("one")).toBuilder()
+                .setTlsPort(freePort())
+                .setOnlyTls(true)
+                .setAccount("print");
+        for (String name : List.of("a.example.org", "b.example.org")) {
+            SelfSignedCertificate certificate = SelfSignedCertificate.of(name);
+            secure.addCertificates(CertificateItem.newBuilder()
+                    .setId(name.replace('.', '-'))
+                    .setChain(certificate.certificate())
+                    .setKey(certificate.key()));
+        }
+        until(secure.build(), "one", MemberStatus.newBuilder().setUp(true));
+        for (String name : List.of("a.example.org", "b.example.org")) {
+            assertThat(SelfSignedCertificate.shown(secure.getTlsPort(), name)).contains("CN=" + name);
+        }
+        assertThat(get("/.well-known/acme-challenge/token")).isEqualTo("token.print");
+        HttpResponse<String> plain = client.send(
+                HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/x?y"))
+                        .build(),
+                HttpResponse.BodyHandlers.ofString());
+        assertThat(plain.statusCode()).isEqualTo(308);
+        assertThat(plain.headers().firstValue("Location"))
+                .contains("https://127.0.0.1:%d/x?y".formatted(secure.getTlsPort()));
+    }
+
+    @Test
+    void requestsToAVanishedMemberAreRetriedOnAnother() throws Exception {
+        try (UnresponsiveBackend backend = new UnresponsiveBackend()) {
+            MemberItem.Builder gone = MemberItem.newBuilder()
+                    .setInstance("gone")
+                    .setHost(UnresponsiveBackend.ADDRESS)
+                    .setPort(UnresponsiveBackend.PORT);
+            BalancerItem both =
+                    balancer(member("one"), gone).toBuilder().setHealthPath("").build();
+            until(both, "one", MemberStatus.newBuilder().setUp(true));
+            until(both, "gone", MemberStatus.newBuilder().setUp(true).setIdle(false));
+            List<Future<String>> asked = new ArrayList<>();
+            for (int i = 0; i < 4; i++) {
+                asked.add(threads.submit(() -> get("/")));
+            }
+            await().atMost(BOUND)
+                    .until(() -> asked.stream().filter(Future::isDone).count() >= 2);
+            assertThat(asked).anyMatch(each -> !each.isDone());
+            backend.vanish();
+            for (Future<String> each : asked) {
+                assertThat(each.get(BOUND.toSeconds(), TimeUnit.SECONDS)).isEqualTo("one");
+            }
+        }
+    }
+
+    @Test
+    void requestsAfterAPowerFailureAreAnsweredByAnotherMember() throws Exception {
+        String keepAlive = "sh -c 'while read l; do [ ${#l} -gt 1 ] || printf \"HTTP/1.1 200 OK\\r"
+                + "\\n"
+                + "Content-Length: 3\\r"
+                + "\\n"
+                + "\\r"
+                + "\\n"
+                + "far\"; done'";
+        try (UnresponsiveBackend backend = new UnresponsiveBackend(keepAlive)) {
+            MemberItem.Builder far = MemberItem.newBuilder()
+                    .setInstance("far")
+                    .setHost(UnresponsiveBackend.ADDRESS)
+                    .setPort(UnresponsiveBackend.PORT);
+            BalancerItem both = balancer(member("one"), far);
+            await().atMost(BOUND).until(() -> haproxy.serve(both).stream().allMatch(MemberStatus::getUp));
+            assertThat(answers()).containsExactly("far", "one");
+            backend.losePower();
+            assertThat(threads.submit(this::answers).get(BOUND.toSeconds(), TimeUnit.SECONDS))
+                    .containsExactly("one");
+        }
+    }
+
+    @Test
+    void aStoppedMemberIsMarkedDown() throws Exception {
+        MemberItem.Builder one = member("one");
+        MemberItem.Builder two = member("two");
+        until(balancer(one, two), "two", MemberStatus.newBuilder().setUp(true));
+        servers.getLast().stop(0);
+        until(balancer(one, two), "two", MemberStatus.newBuilder());
+        assertThat(answers()).containsExactly("one");
+    }
+
+    @Test
+    void aTakenPortIsNamedAndServedOnceItIsFree() throws Exception {
+        MemberItem.Builder one = member("one");
+        try (ServerSocket _ = new ServerSocket(port)) {
+            assertThatThrownBy(() -> haproxy.serve(balancer(one)))
+                    .isInstanceOf(LoadBalancerException.class)
+                    .hasMessageContaining("" + port);
+        }
+        until(balancer(one), "one", MemberStatus.newBuilder().setUp(true));
+    }
+
+    @Test
+    void membersAreReachableOverIpv6() throws Exception {
+        MemberItem.Builder one = member("one", "::1");
+        until(balancer(one), "one", MemberStatus.newBuilder().setUp(true));
+        until(balancer(one), "one", MemberStatus.newBuilder().setUp(true));
+        MemberItem.Builder two = member("two", "::1");
+        until(balancer(one, two), "two", MemberStatus.newBuilder().setUp(true));
+        assertThat(answers()).containsExactly("one", "two");
+    }
+
+    @Test
+    void aProcessLeftByAKilledAgentIsStoppedIfUnassigned(@TempDir Path directory) throws Exception {
+        HaproxyDriver killed = new HaproxyDriver(directory, System.getenv(), Clock.system());
+        assertThat(killed.serve(balancer(member("one")))).hasSize(1);
+        new HaproxyDriver(directory, System.getenv(), Clock.system()).keepOnly(Set.of());
+        try (ServerSocket free = new ServerSocket(port)) {
+            assertThat(free.isBound()).isTrue();
+        } finally {
+            killed.keepOnly(Set.of());
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package dev.covey.agent.guests.archives;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.covey.agent.guests.network.HostPrograms;
+import dev.covey.runtime.task.TaskRunner;
+import dev.covey.wire.v1.RepositoryAccess;
+import dev.covey.wire.v1.RepositoryRequest;
+import dev.covey.wire.v1.StoredBackup;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Which backups the retention rules keep, in a real repository. */
+@Timeout(300)
+final class ResticRepositoryTest {
+
+    private static final HostPrograms PROGRAMS = new HostPrograms("/usr/local/bin:/usr/bin:/bin");
+
+    @Test
+    void eachRuleKeepsItsBackupsAndOtherInstancesKeepAll(@TempDir Path directory) throws IOException {
+        Assumptions.assumeTrue(PROGRAMS.find("restic").isPresent(), "needs restic");
+        var access = RepositoryAccess.newBuilder()
+                .setLocation(directory.resolve("repository").toString())
+                .setPassphrase("correct horse")
+                .build();
+        try (TaskRunner tasks = new TaskRunner("test")) {
+            var repository = new ResticRepository(
+                    access, new ArchiveWorkspace(directory, PROGRAMS, tasks, () -> false), directory.resolve("cache"));
+            repository.open();
+            // Each rule counts the newest backup, and so keeps one more. 17 March is a Wednesday.
+            save(access, "db", "last", "2021-03-17 12:30:00");
+            save(access, "db", "same-hour", "2021-03-17 12:10:00");
+            save(access, "db", "hourly", "2021-03-17 11:00:00");
+            save(access, "db", "daily", "2021-03-16 12:00:00");
+            save(access, "db", "weekly", "2021-03-10 12:00:00");
+            save(access, "db", "monthly", "2021-02-10 12:00:00");
+            save(access, "db", "expired", "2021-01-10 12:00:00");
+            save(access, "deleted", "other", "2020-01-10 12:00:00");
+
+            repository.retain(RepositoryRequest.Retention.newBuilder()
+                    .addInstances("db")
+                    .setLast(1)
+                    .setHourly(2)
+                    .setDaily(2)
+                    .setWeekly(2)
+                    .setMonthly(2)
+                    .build());
+
+            assertThat(repository.list())
+                    .extracting(StoredBackup::getId)
+                    .containsExactly("last", "hourly", "daily", "weekly", "monthly", "other");
+        }
+    }
+
+    /** Only restic itself can date a backup in the past. */
+    private static void save(RepositoryAccess access, String instance, String id, String time) throws IOException {
+        PROGRAMS.pipe(
+                id,
+                "env",
+                "RESTIC_PASSWORD=" + access.getPassphrase(),
+                "restic",
+                "--no-cache",
+                "--repo=" + access.getLocation(),
+                "backup",
+                "--stdin",
+                "--host=" + instance,
+                "--time=" + time,
+                "--tag=covey,complete,id=" + id);
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.covey.agent.guests.instances;
+
+import org.jspecify.annotations.NullMarked;

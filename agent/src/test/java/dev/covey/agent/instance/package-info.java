@@ -1,4 +1,0 @@
-@NullMarked
-package dev.covey.agent.instance;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-package dev.covey.agent.volume;
-
-/** A directory on a file system without reflinks. */
-final class Ext4ConformanceTest extends FileSystemConformance {
-
-    Ext4ConformanceTest() {
-        super("ext4", "directory");
-    }
-}

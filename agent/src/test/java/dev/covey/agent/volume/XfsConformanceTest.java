@@ -1,9 +1,0 @@
-package dev.covey.agent.volume;
-
-/** A directory on a file system with reflinks. */
-final class XfsConformanceTest extends FileSystemConformance {
-
-    XfsConformanceTest() {
-        super("xfs", "directory");
-    }
-}

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.covey.agent.volume;
-
-import org.jspecify.annotations.NullMarked;

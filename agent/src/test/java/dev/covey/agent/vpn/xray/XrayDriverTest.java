@@ -1,0 +1,189 @@
+package dev.covey.agent.vpn.xray;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.covey.agent.vpn.driver.InboundConfig;
+import dev.covey.agent.vpn.driver.TrafficReading.Bytes;
+import dev.covey.agent.vpn.driver.VpnDriver;
+import dev.covey.model.HostPort;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.Test;
+
+/** What users see: against the real core, with real clients. */
+final class XrayDriverTest extends XrayFixture {
+
+    @Test
+    void aUserIsAdmittedCountedExactlyAndDisconnectedOnRemoval() throws Exception {
+        driver.ensureRunning();
+        InboundConfig inbound = inbound("a", RealCore.freePort());
+        driver.open(inbound, Map.of());
+        for (VpnClient each : clients(inbound, ONE)) {
+            try (VpnClient client = each) {
+                assertThat(client.works(lab.echo().port())).isFalse();
+                Bytes before = counted(1);
+                driver.addUsers("a", Map.of(1L, ONE));
+                try (Socket socket = client.connect(lab.echo().port())) {
+                    echo(socket, 3_000_000);
+                    Bytes after = counted(1);
+                    assertThat(after.up() - before.up()).isEqualTo(3_000_000);
+                    assertThat(after.down() - before.down()).isEqualTo(3_000_000);
+
+                    driver.removeUsers("a", List.of(1L));
+                    assertCut(socket);
+                }
+                assertThat(client.works(lab.echo().port())).isFalse();
+            }
+        }
+        assertThat(driver.warnings()).isEmpty();
+    }
+
+    @Test
+    void ofTwoUsersBehindOneAddressOnlyTheRemovedOneIsDisconnected() throws Exception {
+        driver.ensureRunning();
+        InboundConfig inbound = inbound("a", RealCore.freePort());
+        driver.open(inbound, Map.of(1L, ONE, 2L, TWO));
+        try (VpnClient one = client(inbound, ONE);
+                VpnClient two = client(inbound, TWO);
+                Socket cut = one.connect(lab.echo().port());
+                Socket spared = two.connect(lab.echo().port())) {
+            echo(cut, 1_000);
+            echo(spared, 1_000);
+            driver.removeUsers("a", List.of(1L));
+            assertCut(cut);
+            echo(spared, 100_000);
+            assertThat(two.works(lab.echo().port())).isTrue();
+        }
+    }
+
+    @Test
+    void tlsInsideTheTunnelIsCountedWhileItFlows() throws Exception {
+        driver.ensureRunning();
+        InboundConfig inbound = inbound("a", RealCore.freePort());
+        driver.open(inbound, Map.of(1L, ONE));
+        try (VpnClient client = client(inbound, ONE);
+                SSLSocket inner = TlsSite.over(client.connect(lab.site().port()), "www.example.com")) {
+            echo(inner, 500_000);
+            echo(inner, 500_000);
+            await().atMost(LONG).until(() -> counted(1).down() > 1_000_000);
+            assertThat(counted(1).up()).isGreaterThan(1_000_000);
+            driver.removeUsers("a", List.of(1L));
+            assertCut(inner);
+        }
+    }
+
+    @Test
+    void replacingAnInboundKeepsConnectionsAndDoesNotRestartTheCore() throws Exception {
+        String core = driver.ensureRunning();
+        int port = RealCore.freePort();
+        InboundConfig before = inbound("a", port);
+        driver.open(before, Map.of(1L, ONE));
+        InboundConfig after = new InboundConfig(
+                "a",
+                before.protocol(),
+                port,
+                before.masquerade(),
+                true,
+                before.privateKey(),
+                List.of("beef"),
+                allowing("127.0.0.1"));
+        try (VpnClient old = client(before, ONE);
+                Socket living = old.connect(lab.echo().port())) {
+            echo(living, 1_000);
+            driver.open(after, Map.of(1L, ONE));
+            echo(living, 1_000);
+            assertThat(old.works(lab.echo().port())).isFalse();
+            try (VpnClient fresh = client(after, ONE)) {
+                assertThat(fresh.works(lab.echo().port())).isTrue();
+            }
+            driver.removeUsers("a", List.of(1L));
+            assertCut(living);
+        }
+        assertThat(driver.ensureRunning()).isEqualTo(core);
+        assertThat(driver.served()).isEqualTo(Map.of("a", new VpnDriver.Served(after.fingerprint(), Map.of())));
+    }
+
+    @Test
+    void closingAnInboundCutsItsConnectionsAndSparesOthers() throws Exception {
+        driver.ensureRunning();
+        InboundConfig a = inbound("a", RealCore.freePort());
+        InboundConfig b = inbound("b", RealCore.freePort());
+        driver.open(a, Map.of(1L, ONE));
+        driver.open(b, Map.of(1L, ONE));
+        try (VpnClient throughA = client(a, ONE);
+                VpnClient throughB = client(b, ONE);
+                Socket cut = throughA.connect(lab.echo().port());
+                Socket spared = throughB.connect(lab.echo().port())) {
+            echo(cut, 1_000);
+            echo(spared, 1_000);
+            driver.close("a");
+            assertCut(cut);
+            echo(spared, 1_000);
+            driver.removeUsers("b", List.of());
+            assertThat(driver.served()).containsOnlyKeys("b");
+        }
+    }
+
+    @Test
+    void torrentsAreBlockedOnlyOnInboundsThatBlockThem() throws Exception {
+        driver.ensureRunning();
+        InboundConfig open = inbound("a", RealCore.freePort());
+        InboundConfig blocking = new InboundConfig(
+                "b",
+                open.protocol(),
+                RealCore.freePort(),
+                open.masquerade(),
+                true,
+                open.privateKey(),
+                open.shortIds(),
+                allowing("127.0.0.1"));
+        driver.open(open, Map.of(1L, ONE));
+        driver.open(blocking, Map.of(1L, ONE));
+        byte[] handshake = new byte[68];
+        byte[] words = "BitTorrent protocol".getBytes(StandardCharsets.US_ASCII);
+        handshake[0] = (byte) words.length;
+        System.arraycopy(words, 0, handshake, 1, words.length);
+        try (VpnClient free = client(open, ONE);
+                VpnClient blocked = client(blocking, ONE);
+                Socket passes = free.connect(lab.echo().port())) {
+            passes.getOutputStream().write(handshake);
+            assertThat(passes.getInputStream().readNBytes(68)).isEqualTo(handshake);
+            // The core inspects only what arrives right after the connection, and a busy
+            // machine may send later.
+            await().atMost(Duration.ofMinutes(1)).until(() -> {
+                try (Socket stopped = blocked.connect(lab.echo().port())) {
+                    stopped.setSoTimeout(2_000);
+                    stopped.getOutputStream().write(handshake);
+                    return read(stopped) < 0;
+                }
+            });
+            assertThat(blocked.works(lab.echo().port())).isTrue();
+        }
+    }
+
+    @Test
+    void aMasqueradeSiteMayBeAnIpAddress() throws Exception {
+        driver.ensureRunning();
+        InboundConfig named = inbound("a", RealCore.freePort());
+        InboundConfig inbound = new InboundConfig(
+                "a",
+                named.protocol(),
+                named.port(),
+                new HostPort("127.0.0.1", lab.site().port()),
+                false,
+                named.privateKey(),
+                named.shortIds(),
+                allowing("127.0.0.1"));
+        driver.open(inbound, Map.of(1L, ONE));
+        for (VpnClient each : clients(inbound, ONE)) {
+            try (VpnClient client = each) {
+                assertThat(client.works(lab.echo().port())).isTrue();
+            }
+        }
+    }
+}

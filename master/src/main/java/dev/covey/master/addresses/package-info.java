@@ -1,5 +1,0 @@
-/** The cluster's stable addresses: virtual IP, DNS name, DNS zone and load balancer. */
-@NullMarked
-package dev.covey.master.addresses;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Copies whole instances: clone, export, import, and the part of a restore that creates an instance. Each copy is a
- * manifest with disks, which workers read and write as one archive.
- */
-@NullMarked
-package dev.covey.master.archives;
-
-import org.jspecify.annotations.NullMarked;

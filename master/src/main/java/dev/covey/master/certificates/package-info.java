@@ -1,5 +1,0 @@
-/** ACME orders, expiry warnings, and the rotation of node keys and the cluster CA. */
-@NullMarked
-package dev.covey.master.certificates;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,216 @@
+package dev.covey.master.cluster.addresses;
+
+import dev.covey.master.elastic.ElasticNames;
+import dev.covey.master.elastic.state.ObservedBalancer;
+import dev.covey.model.DnsName;
+import dev.covey.model.EventSpec;
+import dev.covey.model.EventSpec.Severity;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.model.json.Json;
+import dev.covey.runtime.control.Controller;
+import dev.covey.runtime.control.ControllerOutput;
+import dev.covey.runtime.control.EffectUpdate;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.RowChange;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Keeps the cluster's DNS name pointed at the ready masters. All of them, not the active one: each serves everything,
+ * and clients that know several need not wait for a record to time out when one is lost. The names of elastic clusters
+ * are below it, and lead to the workers that serve them. Its keys are those of the rows of names.
+ */
+public final class DnsNameController implements Controller {
+
+    static final Duration AGAIN = Duration.ofSeconds(30);
+
+    /** A DNS name and its desired addresses. */
+    private record Goal(DnsName name, List<String> addresses) {}
+
+    @Override
+    public String name() {
+        return "dns-name";
+    }
+
+    @Override
+    public Set<String> inputs() {
+        return Set.of(
+                Key.specPrefix(Kind.CLUSTER),
+                Key.specPrefix(Kind.NODE),
+                Key.statusPrefix(Kind.NODE),
+                Key.specPrefix(Kind.LOAD_BALANCER),
+                ObservedBalancer.PREFIX);
+    }
+
+    @Override
+    public Set<ControllerOutput> outputs() {
+        return Set.of(ControllerOutput.rows(PublishedName.ROW));
+    }
+
+    @Override
+    public Collection<String> keys(StoreView view) {
+        Set<String> keys = new TreeSet<>(Set.of(PublishedName.ROW));
+        view.list(PublishedName.ROW).stream().map(StoreRow::key).forEach(keys::add);
+        new Resources(view)
+                .list(Type.CLUSTER).stream()
+                        .filter(c ->
+                                c.spec().elastic().filter(e -> !e.runsInCloud()).isPresent())
+                        .forEach(c -> keys.add(PublishedName.ROW + "/" + c.id()));
+        return keys;
+    }
+
+    @Override
+    public Collection<String> touched(RowChange change, StoreView view) {
+        return keys(view);
+    }
+
+    @Override
+    public ReconcilePlan reconcile(String key, ReconcileContext context) {
+        Optional<PublishedName> row = PublishedName.of(context.view(), key);
+        Resources resources = new Resources(context.untrackedView());
+        Optional<DnsName> own =
+                resources.ownCluster().flatMap(c -> c.spec().stableAddress().dnsName());
+        Optional<Goal> goal = own.flatMap(name -> goal(key, name, resources, row));
+        if (goal.isEmpty()) {
+            return row.isEmpty()
+                    ? ReconcilePlan.NOTHING
+                    : ReconcilePlan.of(context.newTransaction().delete(key), "a name is kept up to date no longer");
+        }
+        Optional<PublishedName> same = row.filter(told -> isOf(told, goal.get().name()));
+        return same.filter(told -> told.addresses().equals(goal.get().addresses()))
+                .filter(told -> told.told() || told.epoch().equals(context.epoch()))
+                .map(told -> goOn(key, told, context))
+                .orElseGet(() -> begin(key, goal.get(), row, context));
+    }
+
+    /** Returns the desired record; empty if there is nothing to publish or remove. */
+    private static Optional<Goal> goal(String key, DnsName own, Resources resources, Optional<PublishedName> row) {
+        Optional<DnsName> name = name(key, own, resources);
+        if (name.isEmpty()) {
+            return row.filter(told -> !told.told() || !told.addresses().isEmpty())
+                    .flatMap(told -> own.of(told.name()))
+                    .map(gone -> new Goal(gone, List.of()));
+        }
+        List<String> ready = addresses(key, resources);
+        // Keep the old addresses while no node is ready; an empty record helps nobody.
+        List<String> kept = row.filter(told -> isOf(told, name.get()))
+                .map(PublishedName::addresses)
+                .orElse(ready);
+        return Optional.of(new Goal(name.get(), ready.isEmpty() ? kept : ready))
+                .filter(goal -> !goal.addresses().isEmpty());
+    }
+
+    private static Optional<DnsName> name(String key, DnsName own, Resources resources) {
+        if (key.equals(PublishedName.ROW)) {
+            return Optional.of(own);
+        }
+        return resources
+                .get(Type.CLUSTER, cluster(key))
+                .map(ElasticNames::label)
+                .filter(label -> label.matches("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"))
+                .flatMap(label -> own.of(label + "." + own.name()));
+    }
+
+    private static String cluster(String key) {
+        return key.substring(PublishedName.ROW.length() + 1);
+    }
+
+    private static boolean isOf(PublishedName told, DnsName wanted) {
+        return told.name().equals(wanted.name())
+                && told.server().equals(wanted.server().toString());
+    }
+
+    private static List<String> addresses(String key, Resources resources) {
+        Predicate<Resource<NodeSpec, NodeStatus>> serves = key.equals(PublishedName.ROW)
+                ? node -> node.spec().master()
+                : on(ElasticNames.serving(resources, cluster(key)));
+        return resources.list(Type.NODE).stream()
+                .filter(serves)
+                .filter(node -> node.status().filter(DnsNameController::isReady).isPresent())
+                .flatMap(node -> address(node.spec()).stream())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private static Predicate<Resource<NodeSpec, NodeStatus>> on(Set<String> nodes) {
+        return node -> nodes.contains(node.id());
+    }
+
+    private static boolean isReady(NodeStatus status) {
+        return status.state() == NodeStatus.State.READY;
+    }
+
+    /** Returns the node's public IP address, or else its link's. Host names cannot be published. */
+    private static Optional<String> address(NodeSpec node) {
+        return Stream.of(node.publicAddress(), node.address())
+                .filter(host -> host.contains(":") || host.matches("[0-9]+(\\.[0-9]+){3}"))
+                .findFirst();
+    }
+
+    private static ReconcilePlan begin(String key, Goal goal, Optional<PublishedName> row, ReconcileContext context) {
+        long number = row.map(told -> told.number() + 1).orElse(0L);
+        String problem = row.map(PublishedName::problem).orElse("");
+        PublishedName next = new PublishedName(
+                goal.name().name(),
+                goal.name().server().toString(),
+                goal.addresses(),
+                context.epoch(),
+                number,
+                false,
+                problem);
+        String why = "'%s' should point to %s".formatted(next.name(), next.addresses());
+        return write(key, next, context, why).with(publish(key, next));
+    }
+
+    private static ReconcilePlan goOn(String key, PublishedName told, ReconcileContext context) {
+        if (told.told()) {
+            return ReconcilePlan.NOTHING;
+        }
+        for (EffectUpdate update : context.news()) {
+            if (update.effect().equals(publish(key, told))) {
+                if (update instanceof EffectUpdate.Done) {
+                    return write(key, told.taken(), context, "the DNS server accepted the update");
+                }
+                if (update instanceof EffectUpdate.Failed(var _, var problem)) {
+                    return failed(key, told, problem.message(), context);
+                }
+            }
+        }
+        return ReconcilePlan.NOTHING.with(publish(key, told));
+    }
+
+    /** Records a failure. Consecutive failures with the same reason emit one event. */
+    private static ReconcilePlan failed(String key, PublishedName told, String why, ReconcileContext context) {
+        TransactionBuilder builder = context.newTransaction().put(key, Json.bytes(told.failed(why)));
+        if (!told.problem().equals(why)) {
+            String text = "The DNS records of '%s' could not be updated. %s".formatted(told.name(), why);
+            context.event(builder, new EventSpec(Severity.WARNING, "dns_name", "", text));
+        }
+        return ReconcilePlan.of(builder, "the DNS update failed").withRequeueAfter(AGAIN);
+    }
+
+    private static DnsPublishEffect publish(String key, PublishedName told) {
+        return new DnsPublishEffect(key, told.name(), told.addresses(), told.epoch(), told.number());
+    }
+
+    private static ReconcilePlan write(String key, PublishedName row, ReconcileContext context, String why) {
+        return ReconcilePlan.of(context.newTransaction().put(key, Json.bytes(row)), why);
+    }
+}

@@ -1,0 +1,26 @@
+package dev.covey.master.cluster.addresses;
+
+import dev.covey.model.VirtualIp;
+import dev.covey.runtime.control.Effect;
+
+/**
+ * Holds the virtual IP on this machine until the leader term ends or the address is removed.
+ *
+ * @param waits whether another machine may have held it just before this reign
+ * @param attempt number of the attempt in this reign
+ */
+public record HoldVirtualIpEffect(VirtualIp ip, boolean waits, int attempt) implements Effect {
+
+    /** The stage reported once the address is held. */
+    public static final String HELD = "held";
+
+    @Override
+    public String id() {
+        return "virtual-ip %s%%%s %d".formatted(ip.address(), ip.networkInterface(), attempt);
+    }
+
+    @Override
+    public String row() {
+        return HeldAddress.ROW;
+    }
+}

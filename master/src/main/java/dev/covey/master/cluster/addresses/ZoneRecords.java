@@ -1,0 +1,87 @@
+package dev.covey.master.cluster.addresses;
+
+import dev.covey.master.elastic.ElasticNames;
+import dev.covey.model.NodeLink;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.runtime.resource.Resources;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Builds the records of the cluster's DNS zone: the apex (ready masters), {@code masters}, {@code active}, each node,
+ * and each elastic cluster's load balancers.
+ *
+ * @param active node id, if one is known
+ */
+record ZoneRecords(Resources resources, Optional<String> active) {
+
+    /** The label of the zone's name server. It ignores readiness, to match the parent's glue records. */
+    static final String MASTERS = "masters";
+
+    /** Maximum addresses per response, to fit a 512-byte packet. */
+    private static final int MOST = 16;
+
+    private static final Pattern LITERAL = Pattern.compile("[0-9]+(\\.[0-9]+){3}|[0-9A-Fa-f:]*:[0-9A-Fa-f:.]*");
+
+    /**
+     * The addresses of a name.
+     *
+     * @param label below the zone, in lower case; empty for the zone itself
+     * @return empty if there is no such name
+     */
+    Optional<List<String>> addresses(String label) {
+        return switch (label) {
+            case "" -> Optional.of(of(node -> node.spec().master() && isReady(node)));
+            case MASTERS -> Optional.of(of(node -> node.spec().master()));
+            case "active" -> Optional.of(of(node -> active.equals(Optional.of(node.id()))));
+            default ->
+                Stream.of(of(node -> is(node, label)), of(loadBalancerNodes(label)))
+                        .filter(found -> !found.isEmpty())
+                        .findFirst();
+        };
+    }
+
+    private static boolean is(Resource<?, ?> resource, String label) {
+        return resource.name().toLowerCase(Locale.ROOT).equals(label);
+    }
+
+    private Predicate<Resource<NodeSpec, NodeStatus>> loadBalancerNodes(String label) {
+        Set<String> nodes = resources.list(Type.CLUSTER).stream()
+                .filter(cluster -> cluster.spec().elastic().isPresent())
+                .filter(cluster -> ElasticNames.label(cluster).equals(label))
+                .flatMap(cluster -> ElasticNames.serving(resources, cluster.id()).stream())
+                .collect(Collectors.toSet());
+        return node -> nodes.contains(node.id()) && isReady(node);
+    }
+
+    private List<String> of(Predicate<Resource<NodeSpec, NodeStatus>> chosen) {
+        return resources.list(Type.NODE).stream()
+                .filter(chosen)
+                .flatMap(node -> address(node.spec()).stream())
+                .distinct()
+                .limit(MOST)
+                .toList();
+    }
+
+    private static boolean isReady(Resource<NodeSpec, NodeStatus> node) {
+        return node.status().filter(s -> s.state() == NodeStatus.State.READY).isPresent();
+    }
+
+    /** Returns the node's public IP address, or else a link's. Host names cannot be served. */
+    private static Optional<String> address(NodeSpec node) {
+        return Stream.concat(
+                        Stream.of(node.publicAddress(), node.address()),
+                        node.links().stream().map(NodeLink::address))
+                .filter(host -> LITERAL.matcher(host).matches())
+                .findFirst();
+    }
+}

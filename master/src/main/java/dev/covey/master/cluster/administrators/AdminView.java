@@ -1,0 +1,15 @@
+package dev.covey.master.cluster.administrators;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.platform.api.ResourceHeader;
+import dev.covey.model.AccessRole;
+import dev.covey.model.AdminSpec;
+import dev.covey.model.Resource;
+
+/** An administrator as the API returns it. */
+public record AdminView(@JsonUnwrapped ResourceHeader header, AccessRole role, boolean mustChangePassword) {
+    /** Builds the view of a stored resource. */
+    public static AdminView of(Resource<?, ?> resource, AdminSpec spec) {
+        return new AdminView(ResourceHeader.of(resource), spec.role(), spec.mustChangePassword());
+    }
+}

@@ -1,0 +1,52 @@
+package dev.covey.master.cluster.administrators;
+
+import dev.covey.master.platform.auth.SecretIndex;
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.model.AccessRole;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.ResourceMeta;
+import dev.covey.model.TokenSpec;
+import dev.covey.model.Type;
+import dev.covey.pki.token.BearerTokens;
+import dev.covey.runtime.resource.TransactionBuilder;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Creates an API token, whose text is shown once. */
+public record CreateToken(String name, AccessRole role, Optional<Instant> expiresAt) implements Command {
+
+    private static final int MOST = 1000;
+
+    @Override
+    public Kind kind() {
+        return Kind.TOKEN;
+    }
+
+    @Override
+    public String verb() {
+        return "create";
+    }
+
+    @Override
+    public CommandPlan plan(CommandContext context) {
+        expiresAt.ifPresent(at -> FieldChecks.that(at.isAfter(context.now()), "expiresAt", "in the future", at));
+        if (context.resources().list(Type.TOKEN).size() >= MOST) {
+            throw new ProblemException(new Problem.LimitReached(
+                    "too_many_tokens", "The limit of " + MOST + " tokens is reached. Delete some first."));
+        }
+        String token = new BearerTokens(context.ids()::secret).api();
+        ResourceMeta meta = context.newMeta(name);
+        String hash = BearerTokens.hash(token);
+        TransactionBuilder builder = context.newTransaction();
+        builder.create(meta, new TokenSpec(role, hash, context.actor().name(), expiresAt));
+        builder.put(SecretIndex.TOKEN.put(hash, meta.id()));
+        return CommandPlan.of(builder, new Key(Kind.TOKEN, meta.id()), "name " + name + ", role " + role)
+                .withSecret(token);
+    }
+}

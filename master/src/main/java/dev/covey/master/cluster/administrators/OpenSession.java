@@ -1,0 +1,60 @@
+package dev.covey.master.cluster.administrators;
+
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.model.AdminSpec;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.NoStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.ResourceMeta;
+import dev.covey.model.SessionSpec;
+import dev.covey.model.Type;
+import dev.covey.runtime.resource.TransactionBuilder;
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * Opens a session for an authenticated administrator and deletes expired sessions.
+ *
+ * @param admin whose password was checked, as it was then
+ * @param id hex SHA-256 of the cookie's value
+ */
+public record OpenSession(Resource<AdminSpec, NoStatus> admin, String id, String csrfHash) implements Command {
+
+    /** How long a session lasts. */
+    public static final Duration LIFE = Duration.ofHours(24);
+
+    private static final int MAX_CLEARED = 50;
+
+    @Override
+    public Kind kind() {
+        return Kind.SESSION;
+    }
+
+    @Override
+    public String verb() {
+        return "open";
+    }
+
+    @Override
+    public CommandPlan plan(CommandContext context) {
+        Instant expires = context.now().plus(LIFE);
+        TransactionBuilder builder = context.newTransaction();
+        builder.expect(admin.key().specRow(), admin.revision());
+        builder.create(
+                ResourceMeta.first(id, admin.name(), context.now()), new SessionSpec(admin.id(), csrfHash, expires));
+        context.resources().list(Type.SESSION).stream()
+                .filter(s -> !s.spec().expiresAt().isAfter(context.now()) && !s.id().equals(id))
+                .limit(MAX_CLEARED)
+                .forEach(builder::delete);
+        return CommandPlan.of(builder, new Key(Kind.SESSION, id), "admin " + admin.name());
+    }
+
+    /** Omits the hashes. */
+    @Override
+    public String toString() {
+        return "OpenSession[" + admin.name() + "]";
+    }
+}

@@ -1,0 +1,185 @@
+package dev.covey.master.cluster.administrators;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.covey.master.platform.api.AccessLevel;
+import dev.covey.master.platform.api.ApiCall;
+import dev.covey.master.platform.api.ApiEndpoint;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.auth.ApiCaller;
+import dev.covey.master.platform.auth.SessionCookies;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.model.AccessRole;
+import dev.covey.model.AdminSpec;
+import dev.covey.model.NoStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.pki.token.BearerTokens;
+import java.util.List;
+import java.util.Optional;
+
+/** REST endpoints for logging in, logging out and changing the caller's password. */
+public final class SessionEndpoints {
+
+    private static final String TAG = "session";
+    private static final String PATH = "/v1/session";
+
+    private final CommandExecutor executor;
+    private final LoginService logins;
+    private final BearerTokens tokens;
+
+    /** Creates the endpoints. */
+    public SessionEndpoints(CommandExecutor executor, LoginService logins, BearerTokens tokens) {
+        this.executor = executor;
+        this.logins = logins;
+        this.tokens = tokens;
+    }
+
+    /** Returns the endpoints. */
+    public List<ApiEndpoint> endpoints() {
+        return List.of(
+                ApiEndpoint.writes(
+                        RequestMethod.POST,
+                        PATH,
+                        AccessLevel.PUBLIC,
+                        EndpointDoc.creates(
+                                        TAG,
+                                        "Logs in with name and password.",
+                                        CreateSessionRequest.class,
+                                        SessionView.class)
+                                .withoutPlan(),
+                        this::login),
+                ApiEndpoint.reads(
+                        PATH,
+                        AccessLevel.OWN,
+                        EndpointDoc.reads(TAG, "Returns the current session.", SessionView.class),
+                        this::get),
+                ApiEndpoint.writes(
+                        RequestMethod.DELETE,
+                        PATH,
+                        AccessLevel.OWN,
+                        EndpointDoc.noContent(TAG, "Logs out.").withoutPlan(),
+                        this::logout),
+                ApiEndpoint.writes(
+                        RequestMethod.POST,
+                        PATH + ":password",
+                        AccessLevel.OWN,
+                        EndpointDoc.takes(
+                                        TAG,
+                                        "Changes the caller's password.",
+                                        ChangePasswordRequest.class,
+                                        SessionView.class)
+                                .withoutPlan(),
+                        this::password));
+    }
+
+    private ApiResponse login(ApiCall call) {
+        var body = call.body(CreateSessionRequest.class);
+        String name = body.name();
+        String password = body.password();
+        Resource<AdminSpec, NoStatus> admin = logins.check(call.request(), name, password);
+        String cookie = tokens.session();
+        var result = executor.execute(
+                call,
+                logins.actor(admin),
+                new OpenSession(admin, SessionCookies.sessionId(cookie), SessionCookies.csrfHash(cookie)));
+        if (result.repeated()) {
+            throw CommandPreconditions.conflict(
+                    "already_done", "This request id was already used to log in. Send a new one.");
+        }
+        logins.loggedIn(admin.name());
+        return CommandExecutor.withWriteHeaders(ApiResponse.json(201, shape(admin, cookie)), call, result)
+                .with("Set-Cookie", SessionCookies.set(cookie, OpenSession.LIFE));
+    }
+
+    private ApiResponse get(ApiCall call) {
+        Optional<Resource<AdminSpec, NoStatus>> admin = admin(call);
+        if (admin.isPresent()) {
+            return ApiResponse.json(
+                    shape(admin.get(), SessionCookies.value(call.request()).orElseThrow()));
+        }
+        ApiCaller caller = call.caller();
+        return ApiResponse.json(
+                new SessionView(caller.actor().name(), caller.actor().permission(), "", false));
+    }
+
+    private ApiResponse logout(ApiCall call) {
+        String cookie = SessionCookies.value(call.request()).orElse("");
+        ApiResponse response = cookie.isEmpty()
+                ? ApiResponse.empty()
+                : executor.finish(call, new CloseSession(SessionCookies.sessionId(cookie)));
+        return response.with("Set-Cookie", SessionCookies.clear());
+    }
+
+    private ApiResponse password(ApiCall call) {
+        Resource<AdminSpec, NoStatus> admin = admin(call)
+                .orElseThrow(() -> CommandPreconditions.conflict(
+                        "no_session",
+                        "A token has no password to change. Reset an administrator's with"
+                                + " /v1/admins/{name}:reset."));
+        var body = call.body(ChangePasswordRequest.class);
+        String old = body.old();
+        String chosen = body.newPassword();
+        logins.check(call.request(), admin.name(), old);
+        String cookie = SessionCookies.value(call.request()).orElseThrow();
+        String hash = logins.hash(chosen);
+        var result = executor.execute(
+                call, new SetPassword(admin.id(), hash, false, Optional.of(SessionCookies.sessionId(cookie))));
+        Resource<AdminSpec, NoStatus> now = executor.reader().local().require(Type.ADMIN, admin.id());
+        return CommandExecutor.withWriteHeaders(ApiResponse.json(shape(now, cookie)), call, result);
+    }
+
+    /** Returns the owner of the session cookie, which forwarded requests carry too. */
+    private Optional<Resource<AdminSpec, NoStatus>> admin(ApiCall call) {
+        var resources = executor.reader().local();
+        return SessionCookies.value(call.request())
+                .flatMap(cookie -> resources.get(Type.SESSION, SessionCookies.sessionId(cookie)))
+                .flatMap(session -> resources.get(Type.ADMIN, session.spec().admin()));
+    }
+
+    private static SessionView shape(Resource<AdminSpec, NoStatus> admin, String cookie) {
+        return new SessionView(
+                admin.name(),
+                admin.spec().role(),
+                SessionCookies.csrf(cookie),
+                admin.spec().mustChangePassword());
+    }
+
+    /**
+     * The request to create a session.
+     *
+     * @param name The administrator's name.
+     * @param password The administrator's password.
+     */
+    record CreateSessionRequest(String name, String password) {
+        @Override
+        public String toString() {
+            return "CreateSessionRequest[redacted]";
+        }
+    }
+
+    /**
+     * The request to change the password.
+     *
+     * @param old The present password.
+     * @param newPassword The new one.
+     */
+    record ChangePasswordRequest(
+            String old, @JsonProperty("new") String newPassword) {
+        @Override
+        public String toString() {
+            return "ChangePasswordRequest[redacted]";
+        }
+    }
+
+    /** The caller's identity and CSRF token. */
+    record SessionView(String admin, AccessRole role, String csrf, boolean mustChangePassword) {
+
+        @Override
+        public String toString() {
+            return "SessionView[redacted]";
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package dev.covey.master.cluster.administrators;
+
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.model.AdminSpec;
+import dev.covey.model.Kind;
+import dev.covey.model.NoStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.runtime.resource.TransactionBuilder;
+import java.util.Optional;
+
+/**
+ * Sets an administrator's password and closes their sessions.
+ *
+ * @param admin id or name
+ * @param mustChange true if the password was chosen for, not by, the administrator
+ * @param keep id of a session to keep open
+ */
+public record SetPassword(String admin, String passwordHash, boolean mustChange, Optional<String> keep)
+        implements Command {
+
+    @Override
+    public Kind kind() {
+        return Kind.ADMIN;
+    }
+
+    @Override
+    public String verb() {
+        return "password";
+    }
+
+    @Override
+    public CommandPlan plan(CommandContext context) {
+        Resource<AdminSpec, NoStatus> old = context.resources().find(Type.ADMIN, admin);
+        TransactionBuilder builder = context.newTransaction();
+        builder.update(old, new AdminSpec(old.spec().role(), passwordHash, mustChange));
+        AdminRules.endSessions(builder, context, old.id(), keep.orElse(""));
+        return CommandPlan.of(builder, old.key(), "name " + old.name());
+    }
+
+    /** Omits the hash. */
+    @Override
+    public String toString() {
+        return "SetPassword[" + admin + "]";
+    }
+}

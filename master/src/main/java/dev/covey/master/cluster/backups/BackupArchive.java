@@ -1,0 +1,115 @@
+package dev.covey.master.cluster.backups;
+
+import dev.covey.runtime.keyspace.KeySpace;
+import dev.covey.runtime.keyspace.SnapshotCodec;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.json.Json;
+import dev.covey.pki.RandomSource;
+import dev.covey.pki.identity.MasterKeys;
+import dev.covey.pki.passphrase.PassphraseCipher;
+import dev.covey.pki.x509.TrustBundle;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Arrays;
+
+/**
+ * The contents and file format of a cluster backup. The file is the line {@code covey backup 3}, then, encrypted: who
+ * wrote it (JSON), the masters' keys (PEM), both behind their length, and a snapshot of the database. Prints without
+ * the keys.
+ *
+ * @param origin where it comes from
+ * @param authorities that the cluster trusts
+ * @param keys without which nothing sealed in the database can be read, and no node be let in
+ * @param state of the database
+ */
+public record BackupArchive(Origin origin, TrustBundle authorities, MasterKeys keys, KeySpace state) {
+
+    private static final byte[] MAGIC = "covey backup 3\n".getBytes(StandardCharsets.US_ASCII);
+    private static final int LARGEST_PART = 1 << 20;
+    private static final int BUFFER = 1 << 16;
+
+    /**
+     * Identifies the source of a backup.
+     *
+     * @param cluster the cluster's id
+     * @param node id of the master that wrote it, which the restoring machine replaces
+     * @param savedAt cluster time
+     * @param version the Covey version
+     */
+    public record Origin(String cluster, String node, Instant savedAt, String version) {}
+
+    /** Writes the backup to an existing, empty file. */
+    public void write(Path file, String passphrase, RandomSource random) throws IOException {
+        try (OutputStream raw = new BufferedOutputStream(Files.newOutputStream(file), BUFFER)) {
+            raw.write(MAGIC);
+            DataOutputStream out = new DataOutputStream(PassphraseCipher.encrypt(raw, passphrase, random));
+            part(out, Json.text(origin));
+            part(out, authorities.pem());
+            part(out, keys.pem());
+            SnapshotCodec.write(state, out);
+            // Marks the backup as complete, so it must not run after a failure.
+            out.close();
+        }
+    }
+
+    private static void part(DataOutputStream out, String text) throws IOException {
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        out.writeInt(bytes.length);
+        out.write(bytes);
+    }
+
+    /**
+     * Reads a backup.
+     *
+     * @throws ProblemException if the passphrase is wrong, or the file is damaged or not a backup
+     */
+    public static BackupArchive read(Path file, String passphrase) {
+        try (InputStream raw = new BufferedInputStream(Files.newInputStream(file), BUFFER)) {
+            if (!Arrays.equals(raw.readNBytes(MAGIC.length), MAGIC)) {
+                throw refused("backup_foreign", file, "it is not a backup, or comes from another version of Covey");
+            }
+            return read(new DataInputStream(PassphraseCipher.decrypt(raw, passphrase)));
+        } catch (IOException e) {
+            throw refused("backup_damaged", file, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static BackupArchive read(DataInputStream in) throws IOException {
+        Origin origin = Json.read(part(in), Origin.class);
+        TrustBundle bundle = TrustBundle.parse(text(part(in)));
+        MasterKeys keys = MasterKeys.parse(text(part(in)), bundle);
+        return new BackupArchive(origin, bundle, keys, SnapshotCodec.read(in));
+    }
+
+    private static byte[] part(DataInputStream in) throws IOException {
+        int length = in.readInt();
+        if (length < 0 || length > LARGEST_PART) {
+            throw new IOException("a section exceeds the maximum length");
+        }
+        return in.readNBytes(length);
+    }
+
+    private static String text(byte[] utf8) {
+        return new String(utf8, StandardCharsets.UTF_8);
+    }
+
+    private static ProblemException refused(String code, Path file, String why) {
+        return new ProblemException(new Problem.Conflict(
+                code, "%s is not a complete backup: %s. Use another one.".formatted(file, why)));
+    }
+
+    @Override
+    public String toString() {
+        return "Archive[" + origin + "]";
+    }
+}

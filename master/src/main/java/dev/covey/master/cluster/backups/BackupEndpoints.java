@@ -1,0 +1,170 @@
+package dev.covey.master.cluster.backups;
+
+import static dev.covey.master.platform.api.ApiEndpoint.SELF;
+
+import dev.covey.master.platform.api.AccessLevel;
+import dev.covey.master.platform.api.ApiCall;
+import dev.covey.master.platform.api.ApiEndpoint;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.ReadResult;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.IntRange;
+import dev.covey.master.platform.http.OmittedIfEmpty;
+import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.operations.OperationView;
+import dev.covey.model.BackupSchedule;
+import dev.covey.model.ClusterSpec;
+import dev.covey.runtime.ids.IdGenerator;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** REST endpoints for listing, scheduling and starting backups. */
+public final class BackupEndpoints {
+
+    private static final String TAG = "backups";
+    private static final String ALL = SELF + "/backups";
+
+    private final CommandExecutor executor;
+    private final BackupLister files;
+    private final StoreSealer seals;
+    private final IdGenerator ids;
+
+    /** Creates the endpoints. */
+    public BackupEndpoints(CommandExecutor executor, BackupLister files, StoreSealer seals, IdGenerator ids) {
+        this.executor = executor;
+        this.files = files;
+        this.seals = seals;
+        this.ids = ids;
+    }
+
+    /** Returns the endpoints. */
+    public List<ApiEndpoint> endpoints() {
+        return List.of(
+                ApiEndpoint.live(
+                        ALL,
+                        AccessLevel.VIEWER,
+                        EndpointDoc.reads(
+                                TAG,
+                                "Returns the backup destination, the schedule and the existing" + " backups.",
+                                BackupsView.class),
+                        this::show),
+                ApiEndpoint.writes(
+                        RequestMethod.PATCH,
+                        ALL,
+                        AccessLevel.ADMIN,
+                        EndpointDoc.takes(
+                                TAG,
+                                "Updates the backup destination and schedule.",
+                                UpdateBackupScheduleRequest.class,
+                                ClusterSpec.class),
+                        this::change),
+                ApiEndpoint.writes(
+                        RequestMethod.POST,
+                        ALL,
+                        AccessLevel.ADMIN,
+                        new EndpointDoc(
+                                TAG,
+                                "Starts a backup.",
+                                EndpointDoc.Payload.of(StartBackupRequest.class),
+                                202,
+                                EndpointDoc.Payload.of(OperationView.class)),
+                        this::save));
+    }
+
+    private ApiResponse show(ApiCall call) {
+        ReadResult result = executor.reading(call);
+        BackupHistory saved = BackupHistory.of(result.resources());
+        var schedule = saved.schedule();
+        var access = schedule.flatMap(BackupSchedule::access);
+        BackupLister.Found found = files.of(result.resources().needOwnCluster());
+        var items = found.files().stream()
+                .map(file -> new BackupFile(file.name().toString(), file.name().savedAt(), file.bytes()))
+                .toList();
+        return result.mark(ApiResponse.json(new BackupsView(
+                schedule.map(BackupSchedule::to),
+                schedule.map(BackupSchedule::everyHours),
+                schedule.map(BackupSchedule::keep),
+                access.map(each -> each.endpoint()),
+                access.map(each -> each.region()),
+                saved.lastGood(),
+                saved.next(),
+                found.error().isEmpty() ? saved.failure().orElse("") : found.error(),
+                items)));
+    }
+
+    private ApiResponse change(ApiCall call) {
+        var body = call.body(UpdateBackupScheduleRequest.class);
+        ChangeBackups.Settings settings = new ChangeBackups.Settings(
+                body.to(),
+                body.everyHours(),
+                body.keep(),
+                body.passphrase(),
+                new ChangeBackups.Bucket(body.endpoint(), body.region(), body.accessKey(), body.secretKey()));
+        String cluster = executor.reader().local().needOwnCluster().id();
+        return executor.change(call, new ChangeBackups(cluster, settings, seals));
+    }
+
+    private ApiResponse save(ApiCall call) {
+        var body = call.body(StartBackupRequest.class);
+        StartBackup start = new StartBackup(ids.id(), body.to());
+        return executor.accept(call, start);
+    }
+
+    /**
+     * The request to update the backup schedule.
+     *
+     * @param to A directory on the active master, or s3://BUCKET/PREFIX.
+     * @param everyHours 0 for on demand only.
+     * @param keep How many backups are retained.
+     * @param passphrase Encrypts the backups; a restore needs it.
+     * @param endpoint For a bucket: the URL of its service. Default: Amazon S3.
+     * @param region For a bucket: its region.
+     * @param accessKey For a bucket: the id of the access key.
+     * @param secretKey For a bucket: the secret key.
+     */
+    record UpdateBackupScheduleRequest(
+            Optional<String> to,
+
+            @IntRange(min = 0, max = BackupSchedule.MAX_HOURS)
+            Optional<Integer> everyHours,
+
+            @IntRange(min = 1, max = BackupSchedule.MAX_KEPT)
+            Optional<Integer> keep,
+
+            Optional<String> passphrase,
+            Optional<String> endpoint,
+            Optional<String> region,
+            Optional<String> accessKey,
+            Optional<String> secretKey) {
+
+        @Override
+        public String toString() {
+            return "UpdateBackupScheduleRequest[redacted]";
+        }
+    }
+
+    /**
+     * The request to start the backup.
+     *
+     * @param to Default: the scheduled destination.
+     */
+    record StartBackupRequest(Optional<String> to) {}
+
+    /** The backup schedule and the backups at its destination. */
+    record BackupsView(
+            @OmittedIfEmpty Optional<String> to,
+            @OmittedIfEmpty Optional<Integer> everyHours,
+            @OmittedIfEmpty Optional<Integer> keep,
+            @OmittedIfEmpty Optional<String> endpoint,
+            @OmittedIfEmpty Optional<String> region,
+            @OmittedIfEmpty Optional<Instant> lastGoodAt,
+            @OmittedIfEmpty Optional<Instant> nextAt,
+            String error,
+            List<BackupFile> items) {}
+
+    /** One stored backup. */
+    record BackupFile(String name, Instant savedAt, long bytes) {}
+}

@@ -1,0 +1,112 @@
+package dev.covey.master.cluster.backups;
+
+import dev.covey.model.BackupSchedule;
+import dev.covey.model.OperationSpec;
+import dev.covey.model.OperationStatus;
+import dev.covey.model.OperationStatus.State;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.runtime.resource.Resources;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The backup schedule and the results of recent backups.
+ *
+ * @param schedule where and when; empty if nobody has said
+ * @param operations that saved it, or tried to, the newest first
+ */
+public record BackupHistory(
+        Optional<BackupSchedule> schedule, List<Resource<OperationSpec, OperationStatus>> operations) {
+
+    /** The operation parameter that overrides the configured destination. */
+    public static final String ELSEWHERE = "to";
+
+    private static final Duration AGAIN = Duration.ofHours(1);
+
+    /** Copies the list. */
+    public BackupHistory {
+        operations = List.copyOf(operations);
+    }
+
+    /** Reads the backup history from the store. */
+    public static BackupHistory of(Resources resources) {
+        return new BackupHistory(
+                resources.list(Type.OWN_CLUSTER).stream()
+                        .findFirst()
+                        .flatMap(cluster -> cluster.spec().backups()),
+                resources.list(Type.OPERATION).stream()
+                        .filter(operation -> isUsual(operation.spec()))
+                        .sorted(Comparator.comparing(BackupHistory::begun).reversed())
+                        .toList());
+    }
+
+    private static boolean isUsual(OperationSpec operation) {
+        Map<String, String> parameters = operation.parameters();
+        return operation.type().equals(BackupSchedule.OPERATION) && !parameters.containsKey(ELSEWHERE);
+    }
+
+    private static Instant begun(Resource<OperationSpec, OperationStatus> operation) {
+        return operation.meta().createdAt();
+    }
+
+    private static State state(Resource<OperationSpec, OperationStatus> operation) {
+        return operation
+                .status()
+                .filter(s -> s.attempt() == operation.spec().attempt())
+                .map(OperationStatus::state)
+                .orElse(State.PENDING);
+    }
+
+    /** Returns when the latest successful backup started. */
+    public Optional<Instant> lastGood() {
+        return operations.stream()
+                .filter(operation -> state(operation) == State.SUCCEEDED)
+                .findFirst()
+                .map(BackupHistory::begun);
+    }
+
+    /** Returns why the latest finished backup failed; empty if it did not. */
+    public Optional<String> failure() {
+        return operations.stream()
+                .filter(operation -> state(operation).ended())
+                .findFirst()
+                .filter(operation -> state(operation) == State.FAILED)
+                .flatMap(Resource::status)
+                .map(OperationStatus::result);
+    }
+
+    /**
+     * Returns when the next backup is due, possibly in the past; empty if one is running or none is scheduled. An
+     * unsuccessful backup is retried after an hour.
+     */
+    public Optional<Instant> next() {
+        Optional<Duration> period = period();
+        if (period.isEmpty() || operations.isEmpty()) {
+            return period.flatMap(_ -> schedule).map(BackupSchedule::since);
+        }
+        var newest = operations.getFirst();
+        if (!state(newest).ended()) {
+            return Optional.empty();
+        }
+        Duration pause = state(newest) == State.SUCCEEDED ? period.get() : AGAIN;
+        return Optional.of(begun(newest).plus(pause));
+    }
+
+    private Optional<Duration> period() {
+        return schedule.map(BackupSchedule::everyHours)
+                .filter(hours -> hours > 0)
+                .map(Duration::ofHours);
+    }
+
+    /** Returns since when no backup has succeeded, if that is more than two periods ago. */
+    public Optional<Instant> overdue(Instant now) {
+        return period().flatMap(each -> lastGood()
+                .or(() -> schedule.map(BackupSchedule::since))
+                .filter(last -> now.isAfter(last.plus(each.multipliedBy(2)))));
+    }
+}

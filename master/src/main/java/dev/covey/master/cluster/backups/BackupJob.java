@@ -1,0 +1,234 @@
+package dev.covey.master.cluster.backups;
+
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.operations.JobContext;
+import dev.covey.master.platform.operations.OperationJob;
+import dev.covey.model.BackupSchedule;
+import dev.covey.model.BackupSchedule.BucketAccess;
+import dev.covey.model.ClusterStatus;
+import dev.covey.model.OwnClusterSpec;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.Resource;
+import dev.covey.pki.RandomSource;
+import dev.covey.runtime.resource.Resources;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.http.HttpTimeoutException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+
+/**
+ * Writes a backup of the cluster. The file is made on this master's disk first, so that what lies in the place of the
+ * backups is whole or not there. It holds every write that was answered before it began.
+ */
+public final class BackupJob implements OperationJob {
+
+    private static final String WRITE = "Write the backup";
+    private static final String STORE = "Store the backup";
+    private static final String TIDY = "Delete old backups";
+
+    private final Dependencies dependencies;
+
+    /** Serializes backups, which share one staging file. */
+    private final Semaphore turn = new Semaphore(1);
+
+    /**
+     * The job's dependencies.
+     *
+     * @param contents supplies the current state to back up
+     * @param disk local directory for the staging file
+     */
+    public record Dependencies(
+            Supplier<BackupArchive> contents,
+            Path disk,
+            BackupTargetResolver places,
+            StoreSealer seals,
+            RandomSource random) {}
+
+    /** Creates the job. */
+    public BackupJob(Dependencies dependencies) {
+        this.dependencies = dependencies;
+    }
+
+    @Override
+    public String type() {
+        return BackupSchedule.OPERATION;
+    }
+
+    @Override
+    public List<String> stages() {
+        return List.of(WRITE, STORE, TIDY);
+    }
+
+    @Override
+    public boolean resumable() {
+        return true;
+    }
+
+    @Override
+    public String run(JobContext context) throws InterruptedException {
+        turn.acquire();
+        try {
+            return save(context);
+        } finally {
+            turn.release();
+        }
+    }
+
+    private String save(JobContext context) throws InterruptedException {
+        Optional<String> elsewhere =
+                Optional.ofNullable(context.spec().parameters().get(BackupHistory.ELSEWHERE));
+        Destination destination = destination(context.resources(), elsewhere);
+        context.stage(WRITE);
+        Path file = dependencies.disk().resolve("backup.new");
+        try {
+            ArchiveName name = name(write(file, destination.passphrase()));
+            long bytes = Files.size(file);
+            context.stage(STORE);
+            destination.target().put(name.toString(), file);
+            context.stage(TIDY);
+            if (elsewhere.isEmpty()) {
+                tidy(context, destination.target(), name, destination.schedule().keep());
+            }
+            return "%s in %s, %d bytes".formatted(name, destination.to(), bytes);
+        } catch (IOException e) {
+            throw failed(destination.to(), e);
+        } finally {
+            delete(file);
+        }
+    }
+
+    /**
+     * A backup that was stored and read back.
+     *
+     * @param location path or S3 URL of the file
+     * @param bucket the S3 service; empty for a path
+     */
+    public record VerifiedBackup(BackupArchive.Origin origin, String location, Optional<BucketAccess> bucket) {}
+
+    /**
+     * Writes a backup to the configured destination and reads it back. Blocks.
+     *
+     * @throws ProblemException if it cannot be stored, or the stored file differs
+     */
+    public VerifiedBackup saveVerified(Resources resources) throws InterruptedException {
+        Destination destination = destination(resources, Optional.empty());
+        String to = destination.to();
+        Path file = dependencies.disk().resolve("backup.new");
+        Path copy = dependencies.disk().resolve("backup.check");
+        turn.acquire();
+        try {
+            BackupArchive.Origin origin = write(file, destination.passphrase());
+            String name = name(origin).toString();
+            destination.target().put(name, file);
+            destination.target().get(name, createPrivate(copy));
+            if (Files.mismatch(file, copy) >= 0) {
+                throw new IOException("the stored file differs from what was written");
+            }
+            return new VerifiedBackup(
+                    origin,
+                    to.replaceFirst("/*$", "/") + name,
+                    destination.schedule().access().filter(_ -> to.startsWith(BackupSchedule.BUCKET)));
+        } catch (IOException e) {
+            throw failed(to, e);
+        } finally {
+            delete(file);
+            delete(copy);
+            turn.release();
+        }
+    }
+
+    private record Destination(BackupSchedule schedule, String to, BackupTarget target, String passphrase) {
+        @Override
+        public String toString() {
+            return to;
+        }
+    }
+
+    private Destination destination(Resources resources, Optional<String> elsewhere) {
+        Resource<OwnClusterSpec, ClusterStatus> cluster = resources.needOwnCluster();
+        BackupSchedule schedule = cluster.spec().backups().orElseThrow(BackupJob::notScheduled);
+        String row = cluster.key().specRow();
+        String to = elsewhere.orElse(schedule.to());
+        return new Destination(
+                schedule,
+                to,
+                dependencies.places().at(to, schedule, row, dependencies.seals()),
+                dependencies.seals().open(row + BackupSchedule.PASSPHRASE, schedule.passphrase()));
+    }
+
+    private static ArchiveName name(BackupArchive.Origin origin) {
+        return ArchiveName.of(origin.cluster(), origin.savedAt());
+    }
+
+    private BackupArchive.Origin write(Path file, String passphrase) throws IOException {
+        BackupArchive archive = dependencies.contents().get();
+        archive.write(createPrivate(file), passphrase, dependencies.random());
+        return archive.origin();
+    }
+
+    private static Path createPrivate(Path file) throws IOException {
+        Files.deleteIfExists(file);
+        return Files.createFile(
+                file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+    }
+
+    /** Deletes old backups. A failure here does not fail the new backup. */
+    private static void tidy(JobContext context, BackupTarget target, ArchiveName newest, int keep)
+            throws InterruptedException {
+        try {
+            List<ArchiveName> own = BackupLister.in(target).stream()
+                    .map(BackupLister.SavedFile::name)
+                    .filter(name -> name.cluster().equals(newest.cluster()))
+                    .toList();
+            for (ArchiveName old : own.subList(Math.min(keep, own.size()), own.size())) {
+                target.delete(old.toString());
+                context.log("deleted " + old);
+            }
+        } catch (IOException e) {
+            context.log("old backups could not be deleted: " + reason(e));
+        }
+    }
+
+    private static void delete(Path file) {
+        try {
+            Files.deleteIfExists(file);
+        } catch (IOException e) {
+            // The next backup overwrites it.
+        }
+    }
+
+    private static ProblemException notScheduled() {
+        return new ProblemException(new Problem.Conflict(
+                "no_backup_place",
+                "No backup destination is set. Run 'covey backup schedule --to ...'."));
+    }
+
+    private static ProblemException failed(String to, IOException e) {
+        return new ProblemException(new Problem.Failed(
+                "backup_failed", "Cannot save the cluster to %s: %s.".formatted(to, reason(e))));
+    }
+
+    /** Returns a readable description of an I/O error. */
+    static String reason(IOException e) {
+        if (e instanceof ConnectException || e instanceof HttpTimeoutException) {
+            return "it does not answer";
+        }
+        if (e instanceof NoSuchFileException || e instanceof AccessDeniedException) {
+            return e.getMessage()
+                    + (e instanceof NoSuchFileException
+                            ? " does not exist and cannot be created"
+                            : " may not be accessed");
+        }
+        boolean plain = e.getClass() == IOException.class;
+        return (plain ? "" : e.getClass().getSimpleName() + " ") + e.getMessage();
+    }
+}

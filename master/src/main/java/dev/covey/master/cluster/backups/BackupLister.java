@@ -1,0 +1,70 @@
+package dev.covey.master.cluster.backups;
+
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.model.BackupSchedule;
+import dev.covey.model.OwnClusterSpec;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.Resource;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Lists the backups at a destination. Blocks for some seconds at most where that does not answer. */
+public record BackupLister(BackupTargetResolver places, StoreSealer seals) {
+
+    /** One backup file. */
+    public record SavedFile(ArchiveName name, long bytes) {}
+
+    /**
+     * The result of a listing.
+     *
+     * @param files newest first
+     * @param error why the list may be incomplete; empty if it is complete
+     */
+    public record Found(List<SavedFile> files, String error) {
+        /** Copies the list. */
+        public Found {
+            files = List.copyOf(files);
+        }
+    }
+
+    /** Lists a cluster's backups in its configured target; empty if it has no target. */
+    public Found of(Resource<OwnClusterSpec, ?> cluster) {
+        Optional<BackupSchedule> schedule = cluster.spec().backups();
+        if (schedule.isEmpty()) {
+            return new Found(List.of(), "");
+        }
+        String to = schedule.get().to();
+        try {
+            BackupTarget target = places.at(to, schedule.get(), cluster.key().specRow(), seals);
+            String own =
+                    ArchiveName.of(cluster.id(), cluster.meta().createdAt()).cluster();
+            List<SavedFile> files = in(target).stream()
+                    .filter(file -> file.name().cluster().equals(own))
+                    .toList();
+            return new Found(files, "");
+        } catch (IOException e) {
+            return new Found(List.of(), "Cannot read %s: %s.".formatted(to, BackupJob.reason(e)));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ProblemException(new Problem.Failed("interrupted", "This master is shutting down."));
+        }
+    }
+
+    /** Lists the backups of all clusters in a target, newest first. */
+    public static List<SavedFile> in(BackupTarget target) throws IOException, InterruptedException {
+        try {
+            return target.list().stream()
+                    .flatMap(file ->
+                            ArchiveName.parse(file.name()).map(name -> new SavedFile(name, file.bytes())).stream())
+                    .sorted(Comparator.comparing((SavedFile f) -> f.name().savedAt())
+                            .reversed())
+                    .toList();
+        } catch (NoSuchFileException e) {
+            return List.of(); // the first backup creates the directory
+        }
+    }
+}

@@ -1,0 +1,116 @@
+package dev.covey.master.cluster.backups;
+
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.model.BackupSchedule;
+import dev.covey.model.BackupSchedule.BucketAccess;
+import dev.covey.model.ClusterStatus;
+import dev.covey.model.Kind;
+import dev.covey.model.OwnClusterSpec;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.Resource;
+import dev.covey.model.SealedSecret;
+import dev.covey.model.Type;
+import dev.covey.pki.password.PasswordPolicy;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Updates the backup destination and schedule; absent fields are unchanged.
+ *
+ * @param cluster id
+ */
+public record ChangeBackups(String cluster, Settings settings, StoreSealer seals) implements Command {
+
+    private static final int DAILY = 24;
+    private static final int WEEK = 7;
+
+    /** The requested settings. {@code toString} omits the secrets. */
+    public record Settings(
+            Optional<String> to,
+            Optional<Integer> everyHours,
+            Optional<Integer> keep,
+            Optional<String> passphrase,
+            Bucket bucket) {
+        @Override
+        public String toString() {
+            return "Settings[" + to.orElse("") + "]";
+        }
+    }
+
+    /** The requested bucket settings. {@code toString} omits the secret. */
+    public record Bucket(
+            Optional<String> endpoint,
+            Optional<String> region,
+            Optional<String> accessKey,
+            Optional<String> secretKey) {
+        @Override
+        public String toString() {
+            return "Bucket[" + accessKey.orElse("") + "]";
+        }
+    }
+
+    @Override
+    public Kind kind() {
+        return Kind.CLUSTER;
+    }
+
+    @Override
+    public String verb() {
+        return "backups";
+    }
+
+    @Override
+    public CommandPlan plan(CommandContext context) {
+        Resource<OwnClusterSpec, ClusterStatus> old = context.resources().require(Type.OWN_CLUSTER, cluster);
+        BackupSchedule schedule = schedule(old.spec().backups(), old.key().specRow(), context.now());
+        OwnClusterSpec spec = old.spec().with(schedule);
+        return CommandPlan.of(
+                context.newTransaction().update(old, spec),
+                old.key(),
+                "to %s every %d h".formatted(schedule.to(), schedule.everyHours()));
+    }
+
+    private BackupSchedule schedule(Optional<BackupSchedule> was, String row, Instant now) {
+        String to = settings.to().or(() -> was.map(BackupSchedule::to)).orElseThrow(() -> no("to"));
+        SealedSecret passphrase = settings.passphrase()
+                .map(text -> sealed(row, text))
+                .or(() -> was.map(BackupSchedule::passphrase))
+                .orElseThrow(() -> no("passphrase"));
+        Optional<BucketAccess> access = to.startsWith(BackupSchedule.BUCKET)
+                ? Optional.of(access(was.flatMap(BackupSchedule::access), row))
+                : Optional.empty();
+        return new BackupSchedule(
+                was.map(BackupSchedule::since).orElse(now),
+                to,
+                settings.everyHours().or(() -> was.map(BackupSchedule::everyHours)).orElse(DAILY),
+                settings.keep().or(() -> was.map(BackupSchedule::keep)).orElse(WEEK),
+                passphrase,
+                access);
+    }
+
+    private SealedSecret sealed(String row, String passphrase) {
+        PasswordPolicy.check(passphrase);
+        return seals.seal(row + BackupSchedule.PASSPHRASE, passphrase);
+    }
+
+    private BucketAccess access(Optional<BucketAccess> was, String row) {
+        Bucket bucket = settings.bucket();
+        String region = bucket.region().or(() -> was.map(BucketAccess::region)).orElse(BackupSchedule.DEFAULT_REGION);
+        return new BucketAccess(
+                bucket.endpoint().or(() -> was.map(BucketAccess::endpoint)).orElse(BackupSchedule.endpoint(region)),
+                region,
+                bucket.accessKey().or(() -> was.map(BucketAccess::accessKey)).orElseThrow(() -> no("accessKey")),
+                bucket.secretKey()
+                        .map(text -> seals.seal(row + BackupSchedule.SECRET_KEY, text))
+                        .or(() -> was.map(BucketAccess::secretKey))
+                        .orElseThrow(() -> no("secretKey")));
+    }
+
+    private static ProblemException no(String field) {
+        return new ProblemException(new Problem.Invalid(field, "is required."));
+    }
+}

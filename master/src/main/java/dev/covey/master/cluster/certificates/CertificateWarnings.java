@@ -1,0 +1,47 @@
+package dev.covey.master.cluster.certificates;
+
+import dev.covey.model.json.Json;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreView;
+import java.util.List;
+
+/**
+ * Warnings about one node's certificates, in the row {@code w/certificate/ID}, which exists only while there are any.
+ *
+ * @param warnings one sentence or two each
+ */
+public record CertificateWarnings(List<String> warnings) {
+
+    /** The prefix of all these rows. */
+    public static final String PREFIX = "w/certificate/";
+
+    /** The prefix of every warning. */
+    public static final String BEGINNING = "The certificate of ";
+
+    private static final int MOST = 20;
+
+    /** Copies the list. */
+    public CertificateWarnings {
+        warnings = List.copyOf(warnings);
+    }
+
+    /** The key of a node's row. */
+    public static String row(String node) {
+        return PREFIX + node;
+    }
+
+    /** Returns the distinct warnings of all nodes. */
+    public static List<String> all(StoreView view) {
+        return view.list(PREFIX).stream()
+                .map(row -> Json.read(row.value(), CertificateWarnings.class))
+                .flatMap(each -> each.warnings().stream())
+                .distinct()
+                .limit(MOST)
+                .toList();
+    }
+
+    /** The change that writes it. */
+    public RowMutation.Put put(String node) {
+        return new RowMutation.Put(row(node), Json.bytes(this));
+    }
+}

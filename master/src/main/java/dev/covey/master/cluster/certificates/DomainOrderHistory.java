@@ -1,0 +1,48 @@
+package dev.covey.master.cluster.certificates;
+
+import dev.covey.master.platform.operations.OperationHistory;
+import dev.covey.model.DomainSpec;
+import dev.covey.model.NoStatus;
+import dev.covey.model.Resource;
+import dev.covey.pki.identity.RenewalSchedule;
+import dev.covey.pki.x509.PemCodec;
+import dev.covey.runtime.resource.Resources;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/** A domain's certificate and its past orders. */
+public record DomainOrderHistory(Resource<DomainSpec, NoStatus> domain, OperationHistory attempts) {
+
+    /** The parameter of an operation that holds the domain's id. */
+    public static final String DOMAIN = "domain";
+
+    /** Retry delay. It can be short because the self-check stops most failing attempts. */
+    private static final Duration AGAIN = Duration.ofMinutes(5);
+
+    /** Reads the domain's order history from the store. */
+    public static DomainOrderHistory of(Resources resources, Resource<DomainSpec, NoStatus> domain) {
+        return new DomainOrderHistory(
+                domain,
+                OperationHistory.of(
+                        resources,
+                        each -> each.spec().type().equals(DomainSpec.OPERATION)
+                                && domain.id().equals(each.spec().parameters().get(DOMAIN))));
+    }
+
+    /** Returns the domain's current certificate. */
+    public Optional<X509Certificate> certificate() {
+        return domain.spec()
+                .certificate()
+                .map(held -> PemCodec.certificates(held.chain()).getFirst());
+    }
+
+    /** Returns when the next order is due, possibly in the past; empty if none is planned. */
+    public Optional<Instant> next() {
+        return domain.spec()
+                .acme()
+                .flatMap(acme -> attempts.next(
+                        acme.since(), certificate().map(RenewalSchedule::at).orElse(acme.since()), AGAIN));
+    }
+}

@@ -1,0 +1,38 @@
+package dev.covey.master.cluster.certificates;
+
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.model.DomainSpec;
+import dev.covey.model.Kind;
+import dev.covey.model.NoStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+
+/**
+ * Stores the certificate that load balancers serve for a domain.
+ *
+ * @param domain id
+ */
+public record InstallDomainCertificate(String domain, DomainSpec.Certificate certificate) implements Command {
+
+    @Override
+    public Kind kind() {
+        return Kind.DOMAIN;
+    }
+
+    @Override
+    public String verb() {
+        return "take-certificate";
+    }
+
+    @Override
+    public CommandPlan plan(CommandContext context) {
+        Resource<DomainSpec, NoStatus> old = context.resources().require(Type.DOMAIN, domain);
+        return CommandPlan.of(
+                context.newTransaction()
+                        .update(old, old.meta().next(), old.spec().with(certificate)),
+                old.key(),
+                "name " + old.name());
+    }
+}

@@ -1,0 +1,35 @@
+package dev.covey.master.cluster.certificates;
+
+import dev.covey.master.platform.operations.DueOperation;
+import dev.covey.master.platform.operations.RecurringOperation;
+import dev.covey.model.AcmeSettings;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.resource.Resources;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Schedules orders of the masters' public certificate, for when it is due or their DNS names change. */
+public final class PublicCertificateOrders implements RecurringOperation {
+
+    @Override
+    public String name() {
+        return "certificate-orders";
+    }
+
+    @Override
+    public Set<String> inputs() {
+        return Set.of(Key.specPrefix(Kind.CLUSTER), Key.specPrefix(Kind.NODE));
+    }
+
+    @Override
+    public Optional<Run> next(String key, ReconcileContext context) {
+        PublicOrderHistory orders = PublicOrderHistory.of(new Resources(context.untrackedView()));
+        return orders.next().map(due -> new Run(
+                due,
+                new DueOperation(AcmeSettings.OPERATION, String.join(", ", orders.names()), Map.of()),
+                orders.settings().orElseThrow() + " after " + orders.attempts().before()));
+    }
+}

@@ -1,0 +1,41 @@
+package dev.covey.master.cluster.certificates;
+
+import dev.covey.master.platform.auth.KeyChange;
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.model.Kind;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.runtime.resource.TransactionBuilder;
+
+/**
+ * Asks a node to rotate its key. It uses the current key until the new one is certified.
+ *
+ * @param node id
+ */
+public record RequestKeyRotation(String node) implements Command {
+
+    @Override
+    public Kind kind() {
+        return Kind.NODE;
+    }
+
+    @Override
+    public String verb() {
+        return "ask-new-key";
+    }
+
+    @Override
+    public CommandPlan plan(CommandContext context) {
+        Resource<NodeSpec, NodeStatus> its = context.resources().require(Type.NODE, node);
+        TransactionBuilder builder = context.newTransaction();
+        if (KeyChange.of(context.resources().view(), node).isEmpty()) {
+            builder.expect(its.key().specRow(), its.revision());
+            builder.expectAbsent(KeyChange.row(node)).put(new KeyChange("").put(node));
+        }
+        return CommandPlan.of(builder, its.key(), "name " + its.name());
+    }
+}

@@ -1,0 +1,94 @@
+package dev.covey.master.cluster.certificates;
+
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.operations.StartOperation;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.OperationSpec;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.runtime.resource.Resources;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Starts a rotation of node keys and certificates, or of the CA. Only one runs at a time.
+ *
+ * @param id the new operation's id
+ * @param type the operation type
+ * @param node id or name of a single node; empty for all
+ * @param from hex SHA-256 of the current CA, used to detect that it has been replaced
+ */
+public record StartRotation(String id, String type, Optional<String> node, String from) implements Command {
+
+    /** The type of operation that replaces keys and certificates of nodes. */
+    public static final String KEYS = "key-rotation";
+
+    /** The type of operation that replaces the cluster's authority. */
+    public static final String AUTHORITY = "authority-rotation";
+
+    /** The parameter that names the only node. */
+    public static final String NODE = "node";
+
+    /** The parameter that names the authority which is to be replaced. */
+    public static final String FROM = "from";
+
+    @Override
+    public Kind kind() {
+        return Kind.OPERATION;
+    }
+
+    @Override
+    public String verb() {
+        return "start";
+    }
+
+    @Override
+    public CommandPlan plan(CommandContext context) {
+        Resources resources = context.resources();
+        resources.list(Type.OPERATION).stream()
+                .filter(o -> isRotation(o.spec()))
+                .filter(o -> o.status().map(s -> !s.state().ended()).orElse(true))
+                .findFirst()
+                .ifPresent(other -> {
+                    throw CommandPreconditions.conflict(
+                            "rotation_under_way",
+                            "Rotation '%s' is still under way. Wait until it has ended, or cancel it."
+                                    .formatted(other.name()));
+                });
+        Optional<Resource<NodeSpec, NodeStatus>> only = node.map(each -> resources.find(Type.NODE, each));
+        only.ifPresent(StartRotation::mustBeReady);
+        CommandPlan started = new StartOperation(
+                        id,
+                        type,
+                        subject(only),
+                        only.map(each -> Map.of(FROM, from, NODE, each.id())).orElse(Map.of(FROM, from)))
+                .plan(context);
+        started.builder().expectUnchanged(Key.specPrefix(Kind.OPERATION));
+        return started;
+    }
+
+    private String subject(Optional<Resource<NodeSpec, NodeStatus>> only) {
+        return type.equals(AUTHORITY)
+                ? "the cluster's authority"
+                : only.map(Resource::name).orElse("all nodes");
+    }
+
+    private static boolean isRotation(OperationSpec operation) {
+        return operation.type().equals(KEYS) || operation.type().equals(AUTHORITY);
+    }
+
+    private static void mustBeReady(Resource<NodeSpec, NodeStatus> node) {
+        if (node.status().filter(s -> s.state() == NodeStatus.State.READY).isEmpty()) {
+            throw CommandPreconditions.conflict(
+                    "node_not_ready",
+                    "Node '%s' is not Ready: its agent is not reporting. Bring it back first; see 'covey nodes'."
+                            .formatted(node.name()));
+        }
+    }
+}

@@ -1,0 +1,19 @@
+package dev.covey.master.cluster.dispatch;
+
+import java.util.List;
+
+/**
+ * The allowed routes by which users are grouped for assignment to workers.
+ *
+ * @param routes ids, ascending; empty for every inbound
+ */
+record AccessGroupKey(List<String> routes) {
+    AccessGroupKey {
+        routes = routes.stream().sorted().distinct().toList();
+    }
+
+    /** Whether these users may use a node at all. */
+    boolean reaches(NodeAssignments node) {
+        return routes.isEmpty() ? node.serves() : routes.stream().anyMatch(node.routes()::contains);
+    }
+}

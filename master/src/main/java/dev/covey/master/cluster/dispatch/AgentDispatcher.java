@@ -1,0 +1,332 @@
+package dev.covey.master.cluster.dispatch;
+
+import dev.covey.master.cluster.deletion.DeletionRecord;
+import dev.covey.master.guests.migration.state.InstanceMigration;
+import dev.covey.master.platform.command.SecretUnsealer;
+import dev.covey.master.platform.metrics.ClusterMetrics;
+import dev.covey.model.ClusterTombstone;
+import dev.covey.model.Epoch;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.runtime.clustertime.ClusterTime;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.resource.ResourceCache;
+import dev.covey.runtime.store.RowChange;
+import dev.covey.runtime.store.Store;
+import dev.covey.runtime.store.StoreWatch;
+import dev.covey.runtime.store.WatchBatch;
+import dev.covey.runtime.task.StepLoop;
+import dev.covey.wire.RefusalCodes;
+import dev.covey.wire.server.AgentStream;
+import dev.covey.wire.server.AgentStreamAcceptor;
+import dev.covey.wire.v1.FromAgent;
+import dev.covey.wire.v1.FromMaster;
+import dev.covey.wire.v1.NodeRequest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Manages all agent sessions for one leader term. A step machine: {@link #step} is called by one thread at a time; all
+ * else may be called from any thread.
+ */
+public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor {
+    private static final Logger LOG = LoggerFactory.getLogger(AgentDispatcher.class);
+
+    private static final Duration IDLE = Duration.ofSeconds(1);
+
+    private static final List<Kind> FOLLOWED =
+            List.of(Kind.USER, Kind.INBOUND, Kind.INSTANCE, Kind.LOAD_BALANCER, Kind.SEGMENT, Kind.VOLUME, Kind.NODE);
+
+    /**
+     * The dispatcher's dependencies.
+     *
+     * @param cache shared cache of decoded resources
+     * @param group whether a node may still be a Raft member
+     */
+    public record Dependencies(
+            Store store,
+            ResourceCache cache,
+            Predicate<String> group,
+            ClusterTime time,
+            ClusterMetrics metrics,
+            SecretUnsealer unsealer,
+            NodeCertificateIssuer issuer,
+            MasterListSigner signer) {}
+
+    /**
+     * The leader term that the dispatcher serves.
+     *
+     * @param self the node id of this master
+     */
+    public record TermInfo(Epoch epoch, String self) {}
+
+    private final DispatchContext context;
+    private final DispatchMailbox mailbox;
+    private final AssignmentUpdater updates;
+    private final AgentSessionHandler handler;
+    private final UsageReportHandler reportHandler;
+    private final RoleAssignmentSender sender;
+    private final TrustBundleSender trusts;
+    private final ProbeCoordinator probes;
+    private final FirewallAssigner firewall;
+    private final List<StoreWatch> watches = new ArrayList<>();
+    private long now;
+    private long nextCheckAt = Long.MIN_VALUE;
+    private volatile boolean over;
+    private volatile boolean finished;
+
+    /**
+     * Creates a dispatcher; its first step reads the store.
+     *
+     * @param wake called from any thread when there is work for a step
+     * @param awake receives the id of each node whose heartbeats resume
+     */
+    public AgentDispatcher(
+            TermInfo info, Dependencies dependencies, IdGenerator ids, Runnable wake, Consumer<String> awake) {
+        this.mailbox = new DispatchMailbox(wake);
+        AssignmentCatalog catalog = new AssignmentCatalog(dependencies.unsealer());
+        Epoch epoch = info.epoch();
+        Store store = dependencies.store();
+        this.context = new DispatchContext(
+                info,
+                dependencies,
+                ids,
+                () -> now,
+                awake,
+                new AgentSessionRegistry(),
+                catalog,
+                new UsageLedger(epoch, store, ids, mailbox, catalog, this::counted),
+                new ReportBatchWriter(epoch, store, ids, mailbox),
+                new LeadershipBarrier(epoch, store.leadership(), mailbox),
+                new WatchBarrier(),
+                new HeartbeatTracker(dependencies.time()::nanos));
+        this.updates = new AssignmentUpdater(context);
+        this.reportHandler = new UsageReportHandler(context);
+        this.sender = new RoleAssignmentSender(context);
+        this.trusts = new TrustBundleSender(context);
+        this.probes = new ProbeCoordinator(context);
+        this.firewall = new FirewallAssigner(context);
+        this.handler = new AgentSessionHandler(context, mailbox, reportHandler, probes, updates::masters, session -> {
+            sender.send(session);
+            trusts.send(session);
+            context.reports().then("addresses", updates::refreshNodeAddresses);
+            context.reports().then("firewall", firewall::invalidate);
+        });
+    }
+
+    /** Sends a request if the node has a session and {@code claim} then agrees. */
+    public void offer(String node, NodeRequest request, BooleanSupplier claim) {
+        mailbox.post(() -> context.sessions()
+                .of(node)
+                .filter(_ -> claim.getAsBoolean())
+                .ifPresent(session -> session.send(FromMaster.newBuilder().setNodeRequest(request))));
+    }
+
+    /** Returns the heartbeat tracker. */
+    public HeartbeatTracker heartbeats() {
+        return context.heartbeats();
+    }
+
+    @Override
+    public Listener opened(AgentStream stream) {
+        String id = context.ids().id();
+        AgentSession session = new AgentSession(id, stream, context.term().epoch(), context.catalog());
+        mailbox.post(() -> begin(session));
+        return new Listener() {
+            @Override
+            public void onMessage(FromAgent message) {
+                mailbox.post(() -> heardOf(session, message));
+            }
+
+            @Override
+            public void ready() {
+                mailbox.post(() -> session.feed().pump());
+            }
+
+            @Override
+            public void closed() {
+                mailbox.post(() -> forget(session));
+            }
+        };
+    }
+
+    private void begin(AgentSession session) {
+        session.opened = now;
+        session.heard = now;
+        context.sessions().add(session);
+        if (over) {
+            refuse(session);
+        } else {
+            session.line.requestNext();
+        }
+    }
+
+    private void heardOf(AgentSession session, FromAgent message) {
+        if (session.state == AgentSession.State.CLOSED) {
+            return;
+        }
+        try {
+            handler.handle(session, message);
+            reportHandler.applyBackPressure(session);
+        } catch (RuntimeException e) {
+            LOG.error("closing the session of node {}: its message could not be handled", session.node(), e);
+            session.end();
+        }
+    }
+
+    private void forget(AgentSession session) {
+        boolean spoke = context.sessions().of(session.node()).equals(Optional.of(session));
+        context.sessions().remove(session);
+        if (spoke) {
+            context.dependencies().metrics().remove(session.node());
+        }
+        context.barrier().forget(session.key(""));
+        context.watchBarrier().forget(session.key("feed"));
+    }
+
+    private void counted(String node) {
+        context.sessions().of(node).ifPresent(reportHandler::acknowledge);
+    }
+
+    @Override
+    public Duration step(long nanos) {
+        now = nanos;
+        if (!context.barrier().isOverdue(nanos)) {
+            context.heartbeats().listening();
+        }
+        if (!over) {
+            load();
+        }
+        mailbox.drain();
+        if (over) {
+            end();
+            return IDLE;
+        }
+        if (mailbox.overflowed()) {
+            startOver();
+        }
+        closeIdleSessions();
+        probes.tick(nanos);
+        firewall.refresh();
+        context.reports().flush(nanos);
+        context.ledger().flush(nanos);
+        context.barrier().begin(nanos);
+        context.sessions().pump();
+        return mailbox.isEmpty() && context.watchBarrier().isLoaded() ? pause(nanos) : Duration.ZERO;
+    }
+
+    private Duration pause(long nanos) {
+        return Stream.of(
+                        context.reports().due(nanos),
+                        context.ledger().due(nanos),
+                        context.barrier().due(nanos))
+                .flatMap(Optional::stream)
+                .reduce(IDLE, (a, b) -> a.compareTo(b) < 0 ? a : b);
+    }
+
+    private void load() {
+        if (watches.isEmpty()) {
+            follow();
+        }
+        if (!context.watchBarrier().isLoaded() && updates.loadMore()) {
+            context.watchBarrier().loaded();
+            context.sessions().open().forEach(reportHandler::takeHeld);
+        }
+    }
+
+    private void follow() {
+        long seen = context.dependencies().store().view().revision();
+        List<String> prefixes = new ArrayList<>();
+        FOLLOWED.forEach(kind -> prefixes.addAll(List.of(Key.specPrefix(kind), Key.statusPrefix(kind))));
+        prefixes.add(InstanceMigration.PREFIX);
+        prefixes.addAll(FirewallAssigner.WATCHED);
+        for (String prefix : prefixes) {
+            int place = watches.size();
+            watches.add(context.dependencies()
+                    .store()
+                    .watch(seen, prefix, batch -> mailbox.postChange(() -> watched(place, batch))));
+        }
+        context.watchBarrier().begin(watches, seen);
+        updates.load();
+        firewall.invalidate();
+        firewall.refresh();
+    }
+
+    private void watched(int place, WatchBatch batch) {
+        switch (batch) {
+            case WatchBatch.Changes changes -> {
+                List<String> rows = changes.rows().stream().map(RowChange::key).toList();
+                updates.changed(rows);
+                firewall.changed(rows);
+                context.watchBarrier().delivered(place, changes.revision());
+            }
+            case WatchBatch.Bookmark(long revision) -> context.watchBarrier().delivered(place, revision);
+            case WatchBatch.CutOff _, WatchBatch.Compacted _ -> startOver();
+        }
+    }
+
+    /** Recovers from missed changes by reloading the store and making agents reconnect. */
+    private void startOver() {
+        context.sessions().all().forEach(AgentSession::end);
+        endWatches();
+        context.catalog().clear();
+        follow();
+    }
+
+    private void closeIdleSessions() {
+        if (now >= nextCheckAt) {
+            nextCheckAt = now + IDLE.toNanos();
+            handler.closeIdleSessions();
+            sender.sendChanges();
+            trusts.sendChanges();
+            DeletionRecord.committed(context.dependencies().store().view()).ifPresent(this::dismissWorkers);
+        }
+    }
+
+    /** Masters and witnesses stay to keep the quorum; they find the tombstone in their own replica. */
+    private void dismissWorkers(ClusterTombstone tombstone) {
+        for (AgentSession session : List.copyOf(context.sessions().open())) {
+            if (context.member(session.node())
+                    .filter(node -> node.spec().mayVote())
+                    .isEmpty()) {
+                session.refuse(RefusalCodes.CLUSTER_DELETED, tombstone.notice(), true, null);
+            }
+        }
+    }
+
+    /** Stops the dispatcher. The next step tells agents to find another master. */
+    public void stop() {
+        over = true;
+        mailbox.post(() -> {});
+    }
+
+    private void end() {
+        endWatches();
+        context.sessions().all().forEach(this::refuse);
+        finished = true;
+    }
+
+    /** Returns whether the dispatcher has stopped and closed all sessions. */
+    public boolean isFinished() {
+        return finished;
+    }
+
+    private void refuse(AgentSession session) {
+        if (session.state != AgentSession.State.CLOSED) {
+            session.refuse("not_active", "This master is no longer the active one.", false, updates.masters());
+        }
+    }
+
+    private void endWatches() {
+        watches.forEach(StoreWatch::close);
+        watches.clear();
+    }
+}

@@ -1,0 +1,82 @@
+package dev.covey.master.cluster.dispatch;
+
+import dev.covey.master.cluster.membership.ObservedNode;
+import dev.covey.model.EventSpec;
+import dev.covey.model.HostLiterals;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.Resource;
+import dev.covey.wire.RefusalCodes;
+import dev.covey.wire.v1.Register;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Arbitrates between two agent processes that claim to be the same node. The second is a restart if the first goes
+ * silent, and a cloned disk if it does not. The machine with the node's address wins; otherwise the first one does. Not
+ * thread-safe.
+ */
+final class DuplicateDetector {
+
+    /** An agent ends its session by itself after a shorter silence than this. */
+    private static final long SILENCE_NANOS = Duration.ofSeconds(3).toNanos();
+
+    private static final int MAX_ADDRESSES = 64;
+
+    private final DispatchContext context;
+    private final EventLimiter events;
+
+    DuplicateDetector(DispatchContext context) {
+        this.context = context;
+        this.events = new EventLimiter(context, 1);
+    }
+
+    /** Returns whether a new session may open; otherwise it refuses the session. */
+    boolean admit(AgentSession session, Register register, Resource<NodeSpec, NodeStatus> node) {
+        List<String> addresses =
+                register.getAddressesList().stream().limit(MAX_ADDRESSES).toList();
+        session.bootId = register.getBootId();
+        session.hasNodeAddress =
+                node.spec().links().stream().anyMatch(link -> addresses.contains(canonical(link.interfaceAddress())));
+        AgentSession first =
+                context.sessions().of(node.id()).filter(AgentSession::isOpen).orElse(null);
+        if (first == null || first.bootId.equals(session.bootId) || yields(first, session)) {
+            return true;
+        }
+        long since = first.contestedSince(session.bootId, context.now().getAsLong());
+        if (first.heard - since > SILENCE_NANOS) {
+            refuseCopy(
+                    session,
+                    node,
+                    ObservedNode.cut(addresses.isEmpty() ? session.caller().address() : String.join(", ", addresses)));
+        } else {
+            session.refuse("session_exists", "Another process of this node still has a session.", false, null);
+        }
+        return false;
+    }
+
+    private boolean yields(AgentSession first, AgentSession second) {
+        return first.hasNodeAddress == second.hasNodeAddress
+                ? context.now().getAsLong() - first.heard > SILENCE_NANOS
+                : second.hasNodeAddress;
+    }
+
+    private static String canonical(String host) {
+        return HostLiterals.isAddress(host) ? InetAddress.ofLiteral(host).getHostAddress() : host;
+    }
+
+    private void refuseCopy(AgentSession copy, Resource<NodeSpec, NodeStatus> node, String address) {
+        String message =
+                "Node '%s' already runs on another machine; this one has a copy of its disk.".formatted(node.name());
+        copy.refuse(RefusalCodes.DUPLICATE_NODE, message, false, null);
+        String text =
+                "A copy of the disk of node '%s' runs on %s and is refused. Run 'covey doctor' there to learn how to make it a separate node."
+                        .formatted(node.name(), address);
+        events.write(new EventSpec(
+                EventSpec.Severity.WARNING,
+                RefusalCodes.DUPLICATE_NODE,
+                node.key().toString(),
+                text));
+    }
+}

@@ -1,0 +1,56 @@
+package dev.covey.master.cluster.files;
+
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.model.Kind;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.model.files.ConfigProtocol;
+import dev.covey.model.json.Json;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.StoreView;
+import java.util.List;
+
+/** Stores the results of a node's hooks, and drops those of removed nodes. */
+record RecordHookResults(Resource<NodeSpec, NodeStatus> node, ConfigProtocol.Report report) implements Command {
+    private static final int MAX_DROPPED = 100;
+
+    @Override
+    public Kind kind() {
+        return Kind.NODE;
+    }
+
+    @Override
+    public String verb() {
+        return "config-results";
+    }
+
+    @Override
+    public boolean isAudited() {
+        return false;
+    }
+
+    @Override
+    public CommandPlan plan(CommandContext context) {
+        StoreView view = context.resources().view();
+        ConfigTree tree = new ConfigTree(view);
+        List<ConfigProtocol.HookResult> results = tree.policy().hooks(node).stream()
+                .flatMap(hook -> report.results().stream()
+                        .filter(result -> result.path().equals(hook.path()))
+                        .limit(1))
+                .toList();
+        TransactionBuilder builder = context.newTransaction();
+        if (!results.equals(tree.results(node.id()))) {
+            context.resources().require(Type.NODE, node.id());
+            builder.put(ConfigTree.RESULTS + node.id(), Json.bytes(new ConfigProtocol.Report(results)));
+            view.list(ConfigTree.RESULTS).stream()
+                    .filter(row -> context.resources().get(Type.NODE, row.id()).isEmpty())
+                    .limit(MAX_DROPPED)
+                    .forEach(row -> builder.delete(row.key()));
+        }
+        return CommandPlan.of(builder, node.key(), "");
+    }
+}

@@ -1,0 +1,58 @@
+package dev.covey.master.cluster.files;
+
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.Kind;
+import dev.covey.model.Type;
+import dev.covey.model.json.Json;
+import dev.covey.runtime.resource.Resources;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Replaces the rule for a path, or deletes it if the request is empty. */
+record SetConfigRule(String path, Optional<ConfigRuleRequest> request) implements Command {
+    @Override
+    public Kind kind() {
+        return Kind.CLUSTER;
+    }
+
+    @Override
+    public String verb() {
+        return request.isPresent() ? "config-rule-set" : "config-rule-delete";
+    }
+
+    @Override
+    public Optional<String> serializationKey() {
+        return Optional.of(ConfigTree.HEAD);
+    }
+
+    @Override
+    public CommandPlan plan(CommandContext context) {
+        Resources resources = context.resources();
+        ConfigTree tree = new ConfigTree(resources.view());
+        ConfigTransaction transaction = new ConfigTransaction(tree);
+        List<ConfigRule> rules = new ArrayList<>(tree.policy().rules());
+        if (!rules.removeIf(rule -> rule.path().equals(path)) && request.isEmpty()) {
+            throw ConfigTree.missing("rule for '" + path + "'");
+        }
+        request.ifPresent(
+                wanted -> rules.add(wanted.toRule(transaction.version()).mapNodes(name -> selector(resources, name))));
+        FieldChecks.maxCount("rules", rules.size(), ConfigPolicy.MAX_RULES);
+        rules.sort(Comparator.comparing(ConfigRule::path));
+        return CommandPlan.of(
+                transaction.finish().put(ConfigTree.RULES, Json.bytes(new ConfigPolicy(rules))),
+                resources.needOwnCluster().key(),
+                "/" + path);
+    }
+
+    /** Returns a node's id. A text with an equals sign selects a label, unless a node has that name. */
+    private static String selector(Resources resources, String text) {
+        boolean label =
+                text.matches(".+=.*") && resources.named(Type.NODE, text).isEmpty();
+        return label ? text : resources.find(Type.NODE, text).id();
+    }
+}

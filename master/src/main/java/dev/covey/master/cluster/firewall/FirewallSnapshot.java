@@ -1,0 +1,107 @@
+package dev.covey.master.cluster.firewall;
+
+import dev.covey.master.cluster.firewall.rules.FirewallCompiler;
+import dev.covey.master.cluster.firewall.rules.FirewallConfig;
+import dev.covey.master.cluster.firewall.rules.FirewallInventory;
+import dev.covey.model.JoinStringSpec;
+import dev.covey.model.JoinStringStatus;
+import dev.covey.model.Kind;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.ProblemException;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.wire.v1.FirewallItem;
+import dev.covey.wire.v1.FirewallRuleset;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** The firewall and the cluster at one revision and cluster time. Immutable. */
+public record FirewallSnapshot(StoredFirewall stored, FirewallInventory inventory, Instant now) {
+    /** Reads the snapshot from the store. */
+    public static FirewallSnapshot read(Resources resources, Instant now) {
+        return new FirewallSnapshot(StoredFirewall.read(resources.view()), new FirewallInventory(resources), now);
+    }
+
+    /** Returns each node's assignment, by node id. */
+    public Map<String, FirewallItem> assignments() {
+        Map<String, FirewallCompiler> compilers = new HashMap<>();
+        Map<String, FirewallItem> items = new TreeMap<>();
+        for (String node : resources().view().ids(Kind.NODE)) {
+            items.put(
+                    node,
+                    assignment(version -> compilers
+                            .computeIfAbsent(version.id(), _ -> compiler(version, openJoins()))
+                            .compile(node)));
+        }
+        return items;
+    }
+
+    private FirewallItem assignment(Function<StoredFirewall.Version, FirewallRuleset> rules) {
+        try {
+            FirewallItem.Builder item = FirewallItem.newBuilder().setConfirmed(rules.apply(stored.confirmed()));
+            StoredFirewall.Pending change = stored.pendingAt(now).orElse(null);
+            if (change != null) {
+                item.getTrialBuilder()
+                        .setId(change.version().id())
+                        .setExpiresAtMillis(change.expiresAt().toEpochMilli())
+                        .setRuleset(rules.apply(change.version()));
+            }
+            return item.build();
+        } catch (ProblemException e) {
+            return FirewallItem.newBuilder().setError(e.problem().message()).build();
+        }
+    }
+
+    /** Returns when the next join string expires, which changes the assignments. */
+    public Instant validUntil() {
+        return openJoins().stream()
+                .map(JoinStringSpec::expiresAt)
+                .min(Comparator.naturalOrder())
+                .orElse(Instant.MAX);
+    }
+
+    Resources resources() {
+        return inventory.resources();
+    }
+
+    /** Returns the compiler of the rules that nodes enforce now. */
+    FirewallCompiler inForce() {
+        return compiler(stored.inForce(now), openJoins());
+    }
+
+    /** Leaves out the temporary rules for joining, which would hide a later lockout. */
+    FirewallCompiler permanent(StoredFirewall.Version version) {
+        return compiler(version, List.of());
+    }
+
+    private FirewallCompiler compiler(StoredFirewall.Version version, List<JoinStringSpec> joins) {
+        return new FirewallCompiler(FirewallConfig.parse(version.text()), version.boundIds(), inventory, joins);
+    }
+
+    private List<JoinStringSpec> openJoins() {
+        return resources().list(Type.JOIN_STRING).stream()
+                .filter(join -> join.status().orElse(JoinStringStatus.NONE).usedBy().stream()
+                                .filter(node -> !isJoining(node))
+                                .count()
+                        < join.spec().uses())
+                .map(Resource::spec)
+                .filter(join -> join.expiresAt().isAfter(now))
+                .toList();
+    }
+
+    /** A node has not reported its addresses until it has finished joining. */
+    private boolean isJoining(String id) {
+        return resources()
+                .get(Type.NODE, id)
+                .filter(node -> node.status()
+                        .map(status -> status.state() == NodeStatus.State.JOINING)
+                        .orElse(true))
+                .isPresent();
+    }
+}

@@ -1,0 +1,324 @@
+package dev.covey.master.cluster.firewall.rules;
+
+import dev.covey.master.cluster.firewall.rules.FirewallConfig.Section;
+import dev.covey.model.ElasticClusterSpec;
+import dev.covey.model.InstanceStatus;
+import dev.covey.model.JoinStringSpec;
+import dev.covey.model.LoadBalancerSpec;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.OwnClusterSpec;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.PublishedPort;
+import dev.covey.model.Resource;
+import dev.covey.model.ResourceSpec;
+import dev.covey.model.Type;
+import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.pki.Sha256Digests;
+import dev.covey.wire.v1.FirewallAction;
+import dev.covey.wire.v1.FirewallAddressSet;
+import dev.covey.wire.v1.FirewallChain;
+import dev.covey.wire.v1.FirewallRule;
+import dev.covey.wire.v1.FirewallRuleset;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Compiles a configuration and the cluster's inventory to each node's rules. Not thread-safe. */
+public final class FirewallCompiler {
+    /** The built-in set of all nodes' addresses. */
+    static final String NODES = "+nodes";
+
+    private static final String BLACKLIST = "+blacklist";
+
+    /** Two rulesets and the node's other assignments must fit into one message. */
+    private static final int MAX_BYTES = 768 * 1024;
+
+    private final FirewallConfig config;
+    private final FirewallInventory inventory;
+    private final List<JoinStringSpec> openJoins;
+    private final AutomaticRules automatic;
+    private final Map<String, Resource<?, ?>> referenced = new TreeMap<>();
+    private final Map<String, Section> sectionsById = new HashMap<>();
+    private final Map<String, FirewallAddressSet> sets = new HashMap<>();
+
+    /**
+     * Creates a compiler.
+     *
+     * @param boundIds the id that each reference had when it was applied, so that rules follow a rename; if that id is
+     *     gone, the name counts again
+     * @param openJoins the join strings whose holders must reach the masters
+     */
+    public FirewallCompiler(
+            FirewallConfig config,
+            Map<String, String> boundIds,
+            FirewallInventory inventory,
+            List<JoinStringSpec> openJoins) {
+        this.config = config;
+        this.inventory = inventory;
+        this.openJoins = openJoins;
+        this.automatic = new AutomaticRules(inventory);
+        for (String reference : config.references()) {
+            Optional.ofNullable(boundIds.get(reference))
+                    .flatMap(id -> inventory.find(reference, id))
+                    .or(() -> inventory.find(reference))
+                    .ifPresent(resource -> referenced.put(reference, resource));
+        }
+        referenced.forEach(
+                (reference, resource) -> Optional.ofNullable(config.sections().get(reference))
+                        .ifPresent(section -> sectionsById.merge(resource.id(), section, Section::over)));
+    }
+
+    /** Returns the rules of the node with an id; throws {@link ProblemException} for too many. */
+    public FirewallRuleset compile(String nodeId) {
+        if (!config.isEnabled()) {
+            return FirewallRuleset.getDefaultInstance();
+        }
+        var node = inventory.resources().require(Type.NODE, nodeId);
+        List<FirewallRule> rules = new ArrayList<>();
+        inventory.instancesOn(nodeId).forEach(instance -> rules.addAll(instanceRules(instance)));
+        if (rules.stream().anyMatch(rule -> !rule.getInstanceAddress().isEmpty())) {
+            rules.add(AutomaticRules.NO_PRIVATE_IPV6);
+        }
+        rules.addAll(nodeSection(nodeId).isEnabled() ? nodeRules(node) : balancerRules(nodeId));
+        rules.sort(Comparator.comparing(FirewallRule::getChain));
+
+        FirewallRuleset ruleset = FirewallRuleset.newBuilder()
+                .setLogsPerHour(config.logsPerHour())
+                .setLogBurst(config.logBurst())
+                .addAllRules(rules.stream().map(FirewallCompiler::withId).toList())
+                .addAllSets(addressSets(rules, node.name()))
+                .build();
+        checkSize(ruleset.getSerializedSize(), node.name());
+        return ruleset;
+    }
+
+    private List<FirewallAddressSet> addressSets(List<FirewallRule> rules, String node) {
+        List<FirewallAddressSet> used = new ArrayList<>();
+        int bytes = 0;
+        for (String name : rules.stream()
+                .flatMap(rule -> Stream.of(rule.getSource(), rule.getDestination()))
+                .filter(each -> !each.isEmpty())
+                .distinct()
+                .toList()) {
+            used.add(sets.computeIfAbsent(name, this::addressSet));
+            bytes += used.getLast().getSerializedSize();
+            checkSize(bytes, node);
+        }
+        return used;
+    }
+
+    private static void checkSize(int bytes, String node) {
+        if (bytes > MAX_BYTES) {
+            throw new ProblemException(new Problem.Conflict(
+                    "firewall_too_large",
+                    "The compiled rules of node '%s' exceed 768 KiB. Use fewer rules or addresses.".formatted(node)));
+        }
+    }
+
+    private Section nodeSection(String node) {
+        return section(node).map(own -> own.over(config.shared())).orElse(config.shared());
+    }
+
+    private Optional<Section> section(String id) {
+        return Optional.ofNullable(sectionsById.get(id));
+    }
+
+    private List<FirewallRule> nodeRules(Resource<NodeSpec, NodeStatus> node) {
+        Section section = nodeSection(node.id());
+        List<FirewallRule> rules = new ArrayList<>(automatic.mandatory(node.id()));
+        // Docker serves some published ports through a proxy on the node instead of NAT.
+        List<Integer> published = inventory.instancesOn(node.id()).stream()
+                .flatMap(instance -> instance.spec().ports().stream())
+                .map(PublishedPort::outside)
+                .toList();
+        if (!published.isEmpty()) {
+            rules.add(AutomaticRules.tcp("Published ports, already filtered", published)
+                    .build());
+        }
+        rules.addAll(blacklist());
+        rules.addAll(section.rules());
+        rules.addAll(balancerRules(node.id()));
+        FirewallRule policy = section.policy(FirewallChain.NODE_IN);
+        rules.addAll(automatic.services(node, openJoins, policy.getAction() != FirewallAction.ACCEPT));
+        rules.add(policy);
+        rules.add(section.policy(FirewallChain.NODE_OUT));
+        return rules;
+    }
+
+    private List<FirewallRule> balancerRules(String node) {
+        List<FirewallRule> rules = new ArrayList<>();
+        for (LoadBalancerSpec balancer : automatic.balancersOn(node)) {
+            List<FirewallRule> incoming =
+                    incoming(section(balancer.cluster()).filter(Section::isEnabled), "Load balancers");
+            for (int port : new TreeSet<>(balancer.ports())) {
+                rules.addAll(forPort(incoming, new PublishedPort(port, port), FirewallChain.NODE_IN));
+            }
+        }
+        return rules;
+    }
+
+    private List<FirewallRule> instanceRules(Resource<WorkerInstanceSpec, InstanceStatus> instance) {
+        WorkerInstanceSpec spec = instance.spec();
+        Optional<Section> section = Stream.of(instance.id(), FirewallInventory.ownerOf(instance))
+                .flatMap(id -> section(id).stream())
+                .reduce(Section::over)
+                .filter(Section::isEnabled);
+        List<FirewallRule> incoming = new ArrayList<>(blacklist());
+        incoming.addAll(incoming(section, "Published ports of instances without rules"));
+
+        List<FirewallRule> rules = new ArrayList<>();
+        for (PublishedPort port : spec.ports()) {
+            if (spec.owner().filter(owner -> !owner.isBastion()).isPresent()) {
+                rules.add(AutomaticRules.tcp("Load balancers to their members", List.of(port.outside()))
+                        .setChain(FirewallChain.PUBLISHED)
+                        .setSource(NODES)
+                        .build());
+            }
+            rules.addAll(forPort(incoming, port, FirewallChain.PUBLISHED));
+        }
+        String address = spec.setting().address();
+        if (section.isPresent() && !address.isEmpty()) {
+            for (FirewallRule rule : incoming) {
+                rules.add(forAddress(rule, address, FirewallChain.INSTANCE_IN));
+            }
+            for (FirewallRule rule : section.get().rulesAndPolicy(FirewallChain.NODE_OUT)) {
+                rules.add(forAddress(rule, address, FirewallChain.INSTANCE_OUT));
+            }
+        }
+        return rules;
+    }
+
+    private static FirewallRule forAddress(FirewallRule rule, String address, FirewallChain chain) {
+        return rule.toBuilder().setChain(chain).setInstanceAddress(address).build();
+    }
+
+    private static List<FirewallRule> incoming(Optional<Section> section, String otherwise) {
+        return section.map(own -> own.rulesAndPolicy(FirewallChain.NODE_IN))
+                .orElseGet(() -> List.of(AutomaticRules.accept(otherwise).build()));
+    }
+
+    /** Returns the rules that cover the inner port, narrowed to the outer one. */
+    private static List<FirewallRule> forPort(List<FirewallRule> rules, PublishedPort port, FirewallChain chain) {
+        return rules.stream()
+                .filter(rule -> FirewallEvaluator.covers(rule, IpProtocols.TCP, port.inside()))
+                .map(rule -> rule.toBuilder()
+                        .setChain(chain)
+                        .setProtocol(IpProtocols.TCP)
+                        .clearPorts()
+                        .addPorts(PortRanges.range(port.outside(), port.outside()))
+                        .build())
+                .toList();
+    }
+
+    private List<FirewallRule> blacklist() {
+        return config.addresses().containsKey(BLACKLIST)
+                ? List.of(AutomaticRules.accept("Addresses in " + BLACKLIST)
+                        .setAction(FirewallAction.DROP)
+                        .setSource(BLACKLIST)
+                        .setLog(config.shared().policy(FirewallChain.NODE_IN).getLog())
+                        .build())
+                : List.of();
+    }
+
+    /** The id ignores the line number, so that counters survive edits elsewhere. */
+    private static FirewallRule withId(FirewallRule rule) {
+        String identity = String.join("\n", rule.getChain().name(), rule.getSection(), rule.getText());
+        return rule.toBuilder()
+                .setId(Sha256Digests.hex(identity).substring(0, 12))
+                .build();
+    }
+
+    private FirewallAddressSet addressSet(String selectors) {
+        Set<String> networks = new TreeSet<>();
+        for (String word : selectors.split(",")) {
+            if (word.equals(NODES)) {
+                networks.addAll(inventory.allNodeAddresses());
+            }
+            config.addresses()
+                    .getOrDefault(word, word.startsWith("+") ? List.of() : List.of(word))
+                    .forEach(member -> networks.addAll(networks(member)));
+        }
+        return FirewallAddressSet.newBuilder()
+                .setName(selectors)
+                .addAllNetworks(networks)
+                .build();
+    }
+
+    private List<String> networks(String member) {
+        return FirewallInventory.isReference(member)
+                ? Optional.ofNullable(referenced.get(member))
+                        .map(resource -> inventory.addressesOf(resource.id()))
+                        .orElse(List.of())
+                : List.of(member);
+    }
+
+    /** Describes the parts of the configuration that cannot take effect. */
+    public List<String> ineffective() {
+        return config.references().stream()
+                .flatMap(reference -> whyIneffective(reference).map(why -> "'" + reference + "' " + why).stream())
+                .toList();
+    }
+
+    private Optional<String> whyIneffective(String reference) {
+        Resource<?, ?> resource = referenced.get(reference);
+        Optional<Section> section = Optional.ofNullable(config.sections().get(reference));
+        if (resource == null) {
+            return Optional.of("does not exist.");
+        }
+        ResourceSpec spec = resource.spec() instanceof ElasticClusterSpec elastic
+                ? elastic.definition().member()
+                : resource.spec();
+        if (spec instanceof WorkerInstanceSpec container) {
+            boolean needsAddress =
+                    section.filter(Section::restrictsOutput).isPresent() || config.usesAsAddress(reference);
+            return needsAddress && container.setting().network().isEmpty()
+                    ? Optional.of("needs a private network to have OUT rules or to be used as an" + " address.")
+                    : Optional.empty();
+        }
+        return spec instanceof NodeSpec || (spec instanceof OwnClusterSpec && section.isEmpty())
+                ? Optional.empty()
+                : Optional.of("is not a workload on this cluster's workers.");
+    }
+
+    /** Describes consequences that the administrator may not expect. */
+    public List<String> warnings() {
+        List<String> warnings = new ArrayList<>();
+        referenced.forEach((reference, resource) -> {
+            if (inventory
+                    .find(reference)
+                    .filter(named -> named.id().equals(resource.id()))
+                    .isEmpty()) {
+                warnings.add("'%s' was renamed to '%s'. Its rules still apply.".formatted(reference, resource.name()));
+            }
+        });
+        for (var node : inventory.resources().list(Type.NODE)) {
+            if (config.isEnabled()
+                    && nodeSection(node.id()).restrictsOutput()
+                    && !automatic.inboundPorts(node.id()).isEmpty()) {
+                warnings.add("The OUT rules of node '%s' also restrict its VPN users.".formatted(node.name()));
+            }
+        }
+        if (config.isEnabled()) {
+            inventory.resources().list(Type.WORKER_INSTANCE).stream()
+                    .filter(instance -> instance.spec()
+                            .options()
+                            .machine()
+                            .filter(machine -> !machine.bridges().isEmpty())
+                            .isPresent())
+                    .map(instance ->
+                            "No rule applies to the bridged cards of instance '%s'. Filter them inside the guest."
+                                    .formatted(instance.name()))
+                    .forEach(warnings::add);
+        }
+        return warnings;
+    }
+}

@@ -1,0 +1,110 @@
+package dev.covey.master.cluster.fleet;
+
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.operations.StartOperation;
+import dev.covey.model.ClusterSpec;
+import dev.covey.model.ClusterStatus;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.LinkedClusterSpec;
+import dev.covey.model.OwnClusterSpec;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.RemoteCluster;
+import dev.covey.model.Resource;
+import dev.covey.model.ResourceMeta;
+import dev.covey.model.Type;
+import dev.covey.runtime.resource.TransactionBuilder;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Links an existing cluster and starts the operation that checks it. An archived cluster is linked again.
+ *
+ * @param operation the id that the operation will have
+ * @param cluster the id that the other cluster says it has
+ * @param name what it is called here
+ */
+public record LinkCluster(String operation, String cluster, String name, RemoteClusterAccess access, StoreSealer seals)
+        implements Command {
+
+    /** The type of the operation. */
+    public static final String TYPE = "cluster-link";
+
+    /** The operation's parameter with the cluster's id. */
+    public static final String CLUSTER = "cluster";
+
+    private static final int MOST = 100;
+
+    public LinkCluster {
+        FieldChecks.id("cluster", cluster);
+    }
+
+    @Override
+    public Kind kind() {
+        return Kind.OPERATION;
+    }
+
+    @Override
+    public String verb() {
+        return "start";
+    }
+
+    @Override
+    public String action() {
+        return "cluster.link";
+    }
+
+    @Override
+    public CommandPlan plan(CommandContext context) {
+        List<Resource<ClusterSpec, ClusterStatus>> all = context.resources().list(Type.CLUSTER);
+        if (all.size() > MOST) {
+            throw new ProblemException(new Problem.LimitReached(
+                    "too_many_clusters", "The limit of " + MOST + " linked clusters is reached. Forget some first."));
+        }
+        Optional<Resource<ClusterSpec, ClusterStatus>> old =
+                all.stream().filter(each -> each.id().equals(cluster)).findFirst();
+        old.ifPresent(LinkCluster::checkArchived);
+        TransactionBuilder builder = new StartOperation(operation, TYPE, name, Map.of(CLUSTER, cluster))
+                .plan(context)
+                .builder();
+        String row = new Key(Kind.CLUSTER, cluster).specRow();
+        RemoteCluster remote = new RemoteCluster(
+                access.addresses(),
+                access.caDigest(),
+                Optional.of(seals.seal(row, access.token())),
+                Optional.empty(),
+                access.discovered());
+        ClusterSpec spec = new LinkedClusterSpec(remote);
+        old.ifPresentOrElse(
+                was -> builder.update(was, was.meta().named(name).next(), spec),
+                () -> builder.create(ResourceMeta.first(cluster, name, context.now()), spec));
+        return CommandPlan.of(
+                builder, new Key(Kind.OPERATION, operation), "name %s, at %s".formatted(name, access.addresses()));
+    }
+
+    private static void checkArchived(Resource<ClusterSpec, ClusterStatus> old) {
+        if (old.spec() instanceof OwnClusterSpec) {
+            throw CommandPreconditions.conflict(
+                    "own_cluster", "That address belongs to this cluster. Give the address of another one.");
+        }
+        if (old.spec().remote().filter(RemoteCluster::archived).isEmpty()) {
+            throw CommandPreconditions.conflict(
+                    "already_linked",
+                    "That cluster is already linked as '%s'. To change its token, unlink it here first; it keeps running."
+                            .formatted(old.name()));
+        }
+    }
+
+    /** Omits the token. */
+    @Override
+    public String toString() {
+        return "LinkCluster[" + name + "]";
+    }
+}

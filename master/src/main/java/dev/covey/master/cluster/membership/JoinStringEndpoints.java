@@ -1,0 +1,139 @@
+package dev.covey.master.cluster.membership;
+
+import static dev.covey.master.platform.api.ApiEndpoint.SELF;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.platform.api.AccessLevel;
+import dev.covey.master.platform.api.ApiCall;
+import dev.covey.master.platform.api.ApiEndpoint;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.ListHandler;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.command.CommandResult;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.IntRange;
+import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.model.JoinStringSpec.Admission;
+import dev.covey.model.Kind;
+import dev.covey.model.Type;
+import dev.covey.runtime.resource.Resources;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** REST endpoints for join strings and for approving machines that wait to join. */
+public final class JoinStringEndpoints {
+
+    private static final String TAG = "join-strings";
+    private static final String ALL = SELF + "/join-strings";
+    private static final long HOUR = 3600;
+
+    private final CommandExecutor executor;
+    private final ListHandler lists;
+    private final JoinCommandFormatter formatter;
+
+    /** Creates the endpoints. */
+    public JoinStringEndpoints(CommandExecutor executor, ListHandler lists, JoinCommandFormatter formatter) {
+        this.executor = executor;
+        this.lists = lists;
+        this.formatter = formatter;
+    }
+
+    /** Returns the endpoints. */
+    public List<ApiEndpoint> endpoints() {
+        return List.of(
+                ApiEndpoint.reads(
+                        ALL,
+                        AccessLevel.VIEWER,
+                        EndpointDoc.pages(TAG, "Lists join strings, without secrets.", JoinStringView.class),
+                        call -> lists.of(call, Kind.JOIN_STRING)),
+                ApiEndpoint.writes(
+                        RequestMethod.POST,
+                        ALL,
+                        AccessLevel.ADMIN,
+                        EndpointDoc.creates(
+                                TAG,
+                                "Creates a join string. It is shown only once.",
+                                CreateJoinStringRequest.class,
+                                JoinStringWithSecretView.class),
+                        this::create),
+                ApiEndpoint.writes(
+                        RequestMethod.DELETE,
+                        ALL + "/{joinString}",
+                        AccessLevel.ADMIN,
+                        EndpointDoc.noContent(TAG, "Revokes a join string."),
+                        call -> executor.finish(call, new DeleteJoinString(call.variable("joinString")))),
+                decides(":approve", "Approves a pending join request.", true),
+                decides(":reject", "Rejects a pending join request.", false));
+    }
+
+    private ApiEndpoint decides(String verb, String summary, boolean approved) {
+        return ApiEndpoint.writes(
+                RequestMethod.POST,
+                ALL + "/{joinString}" + verb,
+                AccessLevel.ADMIN,
+                EndpointDoc.takes(TAG, summary, DecideJoinRequest.class, JoinStringView.class),
+                call -> {
+                    var body = call.body(DecideJoinRequest.class);
+                    String request = body.request();
+                    return executor.change(call, new DecideJoin(call.variable("joinString"), request, approved));
+                });
+    }
+
+    private ApiResponse create(ApiCall call) {
+        var body = call.body(CreateJoinStringRequest.class);
+        CreateJoinString create = new CreateJoinString(
+                NodeInputParser.roles(body.role()),
+                Duration.ofSeconds(body.ttlSeconds().map(Integer::longValue).orElse(HOUR)),
+                body.uses().orElse(1),
+                body.cidr().orElse(""),
+                body.approval().orElse(false) ? Admission.APPROVED : Admission.AT_ONCE);
+        CommandResult result = executor.execute(call, create);
+        if (result.secret().isEmpty()) {
+            throw CommandPreconditions.conflict(
+                    "already_done",
+                    "This request id already created a join string, and its secret is shown only once."
+                            + " Create another one.");
+        }
+        Resources resources = executor.reader().local();
+        var string = resources.require(Type.JOIN_STRING, result.key().id());
+        String text = formatter.text(
+                resources, string.id(), string.spec(), result.secret().get());
+        var view = new JoinStringWithSecretView(
+                JoinStringView.of(string, string.spec()), text, formatter.command(resources, text));
+        return CommandExecutor.withWriteHeaders(ApiResponse.json(201, view), call, result);
+    }
+
+    /**
+     * The request to create a join string.
+     *
+     * @param role worker (the default), master, master,worker, witness or observer.
+     * @param ttlSeconds How long it is valid. Default: an hour.
+     * @param uses How many machines may join with it. Default: 1.
+     * @param cidr The range that they must come from. Default: any.
+     * @param approval Whether an administrator must approve each machine.
+     */
+    record CreateJoinStringRequest(
+            Optional<String> role,
+            @IntRange(min = 60, max = 30 * 24 * 3600) Optional<Integer> ttlSeconds,
+            @IntRange(min = 1, max = 1000) Optional<Integer> uses,
+            Optional<String> cidr,
+            Optional<Boolean> approval) {}
+
+    /**
+     * The request to decide the join.
+     *
+     * @param request Identifies one of the join string's pending requests.
+     */
+    record DecideJoinRequest(String request) {}
+
+    /** A new join string with its secret and install command. */
+    record JoinStringWithSecretView(@JsonUnwrapped JoinStringView stored, String joinString, String command) {
+
+        @Override
+        public String toString() {
+            return "JoinStringWithSecretView[redacted]";
+        }
+    }
+}

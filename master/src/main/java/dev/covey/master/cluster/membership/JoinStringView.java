@@ -1,0 +1,45 @@
+package dev.covey.master.cluster.membership;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.platform.api.ResourceHeader;
+import dev.covey.model.JoinRequest;
+import dev.covey.model.JoinStringSpec;
+import dev.covey.model.JoinStringStatus;
+import dev.covey.model.NodeRole;
+import dev.covey.model.Resource;
+import dev.covey.pki.x509.X509Fingerprint;
+import java.time.Instant;
+import java.util.List;
+
+/** A join string, without its secret, as the API returns it. */
+public record JoinStringView(
+        @JsonUnwrapped ResourceHeader header,
+        List<NodeRole> roles,
+        Instant expiresAt,
+        int uses,
+        String cidr,
+        boolean approval,
+        Usage status) {
+    /** Builds the view of a stored resource. */
+    public static JoinStringView of(Resource<?, ?> resource, JoinStringSpec spec) {
+        JoinStringStatus status =
+                resource.status().map(JoinStringStatus.class::cast).orElse(JoinStringStatus.NONE);
+        var requests = status.requests().stream()
+                .map(each -> new JoinRequestView(each, X509Fingerprint.brief(each.keyPin())))
+                .toList();
+        return new JoinStringView(
+                ResourceHeader.of(resource),
+                spec.roles().stream().sorted().toList(),
+                spec.expiresAt(),
+                spec.uses(),
+                spec.cidr(),
+                spec.approval(),
+                new Usage(status.usedBy(), requests));
+    }
+
+    /** The machines that used the string or wait for approval. */
+    public record Usage(List<String> usedBy, List<JoinRequestView> requests) {}
+
+    /** A machine that asks to join. */
+    public record JoinRequestView(@JsonUnwrapped JoinRequest request, String fingerprint) {}
+}

@@ -1,0 +1,246 @@
+package dev.covey.master.cluster.membership;
+
+import dev.covey.master.platform.metrics.NodeLiveness;
+import dev.covey.model.EventSpec;
+import dev.covey.model.EventSpec.Severity;
+import dev.covey.model.HostAlert;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.NodeStatus.State;
+import dev.covey.model.OwnClusterSpec;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.model.json.EnumNames;
+import dev.covey.runtime.control.Controller;
+import dev.covey.runtime.control.ControllerOutput;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.quorum.QuorumView;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.RowChange;
+import dev.covey.runtime.store.StoreView;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Writes each node's status from its heartbeats and rolls back abandoned joins. Keyed by node id. */
+public final class MembershipController implements Controller {
+    /** The controller's name, used to request a reconciliation. */
+    public static final String NAME = "membership";
+
+    private static final Duration CLOCK_ALARM = Duration.ofSeconds(60);
+    private static final Duration CLOCK_WELL = Duration.ofSeconds(30);
+    private static final Duration CLOCK_CHECK_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration MEMBER_CHECK_INTERVAL = Duration.ofSeconds(2);
+    private static final String CLOCK_WARNING = "Its clock is ";
+
+    private final NodeLiveness liveness;
+    private final Supplier<QuorumView> quorum;
+
+    /**
+     * Creates the controller.
+     *
+     * @param quorum the database's view of its members, regardless of heartbeats
+     */
+    public MembershipController(NodeLiveness liveness, Supplier<QuorumView> quorum) {
+        this.liveness = liveness;
+        this.quorum = quorum;
+    }
+
+    /** Returns how long a node that is not slow may be silent. */
+    public static Duration nodeTimeout(Resources resources) {
+        return resources
+                .ownCluster()
+                .map(cluster -> cluster.spec().nodeTimeout())
+                .orElse(OwnClusterSpec.DEFAULT_NODE_TIMEOUT);
+    }
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public Set<String> inputs() {
+        return Set.of(Key.specPrefix(Kind.NODE), ObservedNode.PREFIX);
+    }
+
+    @Override
+    public Set<ControllerOutput> outputs() {
+        return Set.of(
+                ControllerOutput.status(Kind.NODE),
+                ControllerOutput.removal(Kind.NODE),
+                ControllerOutput.removal(Kind.INBOUND),
+                ControllerOutput.status(Kind.JOIN_STRING));
+    }
+
+    @Override
+    public Collection<String> keys(StoreView view) {
+        return view.ids(Kind.NODE);
+    }
+
+    @Override
+    public Collection<String> touched(RowChange change, StoreView view) {
+        return List.of(change.id());
+    }
+
+    @Override
+    public ReconcilePlan reconcile(String key, ReconcileContext context) {
+        Optional<Resource<NodeSpec, NodeStatus>> node = context.resources().get(Type.NODE, key);
+        if (node.isEmpty() || state(node.get()) == State.REMOVED) {
+            return ReconcilePlan.NOTHING;
+        }
+        NodeCondition condition = condition(key, context);
+        if (!condition.isReliable()) {
+            return ReconcilePlan.later(MEMBER_CHECK_INTERVAL);
+        }
+        if (AbandonedJoinCleanup.isDue(node.get(), condition.silence().toNanos(), context)
+                && condition.quorum().member(key).isEmpty()) {
+            return AbandonedJoinCleanup.plan(node.get(), context);
+        }
+        Duration nodeTimeout = nodeTimeout(new Resources(context.untrackedView()));
+        NodeStatus status = status(node.get(), condition, nodeTimeout, context);
+        TransactionBuilder builder = context.newTransaction();
+        builder.status(node.get().key(), status);
+        emitEvents(context, builder, node.get(), status);
+        return ReconcilePlan.of(
+                        builder, node.get().name() + " is " + EnumNames.of(status.state()) + because(status.why()))
+                .withRequeueAfter(nextCheck(condition, nodeTimeout));
+    }
+
+    private NodeCondition condition(String node, ReconcileContext context) {
+        QuorumView group = quorum.get();
+        Optional<Long> heard = liveness.lastHeard(node);
+        return new NodeCondition(
+                node,
+                heard.isPresent(),
+                Duration.ofNanos(context.nanos() - heard.orElse(liveness.since())),
+                liveness.isLate(node),
+                ObservedNode.of(context.view(), node).alerts(),
+                group,
+                ObservedNode.of(context.untrackedView(), group.self()).alerts().stream()
+                        .anyMatch(alert -> alert.cause() == HostAlert.Cause.CPU_STARVED));
+    }
+
+    /** Nothing announces a change in the database's view of a member, so that is polled. */
+    private static Duration nextCheck(NodeCondition condition, Duration nodeTimeout) {
+        Duration poll = condition.quorum().member(condition.node()).isPresent() ? MEMBER_CHECK_INTERVAL : CLOCK_CHECK_INTERVAL;
+        return Stream.of(nodeTimeout, condition.timeout(nodeTimeout))
+                .map(limit -> limit.minus(condition.silence()).plusMillis(1))
+                .filter(left -> left.isPositive() && left.compareTo(poll) < 0)
+                .findFirst()
+                .orElse(poll);
+    }
+
+    private static State state(Resource<NodeSpec, NodeStatus> node) {
+        return node.status().map(NodeStatus::state).orElse(State.JOINING);
+    }
+
+    private static String because(String why) {
+        return why.isEmpty() ? "" : ": " + why;
+    }
+
+    private NodeStatus status(
+            Resource<NodeSpec, NodeStatus> node,
+            NodeCondition condition,
+            Duration nodeTimeout,
+            ReconcileContext context) {
+        State now = condition.state(state(node), nodeTimeout);
+        Optional<NodeStatus> before = node.status();
+        boolean same = before.filter(s -> s.state() == now).isPresent();
+        Instant since = same ? before.get().since() : context.time();
+        ObservedNode observed = ObservedNode.of(context.view(), node.id());
+        List<String> warnings = new ArrayList<>(observed.warnings());
+        // A pause is over when it is reported, so it only makes an event. Slowness is in "why".
+        observed.alerts().stream()
+                .filter(alert -> alert.cause() != HostAlert.Cause.MACHINE_PAUSED)
+                .filter(alert -> !alert.cause().slowsNode())
+                .forEach(alert -> warnings.add(alert.text()));
+        clockWarning(node).ifPresent(warnings::add);
+        String why = switch (now) {
+            case JOINING -> waiting(condition);
+            case READY ->
+                condition.slowness(before.flatMap(NodeStatus::slowness).orElse(""), nodeTimeout);
+            case LOST ->
+                same
+                        ? before.get().why()
+                        : "Its agent has not been heard from for %d seconds."
+                                .formatted(condition.silence().toSeconds());
+            case REMOVED -> "";
+        };
+        return new NodeStatus(now, since, why, observed.version(), warnings);
+    }
+
+    private static String waiting(NodeCondition condition) {
+        return condition.quorum().member(condition.node()).isPresent()
+                ? "Its agent has not been heard from yet."
+                : ("The node was admitted but has not connected yet. It is removed after %d" + " minutes.")
+                        .formatted(AbandonedJoinCleanup.WITHIN.toMinutes());
+    }
+
+    /** Returns the clock skew warning, with hysteresis and stable text so that drift causes no churn. */
+    private Optional<String> clockWarning(Resource<NodeSpec, NodeStatus> node) {
+        Optional<String> before = node.status().flatMap(MembershipController::clockWarning);
+        Optional<Duration> ahead = liveness.clockOffset(node.id());
+        if (ahead.isEmpty()) {
+            return before;
+        }
+        Duration most = before.isPresent() ? CLOCK_WELL : CLOCK_ALARM;
+        if (ahead.get().abs().compareTo(most) < 0) {
+            return Optional.empty();
+        }
+        String direction = ahead.get().isNegative() ? "behind" : "ahead of";
+        return before.filter(b -> b.contains(direction))
+                .or(() -> Optional.of(CLOCK_WARNING
+                        + shown(ahead.get().abs())
+                        + " "
+                        + direction
+                        + " cluster time. Expiry dates follow cluster time."));
+    }
+
+    private static Optional<String> clockWarning(NodeStatus status) {
+        return status.warnings().stream()
+                .filter(w -> w.startsWith(CLOCK_WARNING))
+                .findFirst();
+    }
+
+    private static String shown(Duration time) {
+        if (time.toDays() > 0) {
+            return time.toDays() + " d";
+        }
+        return time.toHours() > 0 ? time.toHours() + " h" : time.toSeconds() + " s";
+    }
+
+    private static void emitEvents(
+            ReconcileContext context, TransactionBuilder builder, Resource<NodeSpec, NodeStatus> node, NodeStatus now) {
+        Optional<NodeStatus> before = node.status();
+        boolean changed = before.filter(s -> s.state() == now.state()).isEmpty();
+        boolean slownessChanged = !now.slowness().equals(before.flatMap(NodeStatus::slowness));
+        String subject = node.key().toString();
+        if (changed && now.state() == State.LOST) {
+            String text = "Node '%s' is lost. %s".formatted(node.name(), now.why());
+            context.event(builder, new EventSpec(Severity.ALARM, "node_lost", subject, text));
+        } else if (now.slowness().isPresent() && slownessChanged) {
+            String text = "Node '%s' is slow. %s".formatted(node.name(), now.why());
+            context.event(builder, new EventSpec(Severity.WARNING, "node_slow", subject, text));
+        } else if ((changed || slownessChanged) && now.state() == State.READY) {
+            String text = "Node '%s' is ready.".formatted(node.name());
+            context.event(builder, new EventSpec(Severity.NOTICE, "node_ready", subject, text));
+        }
+        Optional<String> warning = clockWarning(now);
+        if (warning.isPresent()
+                && before.flatMap(MembershipController::clockWarning).isEmpty()) {
+            String text = "Node '%s': %s".formatted(node.name(), warning.get());
+            context.event(builder, new EventSpec(Severity.ALARM, "clock_offset", subject, text));
+        }
+    }
+}

@@ -1,0 +1,191 @@
+package dev.covey.master.cluster.membership;
+
+import static dev.covey.master.platform.api.ApiEndpoint.SELF;
+
+import dev.covey.master.platform.api.AccessLevel;
+import dev.covey.master.platform.api.ApiCall;
+import dev.covey.master.platform.api.ApiEndpoint;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.QueryParameter;
+import dev.covey.master.platform.api.ReadResult;
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.command.LabelPatch;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.IntRange;
+import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.kinds.KindEndpoints;
+import dev.covey.master.platform.kinds.ResourceKind;
+import dev.covey.master.platform.kinds.WriteRequest;
+import dev.covey.master.platform.operations.OperationView;
+import dev.covey.model.NodeRole;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.ShellWords;
+import dev.covey.model.Type;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** REST endpoints for nodes, the machines of the cluster. */
+public final class NodeEndpoints {
+
+    private static final String TAG = "nodes";
+    private static final String ALL = SELF + "/nodes";
+    private static final String ONE = ALL + "/{node}";
+    private static final QueryParameter FORCE =
+            QueryParameter.flag("force", "Accepts that the cluster survives fewer losses.");
+
+    private final CommandExecutor executor;
+    private final KindEndpoints kinds;
+    private final SshConnectHandler handler;
+    private final LeadershipTransferHandler transfer;
+
+    /** Creates the endpoints. */
+    public NodeEndpoints(
+            CommandExecutor executor,
+            KindEndpoints kinds,
+            SshConnectHandler handler,
+            LeadershipTransferHandler transfer) {
+        this.executor = executor;
+        this.kinds = kinds;
+        this.handler = handler;
+        this.transfer = transfer;
+    }
+
+    /** Returns the endpoints. */
+    public List<ApiEndpoint> endpoints() {
+        return kinds.of(
+declare(),
+ApiEndpoint.writes(
+                        RequestMethod.POST,
+                        ALL,
+                        AccessLevel.ADMIN,
+                        new EndpointDoc(
+                                TAG,
+                                "Adds a server to the cluster over SSH.",
+                                EndpointDoc.Payload.of(SshConnectHandler.ConnectNodeRequest.class),
+                                202,
+                                EndpointDoc.Payload.of(OperationView.class)),
+                        handler::connect),
+ApiEndpoint.writes(
+                        RequestMethod.DELETE,
+                        ONE,
+                        AccessLevel.ADMIN,
+                        EndpointDoc.noContent(TAG, "Permanently removes a node and its inbounds.")
+                                .with(FORCE)
+                                .conditional()
+                                .withOwnPlan(),
+                        this::delete),
+ApiEndpoint.writes(
+                        RequestMethod.POST,
+                        ONE + ":makeMaster",
+                        AccessLevel.ADMIN,
+                        EndpointDoc.reads(
+                                TAG,
+                                "Makes a standby the active master (200, Node). For a worker,"
+                                        + " starts a swap that waits for its confirmation code (202,"
+                                        + " Operation).",
+                                NodeView.class),
+                        transfer::makeMaster));
+    }
+
+    /** Removal is not among these writes: its check of the quorum holds for one node at a time. */
+    private ResourceKind<NodeSpec, NodeStatus> declare() {
+        return ResourceKind.of(Type.NODE, NodeView.class)
+                .live()
+                .write("update", "Updates a node.", UpdateNodeRequest.class, this::update)
+                .write("drain", "Drains a node: it gets no new users, and its movable instances are rescheduled.", set(NodeSpec.Availability.DRAINED))
+                .write("maintenance", "Puts a node into maintenance.", set(NodeSpec.Availability.MAINTENANCE))
+                .write("resume", "Returns a node to service after draining or maintenance.", set(NodeSpec.Availability.ACTIVE));
+    }
+
+    private static Function<WriteRequest, Command> set(NodeSpec.Availability availability) {
+        return write -> new ChangeNode(write.target(), NodeInput.of(availability));
+    }
+
+    private Command update(WriteRequest write) {
+        var body = write.body(UpdateNodeRequest.class);
+        NodeInput input = new NodeInput(
+                body.name(),
+                body.zone(),
+                body.links().map(NodeInputParser::links),
+                body.publicAddress(),
+                body.coefficientMilli(),
+                body.availability(),
+                body.standInSeconds(),
+                new LabelPatch(body.labels()));
+        Optional<String> role = body.role();
+        role.ifPresent(roleNames -> keepsRole(write.target(), roleNames));
+        return new ChangeNode(write.target(), input);
+    }
+
+    /** Rejects role changes, which go through {@link MasterRoleEndpoints}. */
+    private void keepsRole(String target, String roleNames) {
+        Resource<NodeSpec, NodeStatus> node = executor.reader().local().find(Type.NODE, target);
+        Set<NodeRole> roles = NodeInputParser.roles(Optional.of(roleNames));
+        if (!roles.equals(node.spec().roles())) {
+            String name = node.name();
+            throw CommandPreconditions.conflict(
+                    "role_fixed",
+                    "Cannot change the role of node '%s' from %s to %s with an update."
+                                    .formatted(
+                                            name,
+                                            NodeInputParser.roleNames(node.spec().roles()),
+                                            NodeInputParser.roleNames(roles))
+                            + way(name, node.spec().roles(), roles));
+        }
+    }
+
+    private static String way(String node, Set<NodeRole> from, Set<NodeRole> to) {
+        String name = ShellWords.lastArgument(node);
+        if (to.equals(Set.of(NodeRole.MASTER, NodeRole.WORKER)) && !from.contains(NodeRole.WITNESS)) {
+            return " Use 'covey master add %s'.".formatted(name);
+        }
+        if (to.equals(Set.of(NodeRole.WORKER)) && from.contains(NodeRole.MASTER)) {
+            return " Use 'covey master remove %s'.".formatted(name);
+        }
+        return " Remove it with 'covey node remove %s', then let its machine join".formatted(name)
+                + " again with a join string from 'covey join-info --role %s'.".formatted(NodeInputParser.roleNames(to));
+    }
+
+    private ApiResponse delete(ApiCall call) {
+        String node = call.variable("node");
+        if (call.isDryRun()) {
+            ReadResult result = executor.reading(call);
+            return result.mark(ApiResponse.json(new DeletionPlanner(result.resources(), executor.live())
+                    .node(result.resources().find(Type.NODE, node))));
+        }
+        transfer.checkRemovable(node, FORCE.isSet(call));
+        return executor.finish(call, new DeleteNode(node, call.ifMatch()));
+    }
+
+    /**
+     * The request to update the node.
+     *
+     * @param name A new name.
+     * @param zone Its failure domain; empty for none.
+     * @param links The addresses at which other nodes reach it.
+     * @param publicAddress The address that VPN users connect to.
+     * @param coefficientMilli Weight of its traffic in thousandths: 2000 counts it twice.
+     * @param availability Whether it takes users and instances.
+     * @param standInSeconds 10 or more: how long another master must be lost before this worker takes its place. 0:
+     *     never.
+     * @param labels Labels to set; null removes one.
+     * @param role Must be its present role; other operations change that.
+     */
+    record UpdateNodeRequest(
+            Optional<String> name,
+            Optional<String> zone,
+            Optional<List<NodeInputParser.NodeLinkRequest>> links,
+            Optional<String> publicAddress,
+            @IntRange(min = 0, max = 1_000_000) Optional<Integer> coefficientMilli,
+            Optional<NodeSpec.Availability> availability,
+            @IntRange(min = 0, max = NodeSpec.MAX_STAND_IN) Optional<Integer> standInSeconds,
+            Map<String, Optional<String>> labels,
+            Optional<String> role) {}
+}

@@ -1,0 +1,72 @@
+package dev.covey.master.cluster.membership;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.platform.api.ResourceHeader;
+import dev.covey.master.platform.api.ViewContext;
+import dev.covey.master.platform.http.OmittedIfEmpty;
+import dev.covey.master.platform.metrics.NodeMetrics;
+import dev.covey.master.vpn.limits.UsageMark;
+import dev.covey.model.NodeLink;
+import dev.covey.model.NodePorts;
+import dev.covey.model.NodeRole;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.Resource;
+import dev.covey.runtime.quorum.QuorumMember;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A node as the API returns it.
+ *
+ * @param standInSeconds How long another master must be lost before this worker takes its place; null: never.
+ * @param slow Why a ready node is slow; absent if it is not.
+ * @param machines What it offers to virtual machines; absent if it cannot run any.
+ */
+public record NodeView(
+        @JsonUnwrapped ResourceHeader header,
+        List<NodeRole> roles,
+        String zone,
+        List<NodeLink> links,
+        String publicAddress,
+        NodePorts ports,
+        NodeSpec.Availability availability,
+        int coefficientMilli,
+        Optional<Integer> standInSeconds,
+        String keyPin,
+        NodeStatus status,
+        @OmittedIfEmpty Optional<String> slow,
+        boolean active,
+        boolean voter,
+        Optional<NodeMetrics> live,
+        long trafficBytes,
+        Optional<ObservedNode.Machines> machines) {
+    /** Builds the view of a stored resource. */
+    public static NodeView of(Resource<?, ?> resource, NodeSpec spec, ViewContext context) {
+        NodeStatus joining = new NodeStatus(
+                NodeStatus.State.JOINING, resource.meta().createdAt(), "It has not reported yet.", "", List.of());
+        NodeStatus status = resource.status().map(NodeStatus.class::cast).orElse(joining);
+        return new NodeView(
+                ResourceHeader.of(resource),
+                spec.roles().stream().sorted().toList(),
+                spec.zone(),
+                spec.links(),
+                spec.publicAddress(),
+                spec.ports(),
+                spec.availability(),
+                spec.coefficientMilli(),
+                spec.standInSeconds(),
+                spec.keyPin(),
+                status,
+                status.slowness(),
+                context.quorum().leader().filter(resource.id()::equals).isPresent(),
+                context.quorum()
+                        .view()
+                        .member(resource.id())
+                        .filter(QuorumMember::votes)
+                        .isPresent(),
+                context.metrics().latest(resource.id()),
+                UsageMark.of(context.resources().view(), resource.id()).bytes(),
+                ObservedNode.of(context.resources().view(), resource.id()).machines());
+    }
+}

@@ -1,0 +1,42 @@
+package dev.covey.master.cluster.membership;
+
+import dev.covey.model.HostLiterals;
+import dev.covey.model.json.Json;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreView;
+import java.net.InetAddress;
+import java.util.List;
+
+/**
+ * The addresses that an agent found on its machine when it last registered, in the row {@code o/addresses/ID}. They
+ * include addresses that the node's links do not name.
+ */
+public record ObservedAddresses(List<String> addresses) {
+    private static final int MAX_ADDRESSES = 64;
+
+    /** Returns the key of a node's row. */
+    public static String row(String node) {
+        return "o/addresses/" + node;
+    }
+
+    /** Returns a node's addresses; none if it has not reported any. */
+    public static List<String> of(StoreView view, String node) {
+        return view.get(row(node))
+                .map(row -> Json.read(row.value(), ObservedAddresses.class).addresses())
+                .orElse(List.of());
+    }
+
+    /** Returns the change that stores what an agent reports, without anything malformed. */
+    public static RowMutation update(String node, List<String> reported) {
+        List<String> addresses = reported.stream()
+                .filter(HostLiterals::isAddress)
+                .map(InetAddress::ofLiteral)
+                .limit(MAX_ADDRESSES)
+                .map(InetAddress::getHostAddress)
+                .sorted()
+                .toList();
+        return addresses.isEmpty()
+                ? new RowMutation.Delete(row(node))
+                : new RowMutation.Put(row(node), Json.bytes(new ObservedAddresses(addresses)));
+    }
+}

@@ -1,0 +1,126 @@
+package dev.covey.master.cluster.membership;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.covey.model.DisplayNames;
+import dev.covey.model.HostAlert;
+import dev.covey.model.MachineSettings;
+import dev.covey.model.json.Json;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What an agent last reported of its node, in the row {@code o/node/ID}.
+ *
+ * @param version of Covey; empty until it first reported
+ * @param warnings for people, at most 16
+ * @param capacity what it can give to instances; empty until it has said
+ * @param alerts what it has measured on its machine, at most one for each cause
+ */
+public record ObservedNode(String version, List<String> warnings, Optional<Capacity> capacity, List<HostAlert> alerts) {
+    /** The prefix of all these rows. */
+    public static final String PREFIX = "o/node/";
+
+    /** Nothing reported yet. */
+    public static final ObservedNode NONE = new ObservedNode("", List.of(), Optional.empty());
+
+    /**
+     * The resources and features that a node offers to instances.
+     *
+     * @param cpuMillis thousandths of a CPU
+     * @param containers whether it has a container engine
+     * @param watchdog whether it has a singleton watchdog
+     * @param balancer whether it can run load balancers
+     * @param tunnelKey WireGuard public key, base64; empty if tunnels are unavailable
+     * @param machines absent if it cannot run virtual machines
+     */
+    public record Capacity(
+            int cpuMillis,
+            long memoryBytes,
+            long diskBytes,
+            boolean containers,
+            boolean watchdog,
+            boolean balancer,
+            String tunnelKey,
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Machines> machines) {
+
+        private static final String KEY = "[A-Za-z0-9+/]{43}=";
+
+        /** Discards a malformed tunnel key. */
+        public Capacity {
+            tunnelKey = tunnelKey != null && tunnelKey.matches(KEY) ? tunnelKey : "";
+        }
+    }
+
+    /**
+     * What a node offers to virtual machines.
+     *
+     * @param accelerator {@code kvm}, or {@code tcg} for software emulation
+     * @param version of QEMU, such as {@code 7.2}
+     * @param cpuModel the best portable processor model
+     * @param uefi whether it has UEFI firmware
+     * @param bridges the Linux bridges that guests may join
+     */
+    public record Machines(String accelerator, String version, String cpuModel, boolean uefi, List<String> bridges) {
+
+        private static final int MAX_BRIDGES = 256;
+
+        /** Truncates oversized values. */
+        public Machines {
+            accelerator = cut(accelerator);
+            version = cut(version);
+            cpuModel = cut(cpuModel);
+            bridges = bridges.stream()
+                    .filter(MachineSettings::isBridgeName)
+                    .limit(MAX_BRIDGES)
+                    .toList();
+        }
+    }
+
+    /** Returns what the node offers to virtual machines; empty if it cannot run any. */
+    public Optional<Machines> machines() {
+        return capacity.flatMap(Capacity::machines);
+    }
+
+    private static final int MAX_WARNINGS = 16;
+    private static final int LONGEST = 300;
+
+    /** Truncates oversized values. */
+    public ObservedNode {
+        version = cut(version);
+        warnings = warnings.stream().limit(MAX_WARNINGS).map(ObservedNode::cut).toList();
+        alerts = alerts == null ? List.of() : List.copyOf(alerts);
+    }
+
+    /** A report without alerts. */
+    public ObservedNode(String version, List<String> warnings, Optional<Capacity> capacity) {
+        this(version, warnings, capacity, List.of());
+    }
+
+    /** Truncates untrusted text to 300 characters and blanks control characters. */
+    public static String cut(String text) {
+        String clean = text.replaceAll("\\p{Cntrl}", " ");
+        return DisplayNames.abbreviated(clean, LONGEST);
+    }
+
+    /** The key of a node's row. */
+    public static String row(String node) {
+        return PREFIX + node;
+    }
+
+    /** The last report of a node. */
+    public static ObservedNode of(StoreView view, String node) {
+        return view.get(row(node)).map(ObservedNode::read).orElse(NONE);
+    }
+
+    private static ObservedNode read(StoreRow row) {
+        return Json.read(row.value(), ObservedNode.class);
+    }
+
+    /** The change that writes it. */
+    public RowMutation put(String node) {
+        return new RowMutation.Put(row(node), Json.bytes(this));
+    }
+}

@@ -1,0 +1,55 @@
+package dev.covey.master.cluster.membership;
+
+import dev.covey.model.Epoch;
+import dev.covey.model.json.Json;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreView;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Records that another incarnation of this cluster is running, as after a restore beside a promoted standby. Neither
+ * can tell which one has the data that matters, so both warn and go on.
+ *
+ * @param node the address of the master that runs it, or the name of a node that follows it
+ * @param seenAt cluster time
+ */
+public record RivalIncarnation(long incarnation, String node, Instant seenAt) {
+    /** Followed by this cluster's incarnation, so that a new one starts without the warning. */
+    private static final String PREFIX = "o/rival/";
+
+    private static final String WARNING = "This cluster also runs elsewhere";
+    private static final Duration REFRESH = Duration.ofSeconds(15);
+    private static final Duration LIFE = Duration.ofSeconds(90);
+
+    /** Returns the change that stores it; empty if a recent record makes that unnecessary. */
+    public Optional<RowMutation.Put> put(StoreView view) {
+        return seenAfter(view, seenAt.minus(REFRESH)).isPresent()
+                ? Optional.empty()
+                : Optional.of(new RowMutation.Put(PREFIX + view.incarnation(), Json.bytes(this)));
+    }
+
+    /** Returns the cluster's warning while a rival keeps being seen. */
+    public static Optional<String> warning(StoreView view, Instant now) {
+        return seenAfter(view, now.minus(LIFE))
+                .map(rival ->
+                        "%s: this is epoch %s, but '%s' is in epoch %s. Stop the masters of the one that you do not want, then run 'covey reconnect HOST' on its workers."
+                                .formatted(
+                                        WARNING,
+                                        Epoch.name(view.incarnation()),
+                                        rival.node(),
+                                        Epoch.name(rival.incarnation())));
+    }
+
+    /** Returns whether a warning of the cluster is this one. */
+    public static boolean isWarning(String warning) {
+        return warning.startsWith(WARNING);
+    }
+
+    private static Optional<RivalIncarnation> seenAfter(StoreView view, Instant since) {
+        return view.get(PREFIX + view.incarnation())
+                .map(row -> Json.read(row.value(), RivalIncarnation.class))
+                .filter(rival -> rival.seenAt().isAfter(since));
+    }
+}

@@ -1,0 +1,13 @@
+package dev.covey.master.cluster.membership.connectivity;
+
+/** The result of dialing back one port of a joining machine. */
+public enum DialBackResult {
+    /** The joining machine answered. */
+    YES,
+    /** No connection: a closed port, a firewall or a wrong address. */
+    SILENT,
+    /** Another machine answered: it did not know the nonce. */
+    ANOTHER,
+    /** Not dialed, because the address is not allowed. */
+    BARRED
+}

@@ -1,0 +1,28 @@
+package dev.covey.master.cluster.membership.quorum;
+
+import dev.covey.model.json.Json;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * The stored record of the membership change in progress.
+ *
+ * @param description what change
+ * @param epoch under which it was last begun
+ * @param attempt from 1
+ * @param retryAt cluster time; absent while the attempt is under way
+ * @param error why the last attempt failed; empty if none has
+ */
+record PendingQuorumChange(String description, String epoch, int attempt, Optional<Instant> retryAt, String error) {
+    static final String ROW = "e/quorum";
+
+    static Optional<PendingQuorumChange> of(StoreView view) {
+        return view.get(ROW).map(StoreRow::value).map(v -> Json.read(v, PendingQuorumChange.class));
+    }
+
+    byte[] bytes() {
+        return Json.bytes(this);
+    }
+}

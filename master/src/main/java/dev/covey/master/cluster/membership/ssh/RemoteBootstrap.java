@@ -1,0 +1,72 @@
+package dev.covey.master.cluster.membership.ssh;
+
+import dev.covey.model.DisplayNames;
+import dev.covey.model.json.Json;
+import java.time.Duration;
+
+/**
+ * Creates a new cluster on a server and links it to this one. It needs nothing of this one then.
+ *
+ * @param host what users and this console dial
+ * @param name of the cluster, and of the token that this console has there
+ * @param console the name of the cluster that this console belongs to
+ */
+record RemoteBootstrap(
+        String host,
+        String name,
+        String zone,
+        String console,
+        RemoteBootstrapJob.ClusterLinker linker,
+        InstallProgressListener progress)
+        implements PostInstallAction {
+
+    private static final Duration SHORT = Duration.ofSeconds(60);
+    private static final Duration LONG = Duration.ofMinutes(5);
+
+    /** Checks nothing: the new cluster dials no one, and linking tests its reachability. */
+    @Override
+    public void check(RootShell root) {}
+
+    @Override
+    public String execute(RootShell root) {
+        progress.started(InstallStage.CREATE);
+        String place = zone.isEmpty() ? "" : " --zone=" + RootShell.quote(zone);
+        root.runChecked(
+                "create the cluster",
+                InstallSteps.PROGRAM
+                        + " create --service --public-address "
+                        + RootShell.quote(host)
+                        + place
+                        + " -- "
+                        + RootShell.quote(name),
+                "",
+                LONG);
+        progress.ended(
+                InstallStage.CREATE, "the password of its 'admin' is on the server, in /var/lib/covey/admin-password");
+        return link(root);
+    }
+
+    private String link(RootShell root) {
+        progress.started(InstallStage.LINK);
+        String token = RootShell.last(root.runChecked(
+                "create a token for this console",
+                InstallSteps.PROGRAM + " token create --role admin -- " + RootShell.quote(tokenName()),
+                "",
+                SHORT));
+        String shown = root.runChecked("read its CA digest", InstallSteps.PROGRAM + " cluster show -o json", "", SHORT);
+        String caDigest = Json.readTree(Json.utf8(shown)).path("caDigest").asString("");
+        String id = linker.link(name, host, caDigest, token);
+        progress.ended(InstallStage.LINK, "it is shown here as '" + name + "'");
+        return id;
+    }
+
+    private String tokenName() {
+        return DisplayNames.prefix("console " + console, DisplayNames.MAX_LENGTH);
+    }
+
+    /** Shows only the name and host. */
+    @Override
+    public String toString() {
+        return "Birth[" + name + " at " + host + "]";
+    }
+}

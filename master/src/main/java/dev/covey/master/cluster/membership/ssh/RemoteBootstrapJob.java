@@ -1,0 +1,70 @@
+package dev.covey.master.cluster.membership.ssh;
+
+import dev.covey.master.platform.operations.JobContext;
+import dev.covey.master.platform.operations.OperationJob;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import java.util.List;
+import java.util.Map;
+
+/** Bootstraps a new cluster on a server over SSH and links it to this one. */
+public final class RemoteBootstrapJob implements OperationJob {
+
+    /** The type of these operations. */
+    public static final String TYPE = "cluster-connect";
+
+    private final SshInstaller installer;
+    private final ClusterLinker linker;
+
+    /** Links a new cluster to this one. Blocking; thread-safe. */
+    public interface ClusterLinker {
+
+        /**
+         * Links the cluster and returns its id.
+         *
+         * @param caDigest SHA-256 of its CA, hex
+         * @param token in plain text
+         */
+        String link(String name, String host, String caDigest, String token);
+    }
+
+    /** Creates the job. */
+    public RemoteBootstrapJob(SshInstaller installer, ClusterLinker linker) {
+        this.installer = installer;
+        this.linker = linker;
+    }
+
+    @Override
+    public String type() {
+        return TYPE;
+    }
+
+    @Override
+    public List<String> stages() {
+        return InstallStage.forBootstrap();
+    }
+
+    /** Returns false: the SSH credentials exist only in this master's memory. */
+    @Override
+    public boolean resumable() {
+        return false;
+    }
+
+    @Override
+    public String run(JobContext context) {
+        Map<String, String> given = context.spec().parameters();
+        String console = context.resources().list(Type.OWN_CLUSTER).stream()
+                .map(Resource::name)
+                .findFirst()
+                .orElseThrow();
+        return installer.run(
+                context,
+                progress -> new RemoteBootstrap(
+                        SshInstaller.need(given, SshInstaller.HOST),
+                        SshInstaller.need(given, SshInstaller.NAME),
+                        given.getOrDefault(SshInstaller.ZONE, ""),
+                        console,
+                        linker,
+                        progress));
+    }
+}

@@ -1,0 +1,16 @@
+package dev.covey.master.cluster.notifications;
+
+import dev.covey.runtime.control.Effect;
+
+/**
+ * Sends one email.
+ *
+ * @param row the key of the row that stands for it
+ */
+public record MailEffect(String row, EmailMessage letter) implements Effect {
+
+    @Override
+    public String id() {
+        return "mail " + letter.id();
+    }
+}

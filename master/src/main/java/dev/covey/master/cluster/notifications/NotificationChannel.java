@@ -1,0 +1,67 @@
+package dev.covey.master.cluster.notifications;
+
+import dev.covey.model.ClusterStatus;
+import dev.covey.model.EventSpec;
+import dev.covey.model.EventSpec.Severity;
+import dev.covey.model.NoStatus;
+import dev.covey.model.OwnClusterSpec;
+import dev.covey.model.Resource;
+import dev.covey.model.WebhookSettings;
+import dev.covey.runtime.control.Effect;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Describes one way to notify administrators of events: which events, how often, and in what message.
+ *
+ * @param name names the controller and the row of its cursor
+ * @param minSeverity the lowest severity that is sent; empty while the channel is not configured
+ * @param failure the warning for a failed delivery, to which the cause is appended
+ * @param message creates the effect that sends one or more events
+ */
+record NotificationChannel(
+        String name,
+        Function<OwnClusterSpec, Optional<Severity>> minSeverity,
+        Pacing pacing,
+        EventSpec failure,
+        MessageFactory message) {
+
+    /** Emails alarms. It waits after the first one, so that related alarms share an email. */
+    static final NotificationChannel MAIL = new NotificationChannel(
+            "alarms",
+            cluster -> cluster.mail().map(_ -> Severity.ALARM),
+            new Pacing(Duration.ofSeconds(10), Integer.MAX_VALUE, Duration.ofMinutes(15), seconds(300)),
+            new EventSpec(Severity.WARNING, "mail_failed", "", "Alarms cannot be mailed."),
+            (row, events, cluster) -> new MailEffect(row, AlarmDigest.of(events, cluster)));
+
+    /** Posts events to the webhook one by one. */
+    static final NotificationChannel WEBHOOK = new NotificationChannel(
+            "webhook",
+            cluster -> cluster.webhook().map(WebhookSettings::severity),
+            new Pacing(Duration.ZERO, 1, Duration.ZERO, seconds(10, 60, 300, 1800)),
+            new EventSpec(Severity.WARNING, "webhook_failed", "", "Cannot deliver an event to the webhook."),
+            (row, events, _) -> new WebhookEffect(row, WebhookMessage.of(events.getLast())));
+
+    /**
+     * When messages are sent.
+     *
+     * @param batchDelay from the oldest unsent event to its message
+     * @param maxEvents in one message
+     * @param minInterval from a delivery to the next message
+     * @param retryDelays after each consecutive failure; the last one repeats
+     */
+    record Pacing(Duration batchDelay, int maxEvents, Duration minInterval, List<Duration> retryDelays) {}
+
+    /** Creates the effect that sends events. The same events must give the same effect id. */
+    interface MessageFactory {
+        Effect create(
+                String row, List<Resource<EventSpec, NoStatus>> events, Resource<OwnClusterSpec, ClusterStatus> cluster);
+    }
+
+    private static List<Duration> seconds(long... values) {
+        return Arrays.stream(values).mapToObj(Duration::ofSeconds).toList();
+    }
+}

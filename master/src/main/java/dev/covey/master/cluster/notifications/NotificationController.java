@@ -1,0 +1,187 @@
+package dev.covey.master.cluster.notifications;
+
+import dev.covey.model.EventSpec;
+import dev.covey.model.EventSpec.Severity;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.NoStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.model.json.Json;
+import dev.covey.runtime.control.Controller;
+import dev.covey.runtime.control.ControllerOutput;
+import dev.covey.runtime.control.Effect;
+import dev.covey.runtime.control.EffectUpdate;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.RowChange;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Delivers events through one {@link NotificationChannel}, in order and at least once. Events from before the channel
+ * was configured are skipped. Uses a single key.
+ */
+public final class NotificationController implements Controller {
+
+    /** Minimum event age; newer events may still be committed out of order. */
+    static final Duration SETTLED = Duration.ofSeconds(2);
+
+    /** Read limit, larger than the number of retained events. */
+    private static final int MAX_EVENTS = 4_000;
+
+    private static final String EVENTS = Key.specPrefix(Kind.EVENT);
+
+    private final NotificationChannel channel;
+    private final String row;
+
+    private NotificationController(NotificationChannel channel) {
+        this.channel = channel;
+        this.row = "e/" + channel.name();
+    }
+
+    /** Returns the controller that emails alarms. */
+    public static NotificationController mail() {
+        return new NotificationController(NotificationChannel.MAIL);
+    }
+
+    /** Returns the controller that posts events to the webhook. */
+    public static NotificationController webhook() {
+        return new NotificationController(NotificationChannel.WEBHOOK);
+    }
+
+    @Override
+    public String name() {
+        return channel.name();
+    }
+
+    @Override
+    public Set<String> inputs() {
+        return Set.of(EVENTS, Key.specPrefix(Kind.CLUSTER));
+    }
+
+    @Override
+    public Set<ControllerOutput> outputs() {
+        return Set.of(ControllerOutput.rows(row));
+    }
+
+    @Override
+    public Collection<String> keys(StoreView view) {
+        return List.of(row);
+    }
+
+    @Override
+    public Collection<String> touched(RowChange change, StoreView view) {
+        return List.of(row);
+    }
+
+    @Override
+    public ReconcilePlan reconcile(String key, ReconcileContext context) {
+        Optional<StoreRow> stored = context.view().get(row);
+        Optional<Severity> minSeverity = new Resources(context.untrackedView())
+                .ownCluster()
+                .map(Resource::spec)
+                .flatMap(channel.minSeverity());
+        if (minSeverity.isEmpty()) {
+            return stored.isEmpty()
+                    ? ReconcilePlan.NOTHING
+                    : ReconcilePlan.of(context.newTransaction().delete(row), "the channel is disabled");
+        }
+        if (stored.isEmpty()) {
+            List<StoreRow> events = context.untrackedView().list(EVENTS);
+            String newest = events.isEmpty() ? EVENTS : events.getLast().key();
+            return write(new NotificationCursor(newest, "", "", 0, context.time()), context, "the channel is enabled");
+        }
+        NotificationCursor cursor = Json.read(stored.get().value(), NotificationCursor.class);
+        List<Resource<EventSpec, NoStatus>> events = undelivered(cursor, minSeverity.get(), context);
+        return cursor.isSending() ? follow(cursor, events, context) : start(cursor, events, context);
+    }
+
+    /** Returns undelivered events, oldest first; while a message is being sent, only those in it. */
+    private List<Resource<EventSpec, NoStatus>> undelivered(
+            NotificationCursor cursor, Severity minSeverity, ReconcileContext context) {
+        Resources resources = new Resources(context.untrackedView());
+        return context.untrackedView().list(EVENTS, cursor.delivered(), MAX_EVENTS).stream()
+                .filter(event -> !cursor.isSending() || event.key().compareTo(cursor.sending()) <= 0)
+                .flatMap(event -> resources.get(Type.EVENT, event.id()).stream())
+                // A message that is being sent stays, even if the minimum severity has been raised since.
+                .filter(event -> event.spec().severity().compareTo(minSeverity) >= 0
+                        || event.key().specRow().equals(cursor.sending()))
+                // Sending a channel its own failures would be a feedback loop.
+                .filter(event -> !event.spec().reason().equals(channel.failure().reason()))
+                .toList();
+    }
+
+    private ReconcilePlan start(
+            NotificationCursor cursor, List<Resource<EventSpec, NoStatus>> events, ReconcileContext context) {
+        if (events.isEmpty()) {
+            return ReconcilePlan.NOTHING;
+        }
+        Instant oldest = events.getFirst().meta().createdAt();
+        Instant due = Collections.max(
+                List.of(oldest.plus(SETTLED), oldest.plus(channel.pacing().batchDelay()), cursor.notBefore()));
+        if (context.time().isBefore(due)) {
+            return ReconcilePlan.later(Duration.between(context.time(), due).plusMillis(1));
+        }
+        List<Resource<EventSpec, NoStatus>> batch = events.stream()
+                .takeWhile(event -> !event.meta().createdAt().plus(SETTLED).isAfter(context.time()))
+                .limit(channel.pacing().maxEvents())
+                .toList();
+        return write(cursor.sendingUpTo(batch.getLast().key().specRow(), context.epoch()), context, "sending a message")
+                .with(message(batch, context));
+    }
+
+    private ReconcilePlan follow(
+            NotificationCursor cursor, List<Resource<EventSpec, NoStatus>> batch, ReconcileContext context) {
+        for (EffectUpdate update : context.news()) {
+            if (update instanceof EffectUpdate.Done) {
+                return advance(cursor, channel.pacing().minInterval(), context, "a message was delivered");
+            }
+            if (update instanceof EffectUpdate.Failed(var _, var problem)) {
+                return failed(cursor, problem.message(), context);
+            }
+        }
+        if (batch.isEmpty()) {
+            return advance(cursor, Duration.ZERO, context, "the events were pruned before delivery");
+        }
+        ReconcilePlan plan = cursor.epoch().equals(context.epoch())
+                ? ReconcilePlan.NOTHING
+                : write(cursor.sendingUpTo(cursor.sending(), context.epoch()), context, "resending after a failover");
+        return plan.with(message(batch, context));
+    }
+
+    private Effect message(List<Resource<EventSpec, NoStatus>> batch, ReconcileContext context) {
+        return channel.message().create(row, batch, new Resources(context.untrackedView()).needOwnCluster());
+    }
+
+    /** Advances the cursor and checks for more events immediately. */
+    private ReconcilePlan advance(NotificationCursor cursor, Duration pause, ReconcileContext context, String why) {
+        return write(cursor.advanced(context.time().plus(pause)), context, why).withRequeueAfter(Duration.ofMillis(1));
+    }
+
+    /** Records a failure. Consecutive failures emit one event. */
+    private ReconcilePlan failed(NotificationCursor cursor, String cause, ReconcileContext context) {
+        List<Duration> delays = channel.pacing().retryDelays();
+        Duration delay = delays.get(Math.min(cursor.failures(), delays.size() - 1));
+        TransactionBuilder builder = context.newTransaction();
+        builder.put(row, Json.bytes(cursor.failed(context.time().plus(delay))));
+        if (cursor.failures() == 0) {
+            EventSpec warning = channel.failure();
+            context.event(builder, new EventSpec(warning.severity(), warning.reason(), "", warning.text() + " " + cause));
+        }
+        return ReconcilePlan.of(builder, "a message could not be delivered").withRequeueAfter(delay);
+    }
+
+    private ReconcilePlan write(NotificationCursor cursor, ReconcileContext context, String why) {
+        return ReconcilePlan.of(context.newTransaction().put(row, Json.bytes(cursor)), why);
+    }
+}

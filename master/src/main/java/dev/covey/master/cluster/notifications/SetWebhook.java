@@ -1,0 +1,54 @@
+package dev.covey.master.cluster.notifications;
+
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.model.ClusterStatus;
+import dev.covey.model.EventSpec.Severity;
+import dev.covey.model.Kind;
+import dev.covey.model.OwnClusterSpec;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.model.WebhookSettings;
+import dev.covey.runtime.resource.TransactionBuilder;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Sets or clears the webhook that receives events.
+ *
+ * @param cluster id
+ * @param revision the expected revision, if any
+ * @param target absent to remove it
+ * @param severity the minimum severity to send
+ */
+public record SetWebhook(
+        String cluster, OptionalLong revision, Optional<WebhookTarget> target, Severity severity, StoreSealer seals)
+        implements Command {
+
+    @Override
+    public Kind kind() {
+        return Kind.CLUSTER;
+    }
+
+    @Override
+    public String verb() {
+        return "webhook";
+    }
+
+    @Override
+    public CommandPlan plan(CommandContext context) {
+        Resource<OwnClusterSpec, ClusterStatus> old = context.resources().require(Type.OWN_CLUSTER, cluster);
+        CommandPreconditions.revision(old, revision);
+        Optional<WebhookSettings> webhook = target.map(
+                t -> new WebhookSettings(t.host(), seals.seal(old.key().specRow(), t.sealable()), severity));
+        TransactionBuilder builder = context.newTransaction();
+        if (!webhook.equals(old.spec().webhook())) {
+            builder.update(old, old.spec().withWebhook(webhook));
+        }
+        return CommandPlan.of(
+                builder, old.key(), webhook.map(w -> "to " + w.host()).orElse("none"));
+    }
+}

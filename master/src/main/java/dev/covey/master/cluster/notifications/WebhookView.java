@@ -1,0 +1,10 @@
+package dev.covey.master.cluster.notifications;
+
+import dev.covey.model.EventSpec;
+
+/**
+ * The webhook settings as the API returns them, without URL path and secret.
+ *
+ * @param host The receiver's host; the rest of the URL is not shown.
+ */
+public record WebhookView(String host, EventSpec.Severity severity) {}

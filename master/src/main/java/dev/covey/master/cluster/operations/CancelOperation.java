@@ -1,0 +1,49 @@
+package dev.covey.master.cluster.operations;
+
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.model.Kind;
+import dev.covey.model.OperationSpec;
+import dev.covey.model.OperationStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.runtime.resource.TransactionBuilder;
+
+/**
+ * Asks an operation to stop; it does so before its next step.
+ *
+ * @param operation id or name
+ */
+public record CancelOperation(String operation) implements Command {
+
+    @Override
+    public Kind kind() {
+        return Kind.OPERATION;
+    }
+
+    @Override
+    public String verb() {
+        return "cancel";
+    }
+
+    @Override
+    public CommandPlan plan(CommandContext context) {
+        Resource<OperationSpec, OperationStatus> old = context.resources().find(Type.OPERATION, operation);
+        OperationSpec was = old.spec();
+        boolean ended = old.status()
+                .filter(s -> s.attempt() == was.attempt())
+                .map(s -> s.state().ended())
+                .orElse(false);
+        if (ended) {
+            throw CommandPreconditions.conflict(
+                    "ended", "Operation '" + old.name() + "' has already ended.");
+        }
+        TransactionBuilder builder = context.newTransaction();
+        if (!was.cancelled()) {
+            builder.update(old, was.asCancelled());
+        }
+        return CommandPlan.of(builder, old.key(), was.type() + " " + was.subject());
+    }
+}

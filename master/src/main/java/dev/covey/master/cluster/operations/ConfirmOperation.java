@@ -1,0 +1,56 @@
+package dev.covey.master.cluster.operations;
+
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.model.ConfirmationCode;
+import dev.covey.model.Kind;
+import dev.covey.model.OperationSpec;
+import dev.covey.model.OperationStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.pki.Sha256Digests;
+
+/**
+ * Submits an operation's confirmation code. A wrong code is also committed and uses up a try; the operation shows the
+ * result.
+ *
+ * @param operation id or name
+ */
+public record ConfirmOperation(String operation, String code, StoreSealer seals) implements Command {
+
+    @Override
+    public Kind kind() {
+        return Kind.OPERATION;
+    }
+
+    @Override
+    public String verb() {
+        return "confirm";
+    }
+
+    @Override
+    public CommandPlan plan(CommandContext context) {
+        Resource<OperationSpec, OperationStatus> old = context.resources().find(Type.OPERATION, operation);
+        ConfirmationCode was = old.spec()
+                .confirmation()
+                .filter(c -> c.isOpen(context.now()) && !old.spec().cancelled())
+                .orElseThrow(() -> CommandPreconditions.conflict(
+                        "no_code_awaited",
+                        "Operation '%s' is not waiting for a code. Start it again."
+                                .formatted(old.name())));
+        boolean right = Sha256Digests.constantTimeEquals(seals.open(old.key().specRow(), was.code()), code);
+        return CommandPlan.of(
+                context.newTransaction().update(old, old.spec().with(was.tried(right))),
+                old.key(),
+                right ? "code given" : "wrong code");
+    }
+
+    /** Omits the code. */
+    @Override
+    public String toString() {
+        return "ConfirmOperation[" + operation + "]";
+    }
+}

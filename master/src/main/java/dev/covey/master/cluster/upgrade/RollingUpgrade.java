@@ -1,0 +1,227 @@
+package dev.covey.master.cluster.upgrade;
+
+import dev.covey.master.cluster.membership.ObservedNode;
+import dev.covey.master.cluster.membership.VersionSkewPolicy;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.operations.JobContext;
+import dev.covey.model.InboundStatus;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.runtime.quorum.QuorumMember;
+import dev.covey.runtime.quorum.QuorumMembership;
+import dev.covey.runtime.quorum.QuorumView;
+import dev.covey.runtime.task.TaskRunner;
+import dev.covey.wire.v1.UpgradeOrder;
+import dev.covey.wire.v1.UpgradeReport;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+
+/** One master's run of an {@link UpgradeJob}. Blocks; for one thread, used once. */
+final class RollingUpgrade {
+    private static final Duration POLL = Duration.ofMillis(500);
+    private static final Duration STAGE_TIMEOUT = Duration.ofMinutes(30);
+    private static final Duration QUORUM_TIMEOUT = Duration.ofMinutes(2);
+    private static final int MAX_CONCURRENT_DOWNLOADS = 8;
+
+    private final UpgradeJob job;
+    private final JobContext context;
+    private final UpgradeTarget target;
+
+    /** Covers a failed start and the node's own rollback. */
+    private final Duration restartTimeout;
+
+    private record Step(String node, String name, UpgradeOrder order) {}
+
+    RollingUpgrade(UpgradeJob job, JobContext context) {
+        this.job = job;
+        this.context = context;
+        this.target = UpgradeTarget.of(context.spec());
+        this.restartTimeout = Duration.ofSeconds(target.timeoutSeconds()).plusMinutes(3);
+    }
+
+    String run() throws InterruptedException, IOException {
+        context.stage(UpgradeJob.DISTRIBUTE);
+        UpgradeState state = new UpgradeState(context.resources());
+        // A retry may come long after the plan was checked.
+        state.requireIdle(context.operation());
+        VersionSkewPolicy.fault(target.version(), state.resources()).ifPresent(problem -> {
+            throw new ProblemException(problem);
+        });
+        List<Step> steps = new ArrayList<>();
+        for (var node : state.nodes().stream()
+                .sorted(UpgradeRole.order(job.quorum().view()))
+                .toList()) {
+            if (target.nodes().contains(node.id())) {
+                prepare(node).ifPresent(steps::add);
+            }
+        }
+        for (List<Step> batch : steps.stream()
+                .gather(Gatherers.windowFixed(MAX_CONCURRENT_DOWNLOADS))
+                .toList()) {
+            stage(batch);
+        }
+        job.releases().downloads().keepOnly(Set.of());
+        context.stage(UpgradeJob.RESTART);
+        for (Step step : steps) {
+            restart(step);
+        }
+        return "Nodes changed to Covey %s: %d."
+                .formatted(target.version(), target.nodes().size());
+    }
+
+    /** Waits out a restart that an earlier master ordered, and downloads what the node lacks. */
+    private Optional<Step> prepare(Resource<NodeSpec, NodeStatus> node) throws InterruptedException, IOException {
+        UpgradeOrder.Builder order = UpgradeOrder.newBuilder()
+                .setAttempt(context.operation() + "/" + context.spec().attempt())
+                .setVersion(target.version())
+                .setTimeoutSeconds(target.timeoutSeconds());
+        UpgradeReport report = settled(new Step(node.id(), node.name(), order.build()));
+        if (report.getVersion().equals(target.version())) {
+            return Optional.empty();
+        }
+        ReleaseRepository.Artifact artifact = target.packages().get(report.getArchitecture());
+        if (artifact != null) {
+            order.setDigest(artifact.digest());
+            if (!settled(new Step(node.id(), node.name(), order.build())).getStaged()) {
+                order.setLength(Files.size(job.releases().download(artifact)));
+            }
+        }
+        return Optional.of(new Step(node.id(), node.name(), order.build()));
+    }
+
+    private UpgradeReport settled(Step step) throws InterruptedException {
+        return await(
+                step,
+                "answer",
+                restartTimeout,
+                () -> send(step, UpgradeOrder.Action.REPORT).filter(report -> !report.getSwitching()));
+    }
+
+    private void stage(List<Step> batch) throws InterruptedException {
+        context.step();
+        batch.forEach(step -> send(step, UpgradeOrder.Action.STAGE));
+        for (Step step : batch) {
+            await(
+                    step,
+                    "unpack the package",
+                    STAGE_TIMEOUT,
+                    () -> send(step, UpgradeOrder.Action.STAGE).filter(UpgradeReport::getStaged));
+        }
+    }
+
+    private void restart(Step step) throws InterruptedException {
+        QuorumMembership quorum = job.quorum();
+        await(
+                step,
+                "be able to restart without losing quorum",
+                QUORUM_TIMEOUT,
+                () -> Optional.of(quorum.view())
+                        .filter(view -> !view.changing() && UpgradePlanner.mayRestart(view, step.node())));
+        CommandPreconditions.unlocked(context.resources());
+        if (step.node().equals(quorum.view().self())) {
+            handOver(step);
+        }
+        Set<String> failedBefore = failedInbounds(step);
+        context.log("restarting '%s' with Covey %s".formatted(step.name(), target.version()));
+        await(
+                step,
+                "come back healthy",
+                restartTimeout,
+                () -> send(step, UpgradeOrder.Action.SWITCH)
+                        .filter(report ->
+                                !report.getSwitching() && report.getVersion().equals(target.version())));
+        await(
+                step,
+                "catch up with the database",
+                QUORUM_TIMEOUT,
+                () -> Optional.of(quorum.view())
+                        .filter(view -> view.member(step.node()).isEmpty() || quorum.caughtUp(step.node())));
+        await(
+                step,
+                "serve its inbounds again",
+                Duration.ofSeconds(target.timeoutSeconds()),
+                () -> Optional.of(failedInbounds(step)).filter(failedBefore::containsAll));
+        context.log("'%s' is healthy".formatted(step.name()));
+    }
+
+    private Set<String> failedInbounds(Step step) {
+        return context.resources().list(Type.INBOUND).stream()
+                .filter(inbound -> inbound.spec().node().equals(step.node()))
+                .filter(inbound -> inbound.status()
+                        .filter(status -> status.state() == InboundStatus.State.FAILED)
+                        .isPresent())
+                .map(Resource::id)
+                .collect(Collectors.toSet());
+    }
+
+    /** Ends this leader term; the successor resumes the job. Returns if no standby can lead. */
+    private void handOver(Step step) throws InterruptedException {
+        QuorumView view = job.quorum().view();
+        UpgradeState state = new UpgradeState(context.resources());
+        var successor = state.nodes().stream()
+                .filter(node -> node.spec().master() && !node.id().equals(view.self()))
+                .filter(node -> view.member(node.id())
+                        .filter(QuorumMember::votes)
+                        .filter(view::isReachable)
+                        .isPresent())
+                .max(Comparator.comparing(node -> state.version(node).equals(target.version())));
+        if (successor.isPresent()) {
+            context.log("handing over to '%s'".formatted(successor.get().name()));
+            // Repeats a failed transfer. After a successful one, the wait's leadership check
+            // throws.
+            await(step, "hand over", QUORUM_TIMEOUT, () -> {
+                job.quorum()
+                        .transferLeadership(successor.get().id())
+                        .handle((_, _) -> true)
+                        .toCompletableFuture()
+                        .join();
+                return Optional.empty();
+            });
+        }
+    }
+
+    private Optional<UpgradeReport> send(Step step, UpgradeOrder.Action action) {
+        Optional<UpgradeReport> report = job.nodes()
+                .send(step.node(), step.order().toBuilder().setAction(action).build());
+        String failure = report.map(UpgradeReport::getFailure).orElse("");
+        if (!failure.isEmpty()) {
+            throw stopped("Node '%s' failed. %s".formatted(step.name(), ObservedNode.cut(failure)));
+        }
+        return report;
+    }
+
+    private <T> T await(Step step, String what, Duration timeout, Supplier<Optional<T>> probe)
+            throws InterruptedException {
+        long since = job.clock().nanos();
+        while (job.clock().since(since).compareTo(timeout) < 0) {
+            context.step();
+            Optional<T> result = probe.get();
+            if (result.isPresent()) {
+                return result.get();
+            }
+            TaskRunner.pause(POLL);
+        }
+        throw stopped("Node '%s' did not %s within %d s.".formatted(step.name(), what, timeout.toSeconds()));
+    }
+
+    private static ProblemException stopped(String why) {
+        return new ProblemException(new Problem.Failed(
+                "upgrade_stopped",
+                why
+                        + " The upgrade has stopped. If 'covey upgrade status' shows"
+                        + " upgraded nodes, 'covey upgrade --back' returns them."));
+    }
+}

@@ -1,0 +1,86 @@
+package dev.covey.master.cluster.upgrade;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.covey.master.cluster.membership.ObservedNode;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.version.FeatureLevel;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.OperationSpec;
+import dev.covey.model.OperationStatus;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.runtime.resource.Resources;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Reads the nodes' versions and the running upgrade from one revision of the store. */
+record UpgradeState(Resources resources) {
+    /** Holds the source of the last upgrade. */
+    static final String SOURCE_ROW = "upgrade/source";
+
+    List<Resource<NodeSpec, NodeStatus>> nodes() {
+        return resources.list(Type.NODE).stream()
+                .filter(node -> state(node) != NodeStatus.State.REMOVED)
+                .toList();
+    }
+
+    static NodeStatus.State state(Resource<NodeSpec, NodeStatus> node) {
+        return node.status().map(NodeStatus::state).orElse(NodeStatus.State.JOINING);
+    }
+
+    /** Returns the version that a node last reported; empty if it never did. */
+    String version(Resource<NodeSpec, NodeStatus> node) {
+        return ObservedNode.of(resources.view(), node.id()).version();
+    }
+
+    FeatureLevel level() {
+        return FeatureLevel.of(resources.view());
+    }
+
+    Optional<String> source() {
+        return resources.view().get(SOURCE_ROW).map(row -> new String(row.value(), UTF_8));
+    }
+
+    /** Returns the ids of the upgrades that have not ended. */
+    Stream<String> running() {
+        return resources.list(Type.OPERATION).stream()
+                .filter(operation -> operation.spec().type().equals(UpgradeJob.TYPE))
+                .filter(operation -> !hasEnded(operation))
+                .map(Resource::id);
+    }
+
+    private static boolean hasEnded(Resource<OperationSpec, OperationStatus> operation) {
+        return operation
+                .status()
+                .filter(status -> status.attempt() == operation.spec().attempt()
+                        && status.state().ended())
+                .isPresent();
+    }
+
+    /** Throws while masters are being swapped, or an upgrade other than {@code own} runs. */
+    void requireIdle(String own) {
+        CommandPreconditions.unlocked(resources);
+        Optional<String> other = running().filter(id -> !id.equals(own)).findFirst();
+        if (other.isPresent()) {
+            throw new ProblemException(new Problem.Locked(
+                    other.get(),
+                    "Another upgrade is running. Wait for it, or run 'covey operation cancel %s'."
+                            .formatted(other.get())));
+        }
+    }
+
+    /** Returns the names of the nodes that are not known to support the latest feature level. */
+    List<String> outdated() {
+        return nodes().stream()
+                .filter(node -> version(node).isEmpty()
+                        || FeatureLevel.latest().refusal(version(node)).isPresent())
+                .map(Resource::name)
+                .sorted()
+                .toList();
+    }
+}

@@ -1,0 +1,171 @@
+package dev.covey.master.cluster.watch;
+
+import dev.covey.master.elastic.state.ElasticState;
+import dev.covey.master.guests.migration.state.InstanceMigration;
+import dev.covey.master.vpn.limits.UsageCounter;
+import dev.covey.master.vpn.limits.UsageMark;
+import dev.covey.model.DomainSpec;
+import dev.covey.model.InboundSpec;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.Resource;
+import dev.covey.model.ResourceSpec;
+import dev.covey.model.ResourceStatus;
+import dev.covey.model.Type;
+import dev.covey.model.UserSpec;
+import dev.covey.model.VolumeSpec;
+import dev.covey.model.json.RowCodec;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.store.RowChange;
+import dev.covey.runtime.store.StoreRow;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Maps changed store rows to the resources that a watch stream must send again. Not thread-safe. */
+final class AffectedResources {
+
+    private static final Map<String, Kind> WORDS =
+            Arrays.stream(Kind.values()).collect(Collectors.toMap(Kind::word, Function.identity()));
+    private static final Set<Kind> COUNTED = Set.of(Kind.NODE, Kind.INBOUND, Kind.ROUTE, Kind.USER);
+
+    private final Set<Kind> wanted;
+    private final @Nullable String cluster;
+    private final Map<Long, String> users = new HashMap<>();
+
+    /**
+     * Creates a mapper for the watched kinds.
+     *
+     * @param cluster id of this cluster, whose counts change with its resources
+     */
+    AffectedResources(Set<Kind> wanted, Optional<String> cluster) {
+        this.wanted = wanted;
+        this.cluster = cluster.orElse(null);
+    }
+
+    /** Indexes a user by number, which is the key of its traffic counter. */
+    void user(String id, UserSpec user) {
+        users.put(user.number(), id);
+    }
+
+    /** Returns the keys of the resources affected by the changes. */
+    Set<Key> by(Collection<RowChange> changes, Resources resources) {
+        Set<Key> keys = new LinkedHashSet<>();
+        for (RowChange change : changes) {
+            resource(change.key()).ifPresent(key -> {
+                add(keys, key, change);
+                addNaming(keys, key, change, resources);
+            });
+            if (wanted.contains(Kind.USER)) {
+                counted(change.key()).ifPresent(id -> keys.add(new Key(Kind.USER, id)));
+            }
+            if (wanted.contains(Kind.CLUSTER) && change.key().startsWith(ElasticState.PREFIX)) {
+                keys.add(new Key(Kind.CLUSTER, change.id()));
+            }
+            if (wanted.contains(Kind.NODE) && change.key().startsWith(UsageMark.PREFIX)) {
+                keys.add(new Key(Kind.NODE, change.id()));
+            }
+            if (wanted.contains(Kind.INSTANCE)) {
+                guest(change).ifPresent(id -> keys.add(new Key(Kind.INSTANCE, id)));
+            }
+        }
+        return keys;
+    }
+
+    private void add(Set<Key> keys, Key key, RowChange change) {
+        boolean specification = change.key().startsWith("r/");
+        if (wanted.contains(key.kind())) {
+            keys.add(key);
+        }
+        if (key.kind() == Kind.USER && specification && wanted.contains(Kind.USER)) {
+            change.row().ifPresent(row -> user(key.id(), (UserSpec) spec(Kind.USER, row)));
+        }
+        if (key.kind() == Kind.INBOUND && specification && wanted.contains(Kind.ROUTE)) {
+            change.row().flatMap(AffectedResources::route).ifPresent(keys::add);
+            change.previous().flatMap(AffectedResources::route).ifPresent(keys::add);
+        }
+        if (key.kind() == Kind.DOMAIN && specification && wanted.contains(Kind.CLUSTER)) {
+            change.row().or(change::previous).map(AffectedResources::elastic).ifPresent(keys::add);
+        }
+        boolean cameOrWent = change.row().isEmpty() || change.previous().isEmpty();
+        if (specification
+                && cameOrWent
+                && cluster != null
+                && COUNTED.contains(key.kind())
+                && wanted.contains(Kind.CLUSTER)) {
+            keys.add(new Key(Kind.CLUSTER, cluster));
+        }
+    }
+
+    /** Inbounds show the names of their node and route, users those of their routes. */
+    private void addNaming(Set<Key> keys, Key key, RowChange change, Resources resources) {
+        boolean named = key.kind() == Kind.NODE || key.kind() == Kind.ROUTE;
+        if (!named
+                || !change.key().startsWith("r/")
+                || name(key.kind(), change.row()).equals(name(key.kind(), change.previous()))) {
+            return;
+        }
+        if (wanted.contains(Kind.INBOUND)) {
+            resources.list(Type.INBOUND).stream()
+                    .filter(i -> Set.of(i.spec().node(), i.spec().route()).contains(key.id()))
+                    .forEach(i -> keys.add(i.key()));
+        }
+        if (wanted.contains(Kind.USER)) {
+            resources.list(Type.USER).stream()
+                    .filter(u -> u.spec().settings().routes().contains(key.id()))
+                    .forEach(u -> keys.add(u.key()));
+        }
+    }
+
+    private static String name(Kind kind, Optional<StoreRow> row) {
+        return row.map(r -> resource(kind, r).name()).orElse("");
+    }
+
+    private Optional<String> counted(String row) {
+        return row.startsWith(UsageCounter.PREFIX) ? UsageCounter.number(row).map(users::get) : Optional.empty();
+    }
+
+    /** An instance shows its migration and the sizes of its volumes. */
+    private static Optional<String> guest(RowChange change) {
+        if (change.key().startsWith(InstanceMigration.PREFIX)) {
+            return Optional.of(change.id());
+        }
+        return change.row()
+                .filter(_ -> change.key().startsWith(Key.specPrefix(Kind.VOLUME)))
+                .map(row -> ((VolumeSpec) spec(Kind.VOLUME, row)).instance())
+                .filter(id -> !id.isEmpty());
+    }
+
+    private static Optional<Key> route(StoreRow row) {
+        String route = ((InboundSpec) spec(Kind.INBOUND, row)).route();
+        return route.isEmpty() ? Optional.empty() : Optional.of(new Key(Kind.ROUTE, route));
+    }
+
+    /** Returns the key of the cluster that a domain routes to. */
+    private static Key elastic(StoreRow row) {
+        return new Key(Kind.CLUSTER, ((DomainSpec) spec(Kind.DOMAIN, row)).cluster());
+    }
+
+    private static Object spec(Kind kind, StoreRow row) {
+        return resource(kind, row).spec();
+    }
+
+    private static Resource<ResourceSpec, ResourceStatus> resource(Kind kind, StoreRow row) {
+        return RowCodec.read(kind, row.value(), row.modRevision(), Optional.empty());
+    }
+
+    /** Returns the key of the resource that a spec or status row belongs to. */
+    private static Optional<Key> resource(String row) {
+        String[] parts = row.split("/", 3);
+        boolean resource = parts.length == 3 && (parts[0].equals("r") || parts[0].equals("s"));
+        Kind kind = resource ? WORDS.get(parts[1]) : null;
+        return kind == null ? Optional.empty() : Optional.of(new Key(kind, parts[2]));
+    }
+}

@@ -1,0 +1,221 @@
+package dev.covey.master.cluster.watch;
+
+import dev.covey.master.cluster.fleet.LinkedClusterCache;
+import dev.covey.master.platform.api.EventStreamSource;
+import dev.covey.master.platform.api.KindLookup;
+import dev.covey.master.platform.api.LiveState;
+import dev.covey.master.platform.api.QuorumState;
+import dev.covey.master.platform.api.StoreReader;
+import dev.covey.master.platform.api.ViewContext;
+import dev.covey.master.platform.http.SseWriter;
+import dev.covey.master.platform.metrics.NodeMetrics;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.NodeRole;
+import dev.covey.model.OwnClusterSpec;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.model.json.Json;
+import dev.covey.runtime.quorum.QuorumMember;
+import dev.covey.runtime.quorum.QuorumView;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.store.Store;
+import dev.covey.runtime.time.Clock;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Sends resource changes to one watch client as server-sent events, on the request's thread. */
+final class WatchStream {
+
+    private static final Duration SECOND = Duration.ofSeconds(1);
+    private static final int SECONDS_BETWEEN_COMMENTS = 5;
+    private static final int SECONDS_BETWEEN_BOOKMARKS = 30;
+    private static final int MAX_LINES = 200;
+
+    private final Store store;
+    private final StoreReader reader;
+    private final LiveState live;
+    private final LinkedClusterCache linkedClusters;
+    private final EventStreamSource.Options options;
+    private final SseWriter sse;
+    private final Clock clock;
+    private long seconds;
+    private long begun;
+    private Roles roles;
+    private long seenLinkedChanges;
+
+    /** Quorum state that node views show but the store does not hold: leader, voters, unreachable voters. */
+    private record Roles(Optional<String> leader, List<String> voters, List<String> silent) {
+        static Roles of(QuorumView group) {
+            return new Roles(
+                    group.leader(),
+                    group.voters().stream().map(QuorumMember::node).toList(),
+                    new QuorumState(group, true).silentVoters());
+        }
+    }
+
+    WatchStream(
+            Store store,
+            StoreReader reader,
+            LiveState live,
+            LinkedClusterCache linkedClusters,
+            Clock clock,
+            EventStreamSource.Options options,
+            SseWriter sse) {
+        this.linkedClusters = linkedClusters;
+        this.store = store;
+        this.clock = clock;
+        this.reader = reader;
+        this.live = live;
+        this.options = options;
+        this.sse = sse;
+        this.roles = Roles.of(live.quorum().view());
+        this.seenLinkedChanges = linkedClusters.changes();
+    }
+
+    void run() throws IOException {
+        Resources start = reader.local();
+        AffectedResources affected = new AffectedResources(options.kinds(), cluster(start));
+        long after = options.after().orElse(start.view().revision());
+        if (after > start.view().revision()) {
+            resync();
+            return;
+        }
+        if (options.kinds().contains(Kind.USER)) {
+            start.list(Type.USER).forEach(user -> affected.user(user.id(), user.spec()));
+        }
+        try (RowChangeQueue changes = new RowChangeQueue(store, after)) {
+            if (options.after().isEmpty()) {
+                sendInitialState(start);
+            }
+            follow(changes, affected);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void sendInitialState(Resources resources) throws IOException {
+        ViewContext views = new ViewContext(resources, live);
+        long revision = resources.view().revision();
+        for (Kind kind : options.kinds()) {
+            for (Resource<?, ?> resource : present(resources, kind)) {
+                sse.send(name(kind, "put"), views.of(resource));
+            }
+        }
+        sse.send("synced", revision, Json.object().put("revision", revision));
+        sse.flush();
+    }
+
+    /** Returns the initial resources to send; only the newest for events and audit entries. */
+    private static List<? extends Resource<?, ?>> present(Resources resources, Kind kind) {
+        List<? extends Resource<?, ?>> all = KindLookup.all(resources, kind);
+        boolean grows = kind == Kind.EVENT || kind == Kind.AUDIT;
+        return grows ? all.subList(Math.max(0, all.size() - MAX_LINES), all.size()) : all;
+    }
+
+    private void follow(RowChangeQueue changes, AffectedResources affected) throws IOException, InterruptedException {
+        begun = clock.nanos();
+        while (options.allowed().getAsBoolean()) {
+            RowChangeQueue.ChangeBatch batch = changes.take(SECOND);
+            if (batch.broken()) {
+                resync();
+                return;
+            }
+            if (!batch.rows().isEmpty()) {
+                changed(batch, affected);
+            }
+            tick(batch.revision());
+        }
+    }
+
+    private void changed(RowChangeQueue.ChangeBatch batch, AffectedResources affected) throws IOException {
+        Resources current = reader.local();
+        ViewContext views = new ViewContext(current, live);
+        for (Key key : affected.by(batch.rows(), current)) {
+            Optional<? extends Resource<?, ?>> resource = KindLookup.one(current, key);
+            if (resource.isPresent()) {
+                sse.send(name(key.kind(), "put"), batch.revision(), views.of(resource.get()));
+            } else {
+                ObjectNode gone = Json.object().put("id", key.id());
+                sse.send(name(key.kind(), "delete"), batch.revision(), gone);
+            }
+        }
+        sse.flush();
+    }
+
+    /** Sends metrics once a second, and periodic keep-alives and bookmarks. */
+    private void tick(long revision) throws IOException {
+        if (clock.since(begun).toSeconds() <= seconds) {
+            return;
+        }
+        seconds = clock.since(begun).toSeconds();
+        rolesChanged(revision);
+        linkedClustersChanged(revision);
+        if (options.metrics()) {
+            for (NodeMetrics figures : live.metrics().latest()) {
+                sse.send("metrics.put", figures);
+            }
+            sse.flush();
+        }
+        if (seconds % SECONDS_BETWEEN_BOOKMARKS == 0) {
+            sse.send("bookmark", revision, Json.object().put("revision", revision));
+            sse.flush();
+        } else if (seconds % SECONDS_BETWEEN_COMMENTS == 0) {
+            sse.comment();
+        }
+    }
+
+    private void rolesChanged(long revision) throws IOException {
+        Roles now = Roles.of(live.quorum().view());
+        if (now.equals(roles)) {
+            return;
+        }
+        roles = now;
+        Resources resources = reader.local();
+        ViewContext views = new ViewContext(resources, live);
+        var cluster = resources.ownCluster();
+        if (options.kinds().contains(Kind.CLUSTER) && cluster.isPresent()) {
+            sse.send(name(Kind.CLUSTER, "put"), revision, views.of(cluster.get()));
+        }
+        for (var node : resources.list(Type.NODE)) {
+            if (options.kinds().contains(Kind.NODE) && !node.spec().roles().equals(Set.of(NodeRole.WORKER))) {
+                sse.send(name(Kind.NODE, "put"), revision, views.of(node));
+            }
+        }
+        sse.flush();
+    }
+
+    /** Sends linked clusters again when their observed state, which is not stored, changes. */
+    private void linkedClustersChanged(long revision) throws IOException {
+        long now = linkedClusters.changes();
+        if (now == seenLinkedChanges || !options.kinds().contains(Kind.CLUSTER)) {
+            return;
+        }
+        seenLinkedChanges = now;
+        Resources resources = reader.local();
+        ViewContext views = new ViewContext(resources, live);
+        for (var cluster : resources.list(Type.CLUSTER)) {
+            if (!(cluster.spec() instanceof OwnClusterSpec)) {
+                sse.send(name(Kind.CLUSTER, "put"), revision, views.of(cluster));
+            }
+        }
+        sse.flush();
+    }
+
+    private void resync() throws IOException {
+        sse.send("resync", Json.object());
+        sse.flush();
+    }
+
+    private String name(Kind kind, String event) {
+        return options.prefixed() ? kind.plural() + "." + event : event;
+    }
+
+    private static Optional<String> cluster(Resources resources) {
+        return resources.ownCluster().map(Resource::id);
+    }
+}

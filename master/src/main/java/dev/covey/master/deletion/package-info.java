@@ -1,8 +1,0 @@
-/**
- * Deletes this cluster: plan, confirmation code, final backup, cloud stacks, and the tombstone that makes every node
- * stop. The nodes' side is {@code node.process.NodeRetirement}.
- */
-@NullMarked
-package dev.covey.master.deletion;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,138 @@
+package dev.covey.master.elastic.openstack;
+
+import static dev.covey.master.platform.api.ApiEndpoint.SELF;
+
+import dev.covey.master.platform.api.AccessLevel;
+import dev.covey.master.platform.api.ApiCall;
+import dev.covey.master.platform.api.ApiEndpoint;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.kinds.KindEndpoints;
+import dev.covey.master.platform.kinds.ResourceKind;
+import dev.covey.master.platform.kinds.WriteRequest;
+import dev.covey.model.CloudSpec;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.Type;
+import dev.covey.model.json.Json;
+import dev.covey.pki.x509.PemCodec;
+import dev.covey.runtime.ids.IdGenerator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * REST endpoints for the OpenStack clouds that elastic clusters run in. A cloud is added only if Covey can log in to
+ * it.
+ */
+public final class CloudEndpoints {
+
+    private static final String TAG = "instances";
+    private static final String ALL = SELF + "/clouds";
+    private static final String ONE = ALL + "/{cloud}";
+
+    private final CommandExecutor executor;
+    private final KindEndpoints kinds;
+    private final StoreSealer seals;
+    private final StackEffectHandler keeper;
+    private final IdGenerator ids;
+
+    /** Creates the endpoints. */
+    public CloudEndpoints(
+            CommandExecutor executor,
+            KindEndpoints kinds,
+            StoreSealer seals,
+            StackEffectHandler keeper,
+            IdGenerator ids) {
+        this.executor = executor;
+        this.kinds = kinds;
+        this.seals = seals;
+        this.keeper = keeper;
+        this.ids = ids;
+    }
+
+    /** Returns the endpoints. */
+    public List<ApiEndpoint> endpoints() {
+        return kinds.of(
+ResourceKind.of(Type.CLOUD, CloudView.class).write("create", "Adds a cloud after verifying its credentials.", CreateCloudRequest.class, this::create).write("delete", "Removes a cloud that is no longer in use.", write -> new DeleteCloud(write.target())),
+ApiEndpoint.reads(
+                        ONE + "/offer",
+                        AccessLevel.ADMIN,
+                        EndpointDoc.reads(
+                                TAG,
+                                "Lists the cloud's resources that elastic clusters can use.",
+                                ProjectInventory.class),
+                        this::offer));
+    }
+
+    private ApiResponse offer(ApiCall call) {
+        var cloud = executor.reading(call).resources().find(Type.CLOUD, call.variable("cloud"));
+        return ApiResponse.json(Json.tree(keeper.inventory(cloud)));
+    }
+
+    private static String authorities(CreateCloudRequest body) {
+        String pem = body.caCertificate().orElse("");
+        // Rejects invalid PEM before connecting to the cloud.
+        return pem.isEmpty() ? "" : PemCodec.text(PemCodec.certificates(pem));
+    }
+
+    private Command create(WriteRequest write) {
+        var body = write.body(CreateCloudRequest.class);
+        String name = body.name();
+        FieldChecks.name("name", name);
+        String secret = body.secret();
+        FieldChecks.text("secret", secret, 1, 4096);
+        String id = ids.id();
+        CloudSpec cloud = new CloudSpec(
+                body.authUrl(),
+                body.region().orElse(""),
+                new CloudSpec.Account(
+                        body.user(), body.domain().orElse(""), body.project().orElse("")),
+                seals.seal(new Key(Kind.CLOUD, id).specRow(), secret),
+                authorities(body),
+                body.network(),
+                body.publicNetwork().orElse(""),
+                body.dnsZone().orElse(""));
+        CloudResourceValidator validator =
+                new CloudResourceValidator(keeper.inventory(CloudCredentials.of(cloud, secret)));
+        validator.check("network", cloud.network());
+        validator.check("publicNetwork", cloud.publicNetwork());
+        return new CreateCloud(id, name, cloud);
+    }
+
+    /**
+     * The request to create a cloud.
+     *
+     * @param name Its name: up to 128 printable characters.
+     * @param secret The user's password, or the application credential's secret.
+     * @param authUrl Keystone URL, such as https://cloud.example.org:5000/v3.
+     * @param region The cloud's region, if it has several.
+     * @param user A user's name, or the id of an application credential.
+     * @param domain Domain of the user and the project; none with an application credential.
+     * @param project The project to work in; none with an application credential.
+     * @param network Default network for servers.
+     * @param publicNetwork External network for public addresses.
+     * @param dnsZone DNS zone for cluster names.
+     * @param caCertificate CA certificates in PEM format, if the cloud uses a private CA.
+     */
+    record CreateCloudRequest(
+            String name,
+            String secret,
+            String authUrl,
+            Optional<String> region,
+            String user,
+            Optional<String> domain,
+            Optional<String> project,
+            String network,
+            Optional<String> publicNetwork,
+            Optional<String> dnsZone,
+            Optional<String> caCertificate) {
+        @Override
+        public String toString() {
+            return "CreateCloudRequest[redacted]";
+        }
+    }
+}

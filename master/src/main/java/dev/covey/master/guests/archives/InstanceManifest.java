@@ -1,0 +1,171 @@
+package dev.covey.master.guests.archives;
+
+import dev.covey.master.guests.instances.WorkerInstanceCheck;
+import dev.covey.master.guests.instances.scheduler.InstanceShape;
+import dev.covey.master.guests.migration.state.InstanceMigration;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.model.ContainerPrivileges;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.InstanceClass;
+import dev.covey.model.InstanceOptions;
+import dev.covey.model.InstanceStatus;
+import dev.covey.model.PublishedPort;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.model.VolumeMount;
+import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.json.Json;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.wire.v1.ArchiveRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The settings of an instance in a form that another cluster can use: names instead of ids, and secrets in the clear.
+ * User data is left out, because it has already run on these disks.
+ *
+ * @param format rises when older versions can no longer read an archive
+ * @param options with the instance's size and without its volumes
+ */
+public record InstanceManifest(
+        int format,
+        Map<String, String> labels,
+        List<String> command,
+        Map<String, String> environment,
+        List<PublishedPort> ports,
+        InstanceClass kind,
+        Access access,
+        InstanceOptions options,
+        List<Disk> disks) {
+    private static final int FORMAT = 1;
+
+    /**
+     * How an instance is reached, and what it may do.
+     *
+     * @param network its name; empty for none
+     * @param keypair its name; empty for none
+     */
+    public record Access(String network, String keypair, ContainerPrivileges privileges) {}
+
+    /**
+     * One volume.
+     *
+     * @param path as in {@link VolumeMount}
+     * @param pool its name; empty for the default pool
+     * @param serial by which a virtual machine knows it, and must find it in a copy
+     */
+    public record Disk(String name, String path, long bytes, String pool, String serial) {}
+
+    public InstanceManifest {
+        FieldChecks.that(format == FORMAT, "the archive's format", "1", format);
+        FieldChecks.maxCount("disks", disks.size(), InstanceCopyJob.MAX_DISKS);
+        boolean machine = options.machine().isPresent();
+        FieldChecks.require(
+                options.size().isPresent()
+                        && disks.stream().anyMatch(disk -> disk.path().equals(VolumeMount.ROOT)) == machine
+                        && disks.stream().allMatch(disk -> (disk.path().length() > 1) != machine)
+                        && (disks.isEmpty() || kind != InstanceClass.REPLICA),
+                "the archive's manifest",
+                "describes neither a container nor a virtual machine.");
+    }
+
+    /** Returns why an instance cannot be copied now. */
+    public static Optional<String> obstacle(
+            Resources resources, Resource<WorkerInstanceSpec, InstanceStatus> instance) {
+        WorkerInstanceSpec spec = instance.spec();
+        if (spec.owner().isPresent()) {
+            return Optional.of("it belongs to an elastic cluster");
+        }
+        if (InstanceShape.isMachine(resources, spec)
+                && spec.options().rootVolume().isEmpty()) {
+            return Optional.of("a virtual machine of class replica has no disk that lasts");
+        }
+        return Optional.of("it is not on a worker yet")
+                .filter(_ -> nodeOf(instance).isEmpty());
+    }
+
+    /** Finds an instance, and refuses one that cannot be copied. */
+    public static Resource<WorkerInstanceSpec, InstanceStatus> find(Resources resources, String name) {
+        WorkerInstanceCheck.expect(resources.find(Type.INSTANCE, name));
+        var instance = resources.find(Type.WORKER_INSTANCE, name);
+        obstacle(resources, instance).ifPresent(why -> {
+            throw CommandPreconditions.conflict(
+                    "not_copyable", "Cannot copy instance '%s': %s.".formatted(instance.name(), why));
+        });
+        return instance;
+    }
+
+    private static String nodeOf(Resource<WorkerInstanceSpec, InstanceStatus> instance) {
+        return instance.status().map(InstanceStatus::node).orElse("");
+    }
+
+    /** Returns the request that has an instance's worker read it as an archive. */
+    public static ArchiveTransfer.End source(Resources resources, String name, StoreSealer seals) {
+        var instance = find(resources, name);
+        InstanceMigration.requireNone(resources, instance, new TransactionBuilder(resources.view()));
+        var source = ArchiveRequest.InstanceSource.newBuilder().setId(instance.id());
+        List<Disk> disks = new ArrayList<>();
+        for (VolumeMount mount : instance.spec().options().volumes()) {
+            var volume = resources.require(Type.VOLUME, mount.volume());
+            source.addVolumes(volume.id()).addSizes(volume.spec().bytes());
+            disks.add(new Disk(
+                    volume.name(),
+                    mount.path(),
+                    volume.spec().bytes(),
+                    nameOf(resources, Type.POOL, volume.spec().pool()),
+                    mount.serialOr(volume.name())));
+        }
+        source.setManifest(Json.text(of(resources, instance, disks, seals)));
+        return new ArchiveTransfer.End(
+                nodeOf(instance),
+                ArchiveRequest.newBuilder().setInstance(source).build());
+    }
+
+    private static InstanceManifest of(
+            Resources resources,
+            Resource<WorkerInstanceSpec, InstanceStatus> instance,
+            List<Disk> disks,
+            StoreSealer seals) {
+        WorkerInstanceSpec spec = instance.spec();
+        Map<String, String> environment = new TreeMap<>();
+        spec.environment()
+                .forEach((name, value) ->
+                        environment.put(name, seals.open(instance.key().specRow(), value)));
+        InstanceOptions old = spec.options();
+        return new InstanceManifest(
+                FORMAT,
+                instance.meta().labels(),
+                spec.command(),
+                environment,
+                spec.ports(),
+                spec.kind(),
+                new Access(
+                        nameOf(resources, Type.NETWORK, spec.setting().network()),
+                        nameOf(resources, Type.KEYPAIR, spec.setting().keypair()),
+                        spec.setting().privileges()),
+                new InstanceOptions(
+                        Optional.of(InstanceShape.size(resources, spec)),
+                        old.restart(),
+                        old.shutdownSeconds(),
+                        old.bootOrder(),
+                        old.bootDelaySeconds(),
+                        List.of(),
+                        old.sshKey(),
+                        old.machine()),
+                disks);
+    }
+
+    private static String nameOf(Resources resources, Type<?, ?> type, String id) {
+        return resources.get(type, id).map(Resource::name).orElse("");
+    }
+
+    @Override
+    public String toString() {
+        return "InstanceManifest[redacted]";
+    }
+}

@@ -1,0 +1,214 @@
+package dev.covey.master.guests.backups;
+
+import dev.covey.master.guests.archives.ArchiveTransfer;
+import dev.covey.master.guests.instances.NodeRequestBroker;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.operations.OperationHistory;
+import dev.covey.model.BackupSchedule;
+import dev.covey.model.InstanceStatus;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.OperationSpec;
+import dev.covey.model.OperationStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.SealedSecret;
+import dev.covey.model.Type;
+import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.json.Json;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.store.StoreView;
+import dev.covey.wire.v1.ArchiveRequest;
+import dev.covey.wire.v1.NodeRequest;
+import dev.covey.wire.v1.RepositoryAccess;
+import dev.covey.wire.v1.RepositoryRequest;
+import dev.covey.wire.v1.StoredBackup;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A place for backups of instances, in the row {@code backup-repository/NAME}.
+ *
+ * @param to a directory or {@code s3://BUCKET/PREFIX}
+ * @param node id of the only worker that uses it; empty if every worker can
+ * @param instanceIds by the names in the schedule, so that it follows a renamed instance
+ * @param since when the schedule was last changed
+ */
+record BackupRepository(
+        String name,
+        String to,
+        String node,
+        SealedSecret passphrase,
+        Optional<BackupSchedule.BucketAccess> bucket,
+        RepositorySchedule schedule,
+        Map<String, String> instanceIds,
+        Instant since) {
+    static final String PREFIX = "backup-repository/";
+
+    /** The parameter of operations that names their repository. */
+    static final String PARAMETER = "repository";
+
+    static List<BackupRepository> all(StoreView view) {
+        return view.list(PREFIX).stream()
+                .map(row -> Json.read(row.value(), BackupRepository.class))
+                .toList();
+    }
+
+    static Optional<BackupRepository> of(StoreView view, String name) {
+        return view.get(PREFIX + name).map(row -> Json.read(row.value(), BackupRepository.class));
+    }
+
+    static BackupRepository find(Resources resources, String name) {
+        return of(resources.view(), name)
+                .orElseThrow(() -> CommandPreconditions.conflict(
+                        "no_repository", "There is no backup repository '%s'.".formatted(name)));
+    }
+
+    /** Returns a copy with another schedule, whose names mean the instances that have them now. */
+    BackupRepository with(RepositorySchedule other, Resources resources, Instant now) {
+        Map<String, String> ids = new TreeMap<>();
+        other.instances()
+                .forEach(each -> resources.named(Type.INSTANCE, each).ifPresent(found -> ids.put(each, found.id())));
+        return new BackupRepository(name, to, node, passphrase, bucket, other, ids, now);
+    }
+
+    /**
+     * Returns the instance that a name in the schedule means: the same as before, or after its deletion one that was
+     * restored or created under that name.
+     */
+    Optional<Resource<WorkerInstanceSpec, InstanceStatus>> instance(Resources resources, String scheduledName) {
+        return resources
+                .get(Type.WORKER_INSTANCE, instanceIds.getOrDefault(scheduledName, ""))
+                .or(() -> resources.named(Type.WORKER_INSTANCE, scheduledName));
+    }
+
+    /** Returns the schedule with the names that its instances have now. */
+    RepositorySchedule currentSchedule(Resources resources) {
+        return schedule.naming(
+                each -> instance(resources, each).map(Resource::name).orElse(each));
+    }
+
+    /** Returns what a worker needs to open it, with the secrets. */
+    RepositoryAccess access(StoreSealer seals) {
+        RepositoryAccess.Builder access =
+                RepositoryAccess.newBuilder().setLocation(to).setPassphrase(seals.open(PREFIX + name, passphrase));
+        bucket.ifPresent(s3 -> access.setLocation("s3:%s/%s"
+                        .formatted(s3.endpoint().replaceFirst("/$", ""), to.substring(BackupSchedule.BUCKET.length())))
+                .setRegion(s3.region())
+                .setAccessKey(s3.accessKey())
+                .setSecretKey(seals.open(PREFIX + name, s3.secretKey())));
+        return access.build();
+    }
+
+    /** Returns the request for an action on it. */
+    NodeRequest.Builder request(RepositoryRequest.Builder action, StoreSealer seals) {
+        return NodeRequest.newBuilder().setRepository(action.setRepository(access(seals)));
+    }
+
+    /** Returns the id of a worker that can open it: a ready one, and one with instances if possible. */
+    String worker(Resources resources) {
+        Set<String> busy = resources.list(Type.WORKER_INSTANCE).stream()
+                .flatMap(instance -> instance.status().stream())
+                .map(InstanceStatus::node)
+                .collect(Collectors.toSet());
+        return workers(resources)
+                .map(Resource::id)
+                .max(Comparator.comparing(busy::contains))
+                .orElseThrow(() -> CommandPreconditions.conflict(
+                        "no_worker", "No worker that can open '%s' is ready.".formatted(name)));
+    }
+
+    /** Returns the ready workers that should be able to open it. */
+    Stream<Resource<NodeSpec, NodeStatus>> workers(Resources resources) {
+        return resources.list(Type.NODE).stream()
+                .filter(each ->
+                        each.spec().worker() && (node.isEmpty() || each.id().equals(node)))
+                .filter(each -> each.status()
+                        .filter(status -> status.state() == NodeStatus.State.READY)
+                        .isPresent());
+    }
+
+    /** Asks a worker for the backups, newest first. */
+    List<StoredBackup> backups(Resources resources, NodeRequestBroker broker, StoreSealer seals) {
+        try (var answer = broker.ask(
+                worker(resources), request(RepositoryRequest.newBuilder().setList(true), seals))) {
+            return answer.first().getArchive().getBackupsList();
+        }
+    }
+
+    /** Returns the source that reads one backup. */
+    ArchiveTransfer.End source(String worker, String backup, StoreSealer seals) {
+        return new ArchiveTransfer.End(
+                worker,
+                ArchiveRequest.newBuilder()
+                        .setBackup(ArchiveRequest.BackupSource.newBuilder()
+                                .setRepository(access(seals))
+                                .setId(backup))
+                        .build());
+    }
+
+    /** Returns its operations of the types that match. */
+    OperationHistory history(Resources resources, Predicate<Resource<OperationSpec, OperationStatus>> wanted) {
+        return OperationHistory.of(
+                resources, each -> name.equals(each.spec().parameters().get(PARAMETER)) && wanted.test(each));
+    }
+
+    /** Returns the operation that is using it. restic deletes and checks only while it is alone. */
+    Optional<Resource<OperationSpec, OperationStatus>> unfinished(Resources resources, Predicate<String> types) {
+        return history(
+                        resources,
+                        each -> types.test(each.spec().type())
+                                && each.status()
+                                        .filter(status ->
+                                                status.attempt() == each.spec().attempt()
+                                                        && status.state().ended())
+                                        .isEmpty())
+                .newest();
+    }
+
+    /** Returns the history of its scheduled backups or checks. */
+    OperationHistory scheduled(Resources resources, RepositoryJob.Action action) {
+        return history(
+                resources,
+                each -> each.spec().type().equals(action.type)
+                        && each.spec().parameters().containsKey(ScheduledRepositoryJobs.SCHEDULED));
+    }
+
+    /** Returns why the latest backup or check failed; empty if it did not. */
+    String error(Resources resources, RepositoryJob.Action action) {
+        return history(resources, each -> each.spec().type().equals(action.type))
+                .failure()
+                .orElse("");
+    }
+
+    /**
+     * Returns when the next scheduled backup or check starts. A failed backup is repeated after an hour, and a failed
+     * check, which reads all data, after a day.
+     */
+    Optional<Instant> next(Resources resources, RepositoryJob.Action action) {
+        boolean check = action == RepositoryJob.Action.VERIFY;
+        Duration interval = Duration.ofHours(check ? schedule.verifyEveryHours() : schedule.everyHours());
+        OperationHistory history = scheduled(resources, action);
+        Instant due = history.newest()
+                .filter(BackupRepository::succeeded)
+                .map(last -> last.meta().createdAt().plus(interval))
+                .orElse(since);
+        return history.next(since, due, Duration.ofHours(check ? 24 : 1)).filter(_ -> interval.isPositive());
+    }
+
+    private static boolean succeeded(Resource<OperationSpec, OperationStatus> operation) {
+        return operation
+                .status()
+                .filter(status -> status.state() == OperationStatus.State.SUCCEEDED)
+                .isPresent();
+    }
+}

@@ -1,0 +1,244 @@
+package dev.covey.master.guests.backups;
+
+import dev.covey.master.guests.archives.ArchiveEndpoints;
+import dev.covey.master.guests.archives.ArchiveTransfer;
+import dev.covey.master.guests.archives.CheckedOperation;
+import dev.covey.master.guests.archives.CopyInstanceRequest;
+import dev.covey.master.guests.archives.InstanceCopyJob;
+import dev.covey.master.guests.archives.InstanceManifest;
+import dev.covey.master.guests.archives.RecordDownload;
+import dev.covey.master.guests.instances.NodeRequestBroker;
+import dev.covey.master.platform.api.AccessLevel;
+import dev.covey.master.platform.api.ApiCall;
+import dev.covey.master.platform.api.ApiEndpoint;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.EndpointHandler;
+import dev.covey.master.platform.api.ForwardingPolicy;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.HttpRoute;
+import dev.covey.master.platform.http.IntRange;
+import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.http.ResourceList;
+import dev.covey.master.platform.http.SseWriter;
+import dev.covey.master.platform.operations.OperationView;
+import dev.covey.master.platform.operations.StartOperation;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.wire.v1.ArchiveRequest;
+import dev.covey.wire.v1.StoredBackup;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** The REST endpoints that save, list, verify, restore and delete backups of instances. */
+public record InstanceBackupEndpoints(
+        CommandExecutor executor, NodeRequestBroker broker, StoreSealer seals, IdGenerator ids) {
+    private static final String TAG = RepositoryEndpoints.TAG;
+    private static final String ALL = RepositoryEndpoints.ONE + "/backups";
+    private static final String ONE = ALL + "/{backup}";
+
+    /**
+     * The request to back up instances now.
+     *
+     * @param instances Names or ids. Default: those of the schedule, which are all unless it names some.
+     */
+    record SaveInstancesRequest(Optional<List<String>> instances) {}
+
+    /**
+     * The request for one file of a backup.
+     *
+     * @param path In a container, or within a virtual machine's file system. A final slash lists a directory.
+     * @param volume The volume's name when it was saved. Default: the root disk, or the volume that a container had
+     *     mounted there.
+     * @param partition Default: the first that has the path.
+     */
+    record BackupFileRequest(
+            String path,
+            Optional<String> volume,
+            @IntRange(min = 1, max = 128) Optional<Integer> partition) {}
+
+    /**
+     * One backup of an instance, which need not exist any longer.
+     *
+     * @param instance The instance's id.
+     * @param vm Whether it is a virtual machine.
+     * @param diskBytes The size of its volumes.
+     */
+    record InstanceBackupView(
+            String id, String instance, String instanceName, boolean vm, long diskBytes, Instant savedAt) {}
+
+    /** Returns the endpoints. */
+    public List<ApiEndpoint> endpoints() {
+        return List.of(
+                new ApiEndpoint(
+                        HttpRoute.of(RequestMethod.GET, ALL),
+                        AccessLevel.VIEWER,
+                        ForwardingPolicy.ACTIVE,
+                        EndpointDoc.lists(
+                                TAG, "Lists the backups in a repository, newest first.", InstanceBackupView.class),
+                        this::list),
+                ArchiveEndpoints.starts(ALL, TAG, "Backs up instances now.", SaveInstancesRequest.class, this::save),
+                bodiless(
+                        RequestMethod.POST,
+                        RepositoryEndpoints.ONE + ":verify",
+                        "Reads and checks all data in a repository.",
+                        call -> start(call, RepositoryJob.Action.VERIFY, Map.of())),
+                bodiless(RequestMethod.DELETE, ONE, "Deletes a backup, by its id.", this::delete),
+                ArchiveEndpoints.starts(
+                        ONE + ":restore",
+                        TAG,
+                        "Creates an instance from a backup. An instance's name stands for its" + " newest backup.",
+                        CopyInstanceRequest.class,
+                        this::restore),
+                ApiEndpoint.writes(
+                        RequestMethod.POST,
+                        ONE + ":read",
+                        AccessLevel.ADMIN,
+                        new EndpointDoc(
+                                TAG,
+                                "Sends one file of a backup, in events like those of a command.",
+                                EndpointDoc.Payload.of(BackupFileRequest.class),
+                                200,
+                                EndpointDoc.Payload.of(SseWriter.TYPE)),
+                        this::read));
+    }
+
+    private static ApiEndpoint bodiless(RequestMethod method, String path, String summary, EndpointHandler handler) {
+        return ApiEndpoint.writes(
+                method,
+                path,
+                AccessLevel.ADMIN,
+                new EndpointDoc(
+                        TAG, summary, EndpointDoc.Payload.NONE, 202, EndpointDoc.Payload.of(OperationView.class)),
+                handler);
+    }
+
+    private BackupRepository repository(ApiCall call) {
+        return BackupRepository.find(executor.reader().local(), call.variable("repository"));
+    }
+
+    private ApiResponse list(ApiCall call) {
+        Resources resources = executor.reader().local();
+        return ApiResponse.json(new ResourceList<>(
+                repository(call).backups(resources, broker, seals).stream()
+                        .map(each -> new InstanceBackupView(
+                                each.getId(),
+                                each.getInstance(),
+                                each.getName(),
+                                each.getMachine(),
+                                each.getDiskBytes(),
+                                Instant.ofEpochMilli(each.getSavedMillis())))
+                        .toList(),
+                resources.view().revision()));
+    }
+
+    private StoredBackup backup(ApiCall call) {
+        String wanted = call.variable("backup");
+        return repository(call).backups(executor.reader().local(), broker, seals).stream()
+                .filter(each -> each.getId().equals(wanted) || each.getName().equalsIgnoreCase(wanted))
+                .findFirst()
+                .orElseThrow(() -> CommandPreconditions.conflict(
+                        "no_backup", "There is no backup of or with the id '%s'.".formatted(wanted)));
+    }
+
+    private ApiResponse save(ApiCall call) {
+        List<String> names = call.body(SaveInstancesRequest.class).instances().orElse(List.of());
+        FieldChecks.maxCount("instances", names.size(), RepositorySchedule.MAX_INSTANCES);
+        Resources resources = executor.reader().local();
+        return start(
+                call,
+                RepositoryJob.Action.SAVE,
+                Map.of(
+                        RepositoryJob.INSTANCES,
+                        names.stream()
+                                .map(name ->
+                                        InstanceManifest.find(resources, name).id())
+                                .collect(Collectors.joining(","))));
+    }
+
+    private ApiResponse delete(ApiCall call) {
+        String id = backup(call).getId();
+        FieldChecks.that(id.equals(call.variable("backup")), "backup", "the id of a backup", call.variable("backup"));
+        return start(call, RepositoryJob.Action.DELETE, Map.of(RepositoryJob.BACKUP, id));
+    }
+
+    private ApiResponse start(ApiCall call, RepositoryJob.Action action, Map<String, String> more) {
+        String name = call.variable("repository");
+        Map<String, String> parameters = new HashMap<>(more);
+        parameters.put(BackupRepository.PARAMETER, name);
+        return executor.accept(
+                call,
+                new CheckedOperation(
+                        "start", new StartOperation(ids.id(), action.type, name, parameters), (resources, builder) -> {
+                            // Only a check leaves all data where a running restore expects it.
+                            requireIdle(
+                                    resources,
+                                    name,
+                                    type -> action != RepositoryJob.Action.VERIFY
+                                            || !type.equals(RepositoryJob.RESTORE));
+                            builder.expectUnchanged(Key.specPrefix(Kind.OPERATION));
+                        }));
+    }
+
+    /** Refuses while an operation of these types uses a repository. */
+    static void requireIdle(Resources resources, String name, Predicate<String> types) {
+        BackupRepository.find(resources, name).unfinished(resources, types).ifPresent(operation -> {
+            throw CommandPreconditions.conflict(
+                    "repository_busy",
+                    "Repository '%s' is busy. Try again later.".formatted(name)
+                            + " Wait, or run 'covey operation cancel %s'.".formatted(operation.name()));
+        });
+    }
+
+    private ApiResponse restore(ApiCall call) {
+        CopyInstanceRequest target = call.body(CopyInstanceRequest.class);
+        StoredBackup backup = backup(call);
+        return executor.accept(
+                call,
+                target.start(
+                        ids.id(),
+                        RepositoryJob.RESTORE,
+                        "restore",
+                        Map.of(
+                                BackupRepository.PARAMETER,
+                                call.variable("repository"),
+                                RepositoryJob.BACKUP,
+                                backup.getId(),
+                                InstanceCopyJob.MACHINE,
+                                String.valueOf(backup.getMachine()))));
+    }
+
+    private ApiResponse read(ApiCall call) {
+        var body = call.body(BackupFileRequest.class);
+        FieldChecks.that(
+                body.path().startsWith("/") && InstanceSpec.isText(body.path()),
+                "path",
+                "an absolute path such as /etc/hosts",
+                body.path());
+        Resources resources = executor.reader().local();
+        BackupRepository repository = repository(call);
+        String id = backup(call).getId();
+        var _ = executor.execute(
+                call, new RecordDownload(resources.needOwnCluster().key(), "a file of backup " + id));
+        ArchiveTransfer.End source = repository.source(repository.worker(resources), id, seals);
+        var file = ArchiveRequest.FileSink.newBuilder()
+                .setPath(body.path())
+                .setVolume(body.volume().orElse(""))
+                .setPartition(body.partition().orElse(0));
+        return ArchiveEndpoints.relay(new ArchiveTransfer.End(
+                        source.node(),
+                        source.request().toBuilder().setFile(file).build())
+                .start(broker));
+    }
+}

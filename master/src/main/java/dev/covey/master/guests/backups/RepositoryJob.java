@@ -1,0 +1,251 @@
+package dev.covey.master.guests.backups;
+
+import dev.covey.master.guests.archives.ArchiveTransfer;
+import dev.covey.master.guests.archives.InstanceCopyJob;
+import dev.covey.master.guests.archives.InstanceManifest;
+import dev.covey.master.guests.instances.ImageReceiver;
+import dev.covey.master.guests.instances.NodeRequestBroker;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.operations.JobCommandRunner;
+import dev.covey.master.platform.operations.JobContext;
+import dev.covey.master.platform.operations.OperationJob;
+import dev.covey.model.InstanceStatus;
+import dev.covey.model.PluralForms;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.pki.Sha256Digests;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.wire.v1.ArchiveRequest;
+import dev.covey.wire.v1.RepositoryRequest;
+import dev.covey.wire.v1.StoredBackup;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.stream.Stream;
+
+/** Saves instances to a repository, verifies it, or deletes a backup from it. */
+public final class RepositoryJob implements OperationJob {
+    static final String RESTORE = "instance-restore";
+
+    /** The parameter with the id of a backup. */
+    static final String BACKUP = "backup";
+
+    /** The parameter with the ids of instances; without it, the schedule chooses them. */
+    static final String INSTANCES = "instances";
+
+    private static final String RETAIN = "Delete old backups";
+
+    enum Action {
+        SAVE("instance-backup", "Back up the instances"),
+        VERIFY("backup-verify", "Read and check all data"),
+        DELETE("backup-delete", "Delete the backup");
+
+        final String type;
+        final String stage;
+
+        Action(String type, String stage) {
+            this.type = type;
+            this.stage = stage;
+        }
+    }
+
+    private final Action action;
+    private final NodeRequestBroker broker;
+    private final StoreSealer seals;
+    private final JobCommandRunner steps;
+    private final Executor threads;
+
+    private RepositoryJob(
+            Action action, NodeRequestBroker broker, StoreSealer seals, JobCommandRunner steps, Executor threads) {
+        this.action = action;
+        this.broker = broker;
+        this.seals = seals;
+        this.steps = steps;
+        this.threads = threads;
+    }
+
+    /** Returns the jobs for all operations on repositories, including restores. */
+    public static List<OperationJob> all(ImageReceiver images, StoreSealer seals, Executor threads) {
+        List<OperationJob> all = new ArrayList<>();
+        Stream.of(Action.values())
+                .forEach(action -> all.add(new RepositoryJob(action, images.broker(), seals, images.steps(), threads)));
+        all.add(new InstanceCopyJob(
+                RESTORE,
+                job -> {
+                    BackupRepository repository = repository(job);
+                    String worker = images.steps()
+                            .once(
+                                    job,
+                                    "reader",
+                                    () -> repository.node().isEmpty()
+                                            ? InstanceCopyJob.worker(job, "")
+                                            : repository.worker(job.resources()));
+                    return Optional.of(repository.source(worker, job.parameter(BACKUP), seals));
+                },
+                images,
+                seals,
+                threads));
+        return all;
+    }
+
+    private static BackupRepository repository(JobContext job) {
+        return BackupRepository.find(job.resources(), job.parameter(BackupRepository.PARAMETER));
+    }
+
+    @Override
+    public String type() {
+        return action.type;
+    }
+
+    @Override
+    public List<String> stages() {
+        return action == Action.SAVE ? List.of(action.stage, RETAIN) : List.of(action.stage);
+    }
+
+    @Override
+    public boolean resumable() {
+        return true;
+    }
+
+    @Override
+    public String run(JobContext job) throws InterruptedException {
+        job.stage(action.stage);
+        BackupRepository repository = repository(job);
+        return switch (action) {
+            case SAVE -> saveAll(job, repository);
+            case VERIFY -> {
+                ask(job, repository, RepositoryRequest.newBuilder().setVerify(true));
+                yield "repository '%s'".formatted(repository.name());
+            }
+            case DELETE -> {
+                ask(job, repository, RepositoryRequest.newBuilder().setDelete(job.parameter(BACKUP)));
+                yield "backup " + job.parameter(BACKUP);
+            }
+        };
+    }
+
+    private void ask(JobContext job, BackupRepository repository, RepositoryRequest.Builder request)
+            throws InterruptedException {
+        String step = request.getActionCase().name();
+        String worker = steps.once(job, step + " worker", () -> repository.worker(job.resources()));
+        broker.start(job, step, worker, repository.request(request, seals)).awaitEnd();
+    }
+
+    /** One instance that fails does not keep the others from being saved. */
+    private String saveAll(JobContext job, BackupRepository repository) throws InterruptedException {
+        ask(job, repository, RepositoryRequest.newBuilder().setUnlock(true));
+        List<String> saved = new ArrayList<>();
+        List<String> failures = new ArrayList<>();
+        for (var instance : chosen(job, repository, failures)) {
+            job.step();
+            String failure = steps.once(job, instance.id(), () -> trySave(job, repository, instance));
+            if (failure.isEmpty()) {
+                saved.add(instance.id());
+            } else {
+                failures.add(failure);
+            }
+        }
+        if (!saved.isEmpty()) {
+            job.stage(RETAIN);
+            RepositorySchedule rules = repository.schedule();
+            ask(
+                    job,
+                    repository,
+                    RepositoryRequest.newBuilder()
+                            .setRetain(RepositoryRequest.Retention.newBuilder()
+                                    .addAllInstances(saved)
+                                    .setLast(rules.keepLast())
+                                    .setHourly(rules.keepHourly())
+                                    .setDaily(rules.keepDaily())
+                                    .setWeekly(rules.keepWeekly())
+                                    .setMonthly(rules.keepMonthly())));
+        }
+        if (!failures.isEmpty()) {
+            throw new ProblemException(new Problem.Failed(
+                    "backup_failed",
+                    "%d of %s failed. %s"
+                            .formatted(
+                                    failures.size(),
+                                    PluralForms.count(failures.size() + saved.size(), "backup"),
+                                    failures.getFirst())));
+        }
+        return PluralForms.count(saved.size(), "instance");
+    }
+
+    /** Returns the instances to save, and adds a failure for each scheduled one that is missing. */
+    private static List<Resource<WorkerInstanceSpec, InstanceStatus>> chosen(
+            JobContext job, BackupRepository repository, List<String> failures) {
+        Resources resources = job.resources();
+        Stream<Resource<WorkerInstanceSpec, InstanceStatus>> all =
+                resources.list(Type.WORKER_INSTANCE).stream().sorted(Comparator.comparing(Resource::name));
+        if (!job.parameter(INSTANCES).isEmpty()) {
+            List<String> ids = List.of(job.parameter(INSTANCES).split(",", -1));
+            return all.filter(instance -> ids.contains(instance.id())).toList();
+        }
+        if (repository.schedule().instances().isEmpty()) {
+            return all.filter(instance ->
+                            InstanceManifest.obstacle(resources, instance).isEmpty())
+                    .toList();
+        }
+        List<Resource<WorkerInstanceSpec, InstanceStatus>> named = new ArrayList<>();
+        for (String name : repository.currentSchedule(resources).instances()) {
+            resources
+                    .named(Type.WORKER_INSTANCE, name)
+                    .ifPresentOrElse(
+                            named::add,
+                            () -> failures.add("There is no instance '%s'. Restore it, or take it out of the schedule."
+                                    .formatted(name)));
+        }
+        return named;
+    }
+
+    /** Returns why the backup failed; empty if it did not. */
+    private String trySave(
+            JobContext job, BackupRepository repository, Resource<WorkerInstanceSpec, InstanceStatus> instance)
+            throws InterruptedException {
+        try {
+            save(job, repository, instance);
+            return "";
+        } catch (ProblemException e) {
+            job.step(); // a cancellation is not this instance's failure
+            String failure = "Instance '%s' was not backed up: %.300s"
+                    .formatted(instance.name(), e.problem().message());
+            job.log(failure);
+            return failure;
+        }
+    }
+
+    private void save(
+            JobContext job, BackupRepository repository, Resource<WorkerInstanceSpec, InstanceStatus> instance)
+            throws InterruptedException {
+        ArchiveTransfer.End source = InstanceManifest.source(job.resources(), instance.id(), seals);
+        String seed = "%s %d %s".formatted(job.operation(), job.spec().attempt(), instance.id());
+        StoredBackup backup = StoredBackup.newBuilder()
+                .setId(Sha256Digests.hex(seed).substring(0, 12))
+                .setInstance(instance.id())
+                .setName(instance.name())
+                .setMachine(instance.spec().options().machine().isPresent())
+                .setDiskBytes(source.request().getInstance().getSizesList().stream()
+                        .mapToLong(Long::longValue)
+                        .sum())
+                .build();
+        var sink = new ArchiveTransfer.End(
+                repository.node().isEmpty() ? source.node() : repository.worker(job.resources()),
+                ArchiveRequest.newBuilder()
+                        .setSave(ArchiveRequest.BackupSink.newBuilder()
+                                .setRepository(repository.access(seals))
+                                .setBackup(backup))
+                        .build());
+        try (ArchiveTransfer transfer = ArchiveTransfer.between(job, instance.id(), source, sink, broker, threads)) {
+            long added = transfer.next().getArchive().getAddedBytes();
+            var _ = transfer.next(); // the worker has deleted its snapshot
+            job.log("Saved '%s' as backup %s, with %d KiB of new data."
+                    .formatted(instance.name(), backup.getId(), added >> 10));
+        }
+    }
+}

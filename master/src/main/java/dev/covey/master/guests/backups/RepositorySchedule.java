@@ -1,0 +1,54 @@
+package dev.covey.master.guests.backups;
+
+import dev.covey.model.BackupSchedule;
+import dev.covey.model.FieldChecks;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/**
+ * Which instances are backed up to a repository, how often, and which backups stay. A backup stays if any rule keeps
+ * it.
+ *
+ * @param everyHours 0 for on demand only.
+ * @param verifyEveryHours Between checks, which read all data; 0 for on demand only.
+ * @param instances Names; empty for all.
+ * @param keepLast The newest backups of each instance.
+ * @param keepHourly The last backup of each of so many hours that have one; likewise the others.
+ */
+record RepositorySchedule(
+        int everyHours,
+        int verifyEveryHours,
+        List<String> instances,
+        int keepLast,
+        int keepHourly,
+        int keepDaily,
+        int keepWeekly,
+        int keepMonthly) {
+    static final RepositorySchedule DEFAULT = new RepositorySchedule(0, 0, List.of(), 3, 0, 7, 4, 6);
+    static final int MAX_INSTANCES = 200;
+
+    RepositorySchedule {
+        FieldChecks.range("everyHours", everyHours, 0, BackupSchedule.MAX_HOURS);
+        FieldChecks.range("verifyEveryHours", verifyEveryHours, 0, BackupSchedule.MAX_HOURS);
+        instances = instances.stream().distinct().toList();
+        FieldChecks.maxCount("instances", instances.size(), MAX_INSTANCES);
+        FieldChecks.range("keepLast", keepLast, 1, BackupSchedule.MAX_KEPT);
+        FieldChecks.range("keepHourly", keepHourly, 0, BackupSchedule.MAX_KEPT);
+        FieldChecks.range("keepDaily", keepDaily, 0, BackupSchedule.MAX_KEPT);
+        FieldChecks.range("keepWeekly", keepWeekly, 0, BackupSchedule.MAX_KEPT);
+        FieldChecks.range("keepMonthly", keepMonthly, 0, BackupSchedule.MAX_KEPT);
+    }
+
+    /** Returns a copy with other names for its instances. */
+    RepositorySchedule naming(UnaryOperator<String> name) {
+        return new RepositorySchedule(
+                everyHours,
+                verifyEveryHours,
+                instances.stream().map(name).toList(),
+                keepLast,
+                keepHourly,
+                keepDaily,
+                keepWeekly,
+                keepMonthly);
+    }
+}

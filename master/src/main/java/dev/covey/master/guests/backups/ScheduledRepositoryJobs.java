@@ -1,0 +1,55 @@
+package dev.covey.master.guests.backups;
+
+import dev.covey.master.platform.operations.DueOperation;
+import dev.covey.master.platform.operations.RecurringOperation;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Schedules backups of instances, and checks of their repositories. Keyed by the repository's name. */
+public final class ScheduledRepositoryJobs implements RecurringOperation {
+
+    /** The parameter that marks an operation as scheduled. */
+    static final String SCHEDULED = "scheduled";
+
+    @Override
+    public String name() {
+        return "instance-backups";
+    }
+
+    @Override
+    public Set<String> inputs() {
+        return Set.of(BackupRepository.PREFIX);
+    }
+
+    @Override
+    public Collection<String> keys(StoreView view) {
+        return view.list(BackupRepository.PREFIX).stream().map(StoreRow::id).toList();
+    }
+
+    @Override
+    public Optional<Run> next(String key, ReconcileContext context) {
+        Resources resources = new Resources(context.untrackedView());
+        return BackupRepository.of(context.view(), key)
+                .filter(repository -> repository.unfinished(resources, _ -> true).isEmpty())
+                // If both are due at the same time, the backup goes first.
+                .flatMap(repository -> Stream.of(RepositoryJob.Action.SAVE, RepositoryJob.Action.VERIFY)
+                        .flatMap(action -> run(key, repository, action, resources).stream())
+                        .reduce((save, verify) -> verify.at().isBefore(save.at()) ? verify : save));
+    }
+
+    private static Optional<Run> run(
+            String name, BackupRepository repository, RepositoryJob.Action action, Resources resources) {
+        var operation = new DueOperation(action.type, name, Map.of(BackupRepository.PARAMETER, name, SCHEDULED, "true"));
+        return repository.next(resources, action).map(at -> {
+            String cause = "%s %s %s".formatted(name, at, repository.scheduled(resources, action).before());
+            return new Run(at, operation, cause);
+        });
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * Backups of instances: the repositories that hold them, their schedules, and the operations that save, verify and
+ * delete them. A repository is the only record of its backups; workers read it.
+ */
+@NullMarked
+package dev.covey.master.guests.backups;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,48 @@
+package dev.covey.master.guests.instances;
+
+import dev.covey.master.guests.migration.state.InstanceMigration;
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.guests.volumes.state.PlacedVolume;
+import dev.covey.model.Kind;
+import dev.covey.model.Type;
+import dev.covey.model.VolumeMount;
+import dev.covey.runtime.resource.TransactionBuilder;
+import java.util.List;
+
+/**
+ * Deletes an instance with its own disk. Other volumes are detached and stay.
+ *
+ * @param instance id or name
+ */
+public record DeleteInstance(String instance) implements Command {
+
+    @Override
+    public Kind kind() {
+        return Kind.INSTANCE;
+    }
+
+    @Override
+    public String verb() {
+        return "delete";
+    }
+
+    @Override
+    public CommandPlan plan(CommandContext context) {
+        var old = context.resources().find(Type.INSTANCE, instance);
+        TransactionBuilder builder = context.newTransaction().delete(old);
+        InstanceMigration.requireNone(context.resources(), old, builder);
+        builder.delete(InstanceMigration.PREFIX + old.id());
+        for (VolumeMount mount :
+                old.spec().onWorker().map(spec -> spec.options().volumes()).orElse(List.of())) {
+            PlacedVolume volume = PlacedVolume.find(context.resources(), mount.volume());
+            if (mount.isRoot()) {
+                volume.delete(builder);
+            } else {
+                builder.update(volume.resource(), volume.spec().attachedTo(""));
+            }
+        }
+        return CommandPlan.of(builder, old.key(), "name " + old.name());
+    }
+}

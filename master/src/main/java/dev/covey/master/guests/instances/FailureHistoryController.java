@@ -1,0 +1,161 @@
+package dev.covey.master.guests.instances;
+
+import dev.covey.master.elastic.state.ElasticState;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.InstanceStatus;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.model.json.Json;
+import dev.covey.runtime.control.Controller;
+import dev.covey.runtime.control.ControllerOutput;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.RowChange;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Records why instances on workers failed, and keeps that for a day, even if they are deleted. */
+public final class FailureHistoryController implements Controller {
+    static final int MAX_FAILURES = 200;
+
+    private static final int MAX_CHANGES = 30;
+    private static final Duration RETENTION = Duration.ofDays(1);
+    private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(15);
+
+    /** An unchanged failure is rewritten this rarely, so that a crash loop costs few writes. */
+    private static final Duration REFRESH_INTERVAL = Duration.ofMinutes(10);
+
+    /** Shorter than the time after which an elastic cluster gives an instance up. */
+    private static final Duration UNHEALTHY_AFTER = Duration.ofMinutes(1);
+
+    private static final String UNHEALTHY = "It ran, but did not pass its health check.";
+
+    @Override
+    public String name() {
+        return "instance-failures";
+    }
+
+    @Override
+    public Set<String> inputs() {
+        return Set.of(Key.statusPrefix(Kind.INSTANCE));
+    }
+
+    @Override
+    public Set<ControllerOutput> outputs() {
+        return Set.of(ControllerOutput.rows(InstanceFailure.PREFIX));
+    }
+
+    @Override
+    public Collection<String> keys(StoreView view) {
+        return List.of("all");
+    }
+
+    @Override
+    public Collection<String> touched(RowChange change, StoreView view) {
+        return keys(view);
+    }
+
+    @Override
+    public ReconcilePlan reconcile(String key, ReconcileContext context) {
+        StoreView view = context.untrackedView();
+        Map<String, InstanceFailure> before = new TreeMap<>();
+        InstanceFailure.list(view).forEach(failure -> before.put(failure.id(), failure));
+        Map<String, InstanceFailure> after = updated(before, current(view, context.time()), context.time());
+        // Deletions come first, so that the bound also holds between two batches.
+        List<String> changed = Stream.concat(before.keySet().stream(), after.keySet().stream())
+                .distinct()
+                .filter(id -> !Objects.equals(before.get(id), after.get(id)))
+                .limit(MAX_CHANGES)
+                .toList();
+        TransactionBuilder builder = context.newTransaction();
+        for (String id : changed) {
+            String row = InstanceFailure.PREFIX + id;
+            builder.expect(row, view.get(row).map(StoreRow::modRevision).orElse(0L));
+            Optional.ofNullable(after.get(id))
+                    .ifPresentOrElse(failure -> builder.put(row, Json.bytes(failure)), () -> builder.delete(row));
+        }
+        return ReconcilePlan.of(builder, changed.size() + " failures changed")
+                .withRequeueAfter(changed.size() == MAX_CHANGES ? Duration.ofMillis(50) : RECHECK_INTERVAL);
+    }
+
+    private static Map<String, InstanceFailure> updated(
+            Map<String, InstanceFailure> before, List<InstanceFailure> current, Instant now) {
+        Map<String, InstanceFailure> after = new TreeMap<>();
+        current.forEach(failure ->
+                after.put(failure.id(), merged(before.getOrDefault(failure.id(), failure), failure)));
+        List<InstanceFailure> earlier = before.values().stream()
+                .filter(failure -> !after.containsKey(failure.id()))
+                .filter(failure -> failure.at().plus(RETENTION).isAfter(now))
+                .sorted(Comparator.comparing(InstanceFailure::at).reversed())
+                .limit(MAX_FAILURES - after.size())
+                .toList();
+        earlier.forEach(failure -> after.put(failure.id(), failure));
+        return after;
+    }
+
+    /** An instance in a crash loop fails its health check too, but its exit reason says more. */
+    private static InstanceFailure merged(InstanceFailure old, InstanceFailure now) {
+        boolean same = old.node().equals(now.node())
+                && (now.reason().equals(old.reason()) || now.reason().equals(UNHEALTHY));
+        return same && old.at().plus(REFRESH_INTERVAL).isAfter(now.at()) ? old : now;
+    }
+
+    private static List<InstanceFailure> current(StoreView view, Instant now) {
+        Resources resources = new Resources(view);
+        Set<String> unhealthy = unhealthy(view, now);
+        return resources.list(Type.INSTANCE).stream()
+                .filter(instance -> !instance.spec().runsInCloud())
+                .filter(instance -> isIn(instance, InstanceStatus.State.FAILED)
+                        || (isIn(instance, InstanceStatus.State.RUNNING) && unhealthy.contains(instance.id())))
+                .limit(MAX_FAILURES)
+                .map(instance -> failure(instance, resources, now))
+                .toList();
+    }
+
+    private static boolean isIn(Resource<InstanceSpec, InstanceStatus> instance, InstanceStatus.State state) {
+        return instance.status().filter(status -> status.state() == state).isPresent();
+    }
+
+    private static Set<String> unhealthy(StoreView view, Instant now) {
+        return view.list(ElasticState.PREFIX).stream()
+                .flatMap(row -> ElasticState.of(view, row.id()).stream())
+                .flatMap(state -> state.seen().entrySet().stream()
+                        .filter(seen -> !state.leaving().containsKey(seen.getKey())))
+                .filter(seen -> seen.getValue().presence() == ElasticState.Presence.SILENT)
+                .filter(seen -> seen.getValue().since().plus(UNHEALTHY_AFTER).isBefore(now))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
+    private static InstanceFailure failure(
+            Resource<InstanceSpec, InstanceStatus> instance, Resources resources, Instant now) {
+        InstanceStatus status = instance.status().orElseThrow();
+        return new InstanceFailure(
+                instance.id(),
+                instance.name(),
+                resources
+                        .get(Type.IMAGE, instance.spec().image())
+                        .map(Resource::name)
+                        .orElse(""),
+                status.node(),
+                resources.get(Type.NODE, status.node()).map(Resource::name).orElse(""),
+                status.state() == InstanceStatus.State.FAILED ? status.why() : UNHEALTHY,
+                now);
+    }
+}

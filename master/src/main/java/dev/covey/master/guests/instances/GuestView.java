@@ -1,0 +1,85 @@
+package dev.covey.master.guests.instances;
+
+import dev.covey.master.guests.instances.scheduler.InstanceShape;
+import dev.covey.master.guests.migration.state.InstanceMigration;
+import dev.covey.master.platform.api.ViewContext;
+import dev.covey.model.FlavorSpec;
+import dev.covey.model.InstanceOptions;
+import dev.covey.model.MachineSettings;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.model.VolumeMount;
+import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.runtime.resource.Resources;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The size, hardware and volumes of an instance on a worker, as the API returns them.
+ *
+ * @param vm Whether it is a virtual machine.
+ * @param diskBytes The size of a virtual machine's root disk, or what a container may write; 0: no limit.
+ * @param shutdownSeconds How long it may take to shut down; 0: the default.
+ * @param machine Absent for containers and for members of elastic clusters.
+ * @param migration Id of the operation that is migrating it; empty for none.
+ */
+public record GuestView(
+        boolean vm,
+        int cpuMillis,
+        long memoryBytes,
+        long diskBytes,
+        InstanceOptions.RestartPolicy restartPolicy,
+        int shutdownSeconds,
+        int bootOrder,
+        int bootDelaySeconds,
+        String sshKey,
+        Optional<MachineSettings> machine,
+        List<MountView> volumes,
+        String migration) {
+
+    /**
+     * An attached volume.
+     *
+     * @param path The mount point in a container, or / for the root disk of a virtual machine.
+     */
+    public record MountView(String id, String name, String path, long bytes) {}
+
+    static GuestView of(String id, WorkerInstanceSpec spec, ViewContext context) {
+        Resources resources = context.resources();
+        InstanceOptions options = spec.options();
+        // A deleted instance is shown once more, when its flavor may be gone as well.
+        Optional<FlavorSpec> size = options.size()
+                .or(() -> resources.get(Type.FLAVOR, spec.flavor()).map(Resource::spec));
+        List<MountView> volumes = options.volumes().stream()
+                .flatMap(mount -> resources
+                        .get(Type.VOLUME, mount.volume())
+                        .map(volume -> new MountView(
+                                volume.id(),
+                                volume.name(),
+                                mount.path(),
+                                volume.spec().bytes()))
+                        .stream())
+                .toList();
+        long disk = volumes.stream()
+                .filter(volume -> volume.path().equals(VolumeMount.ROOT))
+                .map(MountView::bytes)
+                .findFirst()
+                .or(() -> size.map(FlavorSpec::diskBytes))
+                .orElse(0L);
+        return new GuestView(
+                InstanceShape.isMachine(resources, spec),
+                size.map(FlavorSpec::cpuMillis).orElse(0),
+                size.map(FlavorSpec::memoryBytes).orElse(0L),
+                disk,
+                options.restart(),
+                options.shutdownSeconds(),
+                options.bootOrder(),
+                options.bootDelaySeconds(),
+                options.sshKey(),
+                options.machine(),
+                volumes,
+                InstanceMigration.active(resources.view(), id)
+                        .map(InstanceMigration::operation)
+                        .orElse(""));
+    }
+}

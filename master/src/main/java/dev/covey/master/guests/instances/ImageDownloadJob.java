@@ -1,0 +1,169 @@
+package dev.covey.master.guests.instances;
+
+import dev.covey.master.cluster.membership.ssh.PendingSshCredentials;
+import dev.covey.master.cluster.membership.ssh.SshCredentials;
+import dev.covey.master.platform.operations.JobCommandRunner;
+import dev.covey.master.platform.operations.JobContext;
+import dev.covey.master.platform.operations.OperationJob;
+import dev.covey.model.ImageChecksum;
+import dev.covey.model.ImageLayoutDetector;
+import dev.covey.model.ImageSpec;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.Type;
+import dev.covey.pki.Sha256Digests;
+import dev.covey.runtime.blob.BlobStore;
+import dev.covey.runtime.time.Clock;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Downloads an image to the active master. The image exists only once its checksum has matched; a download that is left
+ * half-way is begun again.
+ *
+ * @param secrets holds the URLs that have a query
+ */
+public record ImageDownloadJob(JobCommandRunner steps, BlobStore images, PendingSshCredentials secrets, Clock clock)
+        implements OperationJob {
+
+    private static final String DOWNLOAD = "Download it";
+    private static final String CHECK = "Check and store it";
+    private static final int BUFFER_BYTES = 64 << 10;
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration REPORT_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration MAX_DURATION = Duration.ofHours(12);
+
+    /** The cluster's database may be on the same disk. */
+    private static final long RESERVED_BYTES = 1L << 30;
+
+    @Override
+    public String type() {
+        return StartImageDownload.TYPE;
+    }
+
+    @Override
+    public List<String> stages() {
+        return List.of(DOWNLOAD, CHECK);
+    }
+
+    @Override
+    public boolean resumable() {
+        return true;
+    }
+
+    @Override
+    public String run(JobContext context) throws InterruptedException, IOException {
+        String name = context.parameter(StartSnapshot.IMAGE);
+        // A run of the previous leader term may still be cleaning up its own file.
+        String staged = "download-%s-%d".formatted(context.operation(), clock.nanos());
+        context.stage(DOWNLOAD);
+        try {
+            ImageSpec image = fetch(context, url(context), images.stage(staged));
+            // An earlier attempt may have ended between the two commands.
+            if (context.resources()
+                    .named(Type.IMAGE, name)
+                    .filter(earlier -> earlier.spec().digest().equals(image.digest()))
+                    .isEmpty()) {
+                steps.run(context, "image", new CreateImage(name, image));
+            }
+            images.adopt(staged, image.digest());
+        } finally {
+            images.discard(staged);
+        }
+        String id = context.resources().find(Type.IMAGE, name).id();
+        steps.run(context, "complete " + id, new CompleteImage(id));
+        return "image " + name;
+    }
+
+    private ImageUrl url(JobContext context) {
+        return ImageUrl.parse(
+                Boolean.parseBoolean(context.parameter(StartImageDownload.HAS_QUERY))
+                                && secrets.take(context.operation()) instanceof SshCredentials.Password complete
+                        ? complete.value()
+                        : context.parameter(StartImageDownload.URL));
+    }
+
+    private ImageSpec fetch(JobContext context, ImageUrl url, Path file) throws InterruptedException, IOException {
+        ImageChecksum checksum = ImageChecksum.parse(context.parameter(StartImageDownload.CHECKSUM));
+        MessageDigest published = checksum.newDigest();
+        MessageDigest own = Sha256Digests.newDigest();
+        try (ImageDownload download = ImageDownload.open(url);
+                FileOutputStream out = new FileOutputStream(file.toFile())) {
+            OutputStream digested = new DigestOutputStream(new DigestOutputStream(out, own), published);
+            copy(context, download, digested, file);
+        }
+        context.stage(CHECK);
+        Optional<String> mismatch = checksum.mismatch(published);
+        if (mismatch.isPresent()) {
+            throw new ProblemException(new Problem.Failed("image_checksum", mismatch.get()));
+        }
+        ImageSpec.Layout layout = layout(file, url);
+        context.step();
+        return new ImageSpec(HexFormat.of().formatHex(own.digest()), Files.size(file), layout, false);
+    }
+
+    private void copy(JobContext context, ImageDownload download, OutputStream out, Path file)
+            throws InterruptedException, IOException {
+        byte[] buffer = new byte[BUFFER_BYTES];
+        long start = clock.nanos();
+        long checked = start;
+        long reported = start;
+        requireRoom(download, file);
+        context.log(progress(download));
+        for (int count = download.read(buffer); count >= 0; count = download.read(buffer)) {
+            out.write(buffer, 0, count);
+            long now = clock.nanos();
+            if (now - start > MAX_DURATION.toNanos()) {
+                throw download.failed("it took more than " + MAX_DURATION.toHours() + " hours");
+            }
+            if (now - checked >= CHECK_INTERVAL.toNanos()) {
+                checked = now;
+                context.step();
+                requireRoom(download, file);
+            }
+            if (now - reported >= REPORT_INTERVAL.toNanos()) {
+                reported = now;
+                context.log(progress(download));
+            }
+        }
+        requireRoom(download, file);
+        context.log(progress(download));
+    }
+
+    private static void requireRoom(ImageDownload download, Path file) throws IOException {
+        long bytes = Math.max(download.announcedBytes(), download.receivedBytes());
+        if (bytes > ImageSpec.MAX_BYTES) {
+            throw download.failed("it is larger than " + (ImageSpec.MAX_BYTES >> 30) + " GiB");
+        }
+        long free = Files.getFileStore(file).getUsableSpace();
+        if (free - (bytes - download.receivedBytes()) < RESERVED_BYTES) {
+            throw download.failed(
+                    "it would leave less than %d GiB free on the active master's disk".formatted(RESERVED_BYTES >> 30));
+        }
+    }
+
+    private static String progress(ImageDownload download) {
+        long received = Math.ceilDiv(download.receivedBytes(), 1 << 20);
+        return download.announcedBytes() < 0
+                ? "Received %d MiB.".formatted(received)
+                : "Received %d of %d MiB.".formatted(received, Math.ceilDiv(download.announcedBytes(), 1 << 20));
+    }
+
+    private static ImageSpec.Layout layout(Path file, ImageUrl url) {
+        try {
+            return ImageLayoutDetector.detect(file, url.toString());
+        } catch (IOException e) {
+            throw new ProblemException(new Problem.Failed(
+                    "image_content", "%s is not an image: %s.".formatted(url, e.getMessage())));
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package dev.covey.master.guests.instances;
+
+import dev.covey.master.guests.instances.scheduler.ResourceRequirements;
+import dev.covey.master.guests.instances.scheduler.Scheduler;
+import dev.covey.master.guests.instances.scheduler.WorkerInventory;
+import dev.covey.master.cluster.membership.ssh.PendingSshCredentials;
+import dev.covey.master.cluster.membership.ssh.SshCredentials;
+import dev.covey.master.platform.operations.JobContext;
+import dev.covey.master.platform.operations.OperationJob;
+import dev.covey.model.ImageSpec;
+import dev.covey.model.InstanceSpec.Placement;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.wire.v1.NodeRequest;
+import dev.covey.wire.v1.Pull;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/** Pulls an image from a registry through one worker, so that all workers run the same copy. */
+public record ImagePullJob(ImageReceiver receiver, PendingSshCredentials passwords) implements OperationJob {
+
+    private static final String PULL = "Pull it from the registry";
+
+    @Override
+    public String type() {
+        return StartPull.TYPE;
+    }
+
+    @Override
+    public List<String> stages() {
+        return List.of(PULL, ImageReceiver.STAGE);
+    }
+
+    @Override
+    public boolean resumable() {
+        return true;
+    }
+
+    @Override
+    public String run(JobContext context) throws InterruptedException, IOException {
+        Map<String, String> asked = context.spec().parameters();
+        String name = Objects.requireNonNull(asked.get(StartSnapshot.IMAGE));
+        String reference = Objects.requireNonNull(asked.get(StartPull.REFERENCE));
+        context.stage(PULL);
+        String worker = receiver.steps()
+                .once(context, "worker", () -> worker(context.resources(), context.parameter(StartPull.NODE)));
+        Pull.Builder pull = Pull.newBuilder().setReference(reference);
+        String user = asked.getOrDefault(StartPull.USER, "");
+        if (!user.isEmpty() && passwords.take(context.operation()) instanceof SshCredentials.Password known) {
+            pull.setUser(user).setPassword(known.value());
+        }
+        receiver.fetch(context, worker, NodeRequest.newBuilder().setPull(pull), name, ImageSpec.Layout.ARCHIVE);
+        return "image " + name;
+    }
+
+    private static String worker(Resources resources, String requestedNode) {
+        Scheduler scheduler = new WorkerInventory(resources, _ -> false).scheduler();
+        ResourceRequirements requirements =
+                new ResourceRequirements(0, 0, 0, Set.of(), false, false, new Placement(requestedNode, "", "", ""), Set.of());
+        return scheduler
+                .place(requirements)
+                .orElseThrow(() -> new ProblemException(new Problem.Failed("no_worker", scheduler.why(requirements))))
+                .id();
+    }
+}

@@ -1,0 +1,73 @@
+package dev.covey.master.guests.instances;
+
+import dev.covey.master.platform.operations.JobCommandRunner;
+import dev.covey.master.platform.operations.JobContext;
+import dev.covey.model.ImageSpec;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.runtime.blob.BlobStore;
+import dev.covey.wire.request.MessageBytes;
+import dev.covey.wire.v1.Content;
+import dev.covey.wire.v1.NodeRequest;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+
+/** Receives images that workers upload to the masters. */
+public record ImageReceiver(NodeRequestBroker broker, JobCommandRunner steps, BlobStore images) {
+
+    /** The stage name shown to users. */
+    static final String STAGE = "Upload it to the masters";
+
+    /** Asks a worker to produce an image and stores it under {@code name}. */
+    void fetch(JobContext context, String node, NodeRequest.Builder request, String name, ImageSpec.Layout layout)
+            throws InterruptedException, IOException {
+        try (JobRequest worker = broker.start(context, "image", node, request)) {
+            Content content = worker.next().getContent();
+            context.stage(STAGE);
+            store(context, worker, name, new ImageSpec(content.getDigest(), content.getLength(), layout, false));
+        }
+    }
+
+    /**
+     * Stores an image whose content a worker sends next. Leaves no image if that fails. A resumed job receives the
+     * content from its start, because the worker keeps the file.
+     */
+    public void store(JobContext context, JobRequest worker, String name, ImageSpec image)
+            throws InterruptedException, IOException {
+        Optional<ImageSpec> earlier =
+                context.resources().named(Type.IMAGE, name).map(Resource::spec).filter(_ -> context.isResumed());
+        boolean same =
+                earlier.filter(found -> found.digest().equals(image.digest())).isPresent();
+        if (same && earlier.orElseThrow().complete()) {
+            return;
+        }
+        if (!same) {
+            if (earlier.filter(found -> !found.complete()).isPresent()) {
+                discard(context, "outdated", name); // the worker has restarted and made another
+            }
+            steps.run(context, "image %.12s".formatted(image.digest()), new CreateImage(name, image));
+        }
+        boolean complete = false;
+        try {
+            for (long arrived = 0; arrived < image.bytes(); ) {
+                ByteBuffer piece = MessageBytes.of(worker.next().getOutput());
+                int length = piece.remaining();
+                long _ = images.append(image.digest(), image.bytes(), arrived, piece);
+                arrived += length;
+            }
+            String id = context.resources().find(Type.IMAGE, name).id();
+            steps.run(context, "complete", new CompleteImage(id));
+            complete = true;
+        } finally {
+            if (!complete && !context.isSuspended()) {
+                discard(context, "nothing", name);
+            }
+        }
+    }
+
+    private void discard(JobContext context, String step, String name) throws InterruptedException {
+        steps.run(context, step, new DeleteUnused<>(Type.IMAGE, InstanceSpec::image, name));
+    }
+}

@@ -1,0 +1,214 @@
+package dev.covey.master.guests.instances;
+
+import dev.covey.master.guests.instances.scheduler.InstanceShape;
+import dev.covey.master.cluster.membership.ObservedNode;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.model.ContainerPrivileges;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.FlavorSpec;
+import dev.covey.model.ImageSpec;
+import dev.covey.model.InstanceClass;
+import dev.covey.model.InstanceOptions;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.LaunchSettings;
+import dev.covey.model.MachineSettings;
+import dev.covey.model.NoStatus;
+import dev.covey.model.PublishedPort;
+import dev.covey.model.Resource;
+import dev.covey.model.SealedSecret;
+import dev.covey.model.Type;
+import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Applies requested changes to the specification of a standalone instance, and validates them. */
+record InstanceEditor(Resources resources, Key key, InstanceChanges changes, StoreSealer seals) {
+
+    private static final long GIBIBYTE = 1L << 30;
+    private static final long MIN_MACHINE_MEMORY = 64L << 20;
+
+    /** A worker waits five minutes for any answer of its container engine. */
+    private static final int MAX_CONTAINER_SHUTDOWN_SECONDS = 240;
+
+    private static final FlavorSpec MACHINE_SIZE = new FlavorSpec(1000, GIBIBYTE, 0);
+    private static final FlavorSpec CONTAINER_SIZE = new FlavorSpec(1000, GIBIBYTE / 2, 0);
+
+    /** Returns the specification that a new instance starts from. */
+    static WorkerInstanceSpec defaults(
+            Resources resources, Resource<ImageSpec, NoStatus> image, InstanceSpec.Placement placement) {
+        boolean machine = image.spec().layout().isMachine();
+        Optional<MachineSettings> hardware = Optional.of(machine)
+                .filter(yes -> yes)
+                .map(_ -> new MachineSettings(MachineSettings.Firmware.BIOS, commonCpuModel(resources), List.of()));
+        var options = new InstanceOptions(
+                Optional.of(machine ? MACHINE_SIZE : CONTAINER_SIZE),
+                machine ? InstanceOptions.RestartPolicy.ON_FAILURE : InstanceOptions.RestartPolicy.ALWAYS,
+                0,
+                0,
+                0,
+                List.of(),
+                "",
+                hardware);
+        return new WorkerInstanceSpec(
+                image.id(),
+                "",
+                true,
+                List.of(),
+                Map.of(),
+                List.of(),
+                placement,
+                InstanceClass.KEEP,
+                Optional.empty(),
+                LaunchSettings.NONE,
+                options);
+    }
+
+    /** Returns the best processor model that every worker with QEMU can run. */
+    private static String commonCpuModel(Resources resources) {
+        int level = resources.list(Type.NODE).stream()
+                .filter(node -> node.spec().worker())
+                .flatMap(node -> ObservedNode.of(resources.view(), node.id()).machines().stream())
+                .mapToInt(machines -> MachineSettings.PORTABLE_CPU_MODELS.indexOf(machines.cpuModel()))
+                .min()
+                .orElse(0);
+        return MachineSettings.PORTABLE_CPU_MODELS.get(Math.max(level, 0));
+    }
+
+    /** Returns the changed specification, and makes the transaction depend on what it refers to. */
+    WorkerInstanceSpec apply(WorkerInstanceSpec old, TransactionBuilder builder) {
+        refuseForeignSettings(old.options().machine().isPresent());
+        Optional<Resource<FlavorSpec, NoStatus>> flavor =
+                changes.flavor().map(name -> expected(resources.find(Type.FLAVOR, name), builder));
+        FlavorSpec base = flavor.map(Resource::spec).orElseGet(() -> InstanceShape.size(resources, old));
+        FlavorSpec size = new FlavorSpec(
+                changes.cpuMillis().orElse(base.cpuMillis()),
+                changes.memoryBytes().orElse(base.memoryBytes()),
+                changes.diskBytes().orElse(base.diskBytes()));
+        String flavorId = size.equals(base) ? flavor.map(Resource::id).orElse(old.flavor()) : "";
+        var next = new WorkerInstanceSpec(
+                changes.image().map(name -> image(old, name, builder)).orElse(old.image()),
+                flavorId,
+                changes.running().orElse(old.running()),
+                changes.command().orElse(old.command()),
+                SealedEnvironment.changed(old.environment(), changes.environment(), key.specRow(), seals),
+                changes.ports()
+                        .map(all -> all.stream()
+                                .map(port -> new PublishedPort(port.outside(), port.inside()))
+                                .toList())
+                        .orElse(old.ports()),
+                old.placement(),
+                changes.instanceClass().orElse(old.kind()),
+                old.owner(),
+                setting(old.setting(), builder),
+                options(old.options(), Optional.of(size).filter(_ -> flavorId.isEmpty())));
+        if (next.options().machine().isPresent()) {
+            FieldChecks.require(
+                    size.memoryBytes() >= MIN_MACHINE_MEMORY,
+                    "memoryBytes",
+                    "must be at least 64 MiB for a virtual machine.");
+        }
+        FieldChecks.require(
+                next.kind() != InstanceClass.REPLICA || next.options().volumes().isEmpty(),
+                "class",
+                "must be keep or singleton, because only one instance may open a volume.");
+        
+        return next;
+    }
+
+    private void refuseForeignSettings(boolean machine) {
+        if (machine) {
+            FieldChecks.require(changes.command().orElse(List.of()).isEmpty(), "command", "cannot be set for a virtual machine. Use user data instead.");
+            FieldChecks.require(changes.environment().isEmpty(), "environment", "cannot be set for a virtual machine. Use user data instead.");
+            FieldChecks.require(
+                    changes.capabilities().isEmpty() && changes.maxProcesses().isEmpty(),
+                    "capabilities",
+                    "cannot be set for a virtual machine.");
+        } else {
+            FieldChecks.range(
+                    "shutdownSeconds", changes.shutdownSeconds().orElse(0), 0, MAX_CONTAINER_SHUTDOWN_SECONDS);
+            FieldChecks.require(
+                    changes.firmware().isEmpty()
+                            && changes.cpuModel().isEmpty()
+                            && changes.bridges().isEmpty(),
+                    "image",
+                    "is a container image. Firmware, CPU model and bridges apply only to virtual machines.");
+        }
+    }
+
+    private String image(WorkerInstanceSpec old, String name, TransactionBuilder builder) {
+        boolean hasRoot = old.options().rootVolume().isPresent();
+        if (name.isEmpty() && hasRoot) {
+            return "";
+        }
+        Resource<ImageSpec, NoStatus> image = expected(ImageChecks.requireComplete(resources, name), builder);
+        ImageSpec.Layout layout = image.spec().layout();
+        boolean machine = old.options().machine().isPresent();
+        FieldChecks.require(
+                layout.isMachine() == machine,
+                "image",
+                machine ? "must be a virtual machine image." : "must be a container image.");
+        FieldChecks.require(
+                !machine || image.id().equals(old.image()) || (hasRoot && !layout.isDisk()),
+                "image",
+                "must be an ISO, because another disk image would erase the root disk.");
+        return image.id();
+    }
+
+    private InstanceOptions options(InstanceOptions old, Optional<FlavorSpec> size) {
+        return new InstanceOptions(
+                size,
+                changes.restartPolicy().orElse(old.restart()),
+                changes.shutdownSeconds().orElse(old.shutdownSeconds()),
+                changes.bootOrder().orElse(old.bootOrder()),
+                changes.bootDelaySeconds().orElse(old.bootDelaySeconds()),
+                old.volumes(),
+                changes.sshKey().map(String::strip).orElse(old.sshKey()),
+                old.machine()
+                        .map(machine -> new MachineSettings(
+                                changes.firmware().orElse(machine.firmware()),
+                                changes.cpuModel().orElse(machine.cpuModel()),
+                                changes.bridges().orElse(machine.bridges()))));
+    }
+
+    private LaunchSettings setting(LaunchSettings old, TransactionBuilder builder) {
+        String network = changes.backendNetwork()
+                .map(name -> idOf(Type.NETWORK, name, builder))
+                .orElse(old.network());
+        String address = network.equals(old.network()) ? old.address() : "";
+        if (address.isEmpty() && !network.isEmpty()) {
+            address = IpAddressAllocator.of(resources, network).next(key.id());
+            builder.expectUnchanged(Key.specPrefix(Kind.INSTANCE)); // nobody else gets the address
+        }
+        changes.userData().ifPresent(InstanceAccessInput::userData);
+        Optional<SealedSecret> userData = changes.userData().isEmpty()
+                ? old.userData()
+                : changes.userData().filter(text -> !text.isEmpty()).map(text -> seals.seal(key.specRow(), text));
+        var privileges = new ContainerPrivileges(
+                changes.capabilities().orElse(old.privileges().capabilities()),
+                changes.maxProcesses().orElse(old.privileges().maxProcesses()));
+        return new LaunchSettings(
+                "",
+                network,
+                address,
+                changes.keypair().map(name -> idOf(Type.KEYPAIR, name, builder)).orElse(old.keypair()),
+                userData,
+                privileges,
+                old.cpuReporting());
+    }
+
+    private String idOf(Type<?, ?> type, String name, TransactionBuilder builder) {
+        return name.isEmpty()
+                ? ""
+                : expected(resources.find(type, name), builder).id();
+    }
+
+    private static <R extends Resource<?, ?>> R expected(R resource, TransactionBuilder builder) {
+        builder.expect(resource.key().specRow(), resource.revision());
+        return resource;
+    }
+}

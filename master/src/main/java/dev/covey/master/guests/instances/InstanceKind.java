@@ -1,0 +1,45 @@
+package dev.covey.master.guests.instances;
+
+import dev.covey.master.guests.instances.ChangeInstance.UpdateInstanceRequest;
+import dev.covey.master.guests.instances.CreateInstance.CreateInstanceRequest;
+import dev.covey.master.platform.api.AccessLevel;
+import dev.covey.master.platform.api.ApiEndpoint;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.ResourceList;
+import dev.covey.master.platform.kinds.ResourceKind;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.InstanceStatus;
+import dev.covey.model.Type;
+import dev.covey.runtime.store.StoreView;
+
+/** Instances: containers and virtual machines. */
+public final class InstanceKind {
+
+    private InstanceKind() {}
+
+    /** Returns the declaration. */
+    public static ResourceKind<InstanceSpec, InstanceStatus> declare(StoreSealer seals) {
+        return ResourceKind.of(Type.INSTANCE, InstanceView.class)
+                .write("create", "Creates an instance.", CreateInstanceRequest.class,
+                        write -> new CreateInstance(write.body(CreateInstanceRequest.class), seals))
+                .write("update", "Changes an instance. status.applied lists what waits for a restart.", UpdateInstanceRequest.class,
+                        write -> new ChangeInstance(write.target(), write.body(UpdateInstanceRequest.class), seals))
+                .write("delete", "Deletes an instance and its own disk, and detaches its volumes.",
+                        write -> new DeleteInstance(write.target()));
+    }
+
+    /** Returns the endpoint that lists recent failures. */
+    public static ApiEndpoint failures(CommandExecutor executor) {
+        return ApiEndpoint.reads(
+                ApiEndpoint.SELF + "/instance-failures",
+                AccessLevel.VIEWER,
+                EndpointDoc.lists("instances", "Lists instances that failed within a day, newest first.", InstanceFailure.class),
+                call -> {
+                    StoreView view = executor.reading(call).resources().view();
+                    return ApiResponse.json(new ResourceList<>(InstanceFailure.list(view), view.revision()));
+                });
+    }
+}

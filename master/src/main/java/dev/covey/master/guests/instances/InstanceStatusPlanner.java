@@ -1,0 +1,88 @@
+package dev.covey.master.guests.instances;
+
+import dev.covey.master.guests.instances.scheduler.ResourceRequirements;
+import dev.covey.master.guests.instances.scheduler.SpreadPlacer;
+import dev.covey.master.guests.migration.state.InstanceMigration;
+import dev.covey.master.guests.volumes.state.VolumeStatusPlanner;
+import dev.covey.model.CloudServerSpec;
+import dev.covey.model.InstanceExit;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.InstanceStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.StoreView;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Computes the next status of instances during one pass of the instances controller, and adds to the transaction what
+ * must change with it: the instance's volumes and its migration.
+ */
+record InstanceStatusPlanner(
+        InstanceRescheduler rescheduler, VolumeStatusPlanner volumes, TransactionBuilder builder, Instant now) {
+
+    InstanceStatus plan(Resource<InstanceSpec, InstanceStatus> instance) {
+        return switch (instance.spec()) {
+            case CloudServerSpec _ -> new CloudInstanceStatus(rescheduler.resources()).computeStatus(instance);
+            case WorkerInstanceSpec spec ->
+                InstanceMigration.active(view(), instance.id())
+                        .map(migration -> migrate(instance.narrowedTo(spec), migration))
+                        .orElseGet(() -> schedule(instance.narrowedTo(spec)))
+                        .after(lastExit(instance));
+        };
+    }
+
+    /** An exit stays in the status when the agent restarts or the instance moves. */
+    private Optional<InstanceExit> lastExit(Resource<InstanceSpec, InstanceStatus> instance) {
+        return ObservedInstance.of(view(), instance.id())
+                .flatMap(ObservedInstance::exit)
+                .or(() -> instance.status().flatMap(InstanceStatus::lastExit));
+    }
+
+    private StoreView view() {
+        return rescheduler.resources().view();
+    }
+
+    private InstanceStatus migrate(Resource<WorkerInstanceSpec, InstanceStatus> instance, InstanceMigration migration) {
+        MigrationArbiter.Decision decision = new MigrationArbiter(rescheduler.resources(), rescheduler, now)
+                .decide(instance, instance.status().orElseThrow(), migration);
+        if (!decision.migration().equals(migration)) {
+            decision.migration().write(view(), instance.id(), builder);
+        }
+        volumes.follow(instance.spec(), decision.status().node(), decision.copies());
+        return decision.status();
+    }
+
+    private InstanceStatus schedule(Resource<WorkerInstanceSpec, InstanceStatus> instance) {
+        Optional<InstanceStatus> before =
+                instance.status().filter(status -> !status.node().isEmpty());
+        InstanceStatus next = before.map(status -> rescheduler.computeStatus(instance, status))
+                .orElseGet(() -> place(instance));
+        boolean leaves = before.filter(old -> !old.node().equals(next.node())
+                        || (next.state() == InstanceStatus.State.MOVING && !old.equals(next.after(old.lastExit()))))
+                .isPresent();
+        if (leaves) {
+            InstanceMigration.expectUnchanged(view(), instance.id(), builder); // none begins meanwhile
+        }
+        if (!next.node().isEmpty()) {
+            volumes.follow(instance.spec(), next.node(), Map.of());
+        }
+        return next;
+    }
+
+    /** Schedules an instance, unless it is still waiting for a join string. */
+    private InstanceStatus place(Resource<WorkerInstanceSpec, InstanceStatus> resource) {
+        WorkerInstanceSpec instance = resource.spec();
+        if (instance.owner().isPresent() && !instance.running()) {
+            return new InstanceStatus(InstanceStatus.State.PENDING, "", "It is waiting for its join string.");
+        }
+        ResourceRequirements requirements = rescheduler.workers().need(instance);
+        SpreadPlacer placer = rescheduler.placer();
+        return placer.place(instance, requirements)
+                .map(node -> new InstanceStatus(InstanceStatus.State.PENDING, node.id(), ""))
+                .orElseGet(() -> InstanceStatus.unschedulable(
+                        placer.scheduler().why(requirements), resource.meta().generation()));
+    }
+}

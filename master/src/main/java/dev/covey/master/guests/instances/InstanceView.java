@@ -1,0 +1,70 @@
+package dev.covey.master.guests.instances;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.platform.api.ResourceHeader;
+import dev.covey.master.platform.api.ViewContext;
+import dev.covey.model.InstanceClass;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.InstanceStatus;
+import dev.covey.model.PublishedPort;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.model.WorkerInstanceSpec;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * An instance as the API returns it.
+ *
+ * @param address Address in its private network.
+ * @param cluster Id of the elastic cluster that it belongs to; empty for none.
+ * @param apart Anti-affinity group: its instances run on different workers.
+ * @param together Affinity group: its instances share a worker.
+ * @param prefer The preferred worker.
+ * @param guest Absent for a server in a cloud.
+ */
+public record InstanceView(
+        @JsonUnwrapped ResourceHeader header,
+        @JsonUnwrapped LaunchFields launch,
+        String address,
+        boolean running,
+        List<PublishedPort> ports,
+        @JsonProperty("class") InstanceClass instanceClass,
+        String cluster,
+        String node,
+        String apart,
+        String together,
+        String prefer,
+        Optional<GuestView> guest,
+        NamedStatus status) {
+    /** Builds the view of a stored resource. */
+    public static InstanceView of(Resource<?, ?> resource, InstanceSpec spec, ViewContext context) {
+        var placement = spec.onWorker().map(WorkerInstanceSpec::placement).orElse(InstanceSpec.Placement.NONE);
+        InstanceStatus status = resource.status()
+                .map(InstanceStatus.class::cast)
+                .orElse(new InstanceStatus(InstanceStatus.State.PENDING, "", ""));
+        return new InstanceView(
+                ResourceHeader.of(resource),
+                LaunchFields.of(spec, context),
+                spec.setting().address(),
+                spec.running(),
+                spec.ports(),
+                spec.onWorker().map(WorkerInstanceSpec::kind).orElse(InstanceClass.REPLICA),
+                spec.owner().map(InstanceSpec.Owner::cluster).orElse(""),
+                placement.node(),
+                placement.apart(),
+                placement.together(),
+                placement.prefer(),
+                spec.onWorker().map(onWorker -> GuestView.of(resource.id(), onWorker, context)),
+                new NamedStatus(status, hostName(status.node(), context), hostName(status.before(), context)));
+    }
+
+    private static String hostName(String id, ViewContext context) {
+        String worker = context.name(Type.NODE, id);
+        return worker.isEmpty() ? context.name(Type.CLOUD, id) : worker;
+    }
+
+    /** The status, with the names of the workers or clouds that it refers to. */
+    public record NamedStatus(@JsonUnwrapped InstanceStatus stored, String nodeName, String beforeName) {}
+}

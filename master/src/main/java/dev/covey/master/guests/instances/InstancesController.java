@@ -1,0 +1,226 @@
+package dev.covey.master.guests.instances;
+
+import static java.util.stream.Collectors.toSet;
+
+import dev.covey.master.elastic.state.ObservedBalancer;
+import dev.covey.master.elastic.state.ObservedStack;
+import dev.covey.master.guests.instances.scheduler.SpreadPlacer;
+import dev.covey.master.guests.instances.scheduler.WorkerInventory;
+import dev.covey.master.cluster.membership.ObservedNode;
+import dev.covey.master.guests.migration.state.InstanceMigration;
+import dev.covey.master.platform.metrics.NodeLiveness;
+import dev.covey.master.guests.volumes.state.ObservedVolume;
+import dev.covey.master.guests.volumes.state.VolumeStatusPlanner;
+import dev.covey.model.EventSpec;
+import dev.covey.model.InstanceExit;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.InstanceStatus;
+import dev.covey.model.InstanceStatus.State;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.runtime.control.Controller;
+import dev.covey.runtime.control.ControllerOutput;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.RowChange;
+import dev.covey.runtime.store.StoreView;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Schedules instances and their volumes onto workers and writes their status. Uses a single key, because instances
+ * compete for capacity.
+ */
+public final class InstancesController implements Controller {
+
+    /** The controller's name, used to request a reconciliation. */
+    public static final String NAME = "instances";
+
+    /** The controller's only key. */
+    public static final String ALL = "all";
+
+    /** Ends a transaction early enough for one more instance with all its volumes to fit. */
+    private static final int MAX_CONDITIONS = 80;
+
+    /** Poll interval while an instance moves; neither leases nor operations wake the controller. */
+    private static final Duration MOVING = Duration.ofSeconds(1);
+
+    /** Poll interval while an instance is failing. */
+    private static final Duration FAILING = Duration.ofSeconds(10);
+
+    private final NodeLiveness liveness;
+    private final LeaseRevocationTracker tracker = new LeaseRevocationTracker();
+    private final StartFailureTracker failures = new StartFailureTracker();
+    private final Map<String, Long> cutOff = new HashMap<>();
+
+    /** Creates a controller that detects lost workers by their heartbeats. */
+    public InstancesController(NodeLiveness liveness) {
+        this.liveness = liveness;
+    }
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public Set<String> inputs() {
+        return Set.of(
+                Key.specPrefix(Kind.INSTANCE),
+                Key.specPrefix(Kind.FLAVOR),
+                Key.specPrefix(Kind.NODE),
+                Key.statusPrefix(Kind.NODE),
+                ObservedNode.PREFIX,
+                ObservedInstance.PREFIX,
+                ObservedBalancer.PREFIX,
+                ObservedStack.PREFIX,
+                Key.specPrefix(Kind.VOLUME),
+                Key.specPrefix(Kind.POOL),
+                ObservedVolume.PREFIX,
+                ObservedVolume.REPLICA_PREFIX,
+                InstanceMigration.PREFIX);
+    }
+
+    @Override
+    public Set<ControllerOutput> outputs() {
+        return Set.of(
+                ControllerOutput.status(Kind.INSTANCE),
+                ControllerOutput.rows(Key.specPrefix(Kind.VOLUME)),
+                ControllerOutput.rows(InstanceMigration.PREFIX));
+    }
+
+    @Override
+    public Collection<String> keys(StoreView view) {
+        return List.of(ALL);
+    }
+
+    @Override
+    public Collection<String> touched(RowChange change, StoreView view) {
+        return List.of(ALL);
+    }
+
+    @Override
+    public ReconcilePlan reconcile(String key, ReconcileContext context) {
+        // Only this controller places instances and each write has a condition on its own row, so
+        // thousands of rows can be read without conditions.
+        Resources resources = new Resources(context.untrackedView());
+        List<Resource<InstanceSpec, InstanceStatus>> all = resources.list(Type.INSTANCE);
+        if (all.isEmpty() && resources.view().ids(Kind.VOLUME).isEmpty()) {
+            return ReconcilePlan.NOTHING;
+        }
+        WorkerSilenceTracker silence = new WorkerSilenceTracker(liveness, context.nanos());
+        WorkerInventory workers = new WorkerInventory(resources, silence::isLeaseRevoked);
+        SpreadPlacer placer = new SpreadPlacer(resources, workers);
+
+        InstanceRescheduler rescheduler = new InstanceRescheduler(
+                resources,
+                silence,
+                new ZoneOutageDetector(resources, silence, context.time(), cutOff),
+                tracker,
+                failures,
+                workers,
+                placer);
+        TransactionBuilder builder = context.newTransaction();
+        VolumeStatusPlanner volumes = new VolumeStatusPlanner(resources, context, builder);
+        var planner = new InstanceStatusPlanner(rescheduler, volumes, builder, context.time());
+        Set<String> watched = new HashSet<>();
+        boolean migrating = false;
+        Set<String> moving = new HashSet<>();
+        int changed = 0;
+        for (Resource<InstanceSpec, InstanceStatus> instance : all) {
+            migrating |=
+                    InstanceMigration.active(resources.view(), instance.id()).isPresent();
+            InstanceStatus status = planner.plan(instance);
+            if (moves(instance.spec()) && !status.node().isEmpty()) {
+                watched.add(status.node());
+            }
+            if (status.state() == State.MOVING) {
+                moving.add(instance.id());
+            }
+            if (!instance.status().equals(Optional.of(status))) {
+                changed++;
+                builder.status(instance.key(), status);
+                emitEvents(context, builder, instance, status);
+            }
+            if (isFull(builder)) {
+                break;
+            }
+        }
+        volumes.planOthers(() -> !isFull(builder));
+        if (isFull(builder)) {
+            return ReconcilePlan.of(builder, "some instances").withRequeueAfter(Duration.ofMillis(1));
+        }
+        tracker.keepOnly(moving);
+        failures.keepOnly(all.stream().map(Resource::id).collect(toSet()), context.nanos());
+        return withRecheck(
+                ReconcilePlan.of(builder, changed + " instances"), migrating || !moving.isEmpty(), watched, silence);
+    }
+
+    private static boolean isFull(TransactionBuilder builder) {
+        return builder.conditions().size() >= MAX_CONDITIONS;
+    }
+
+    /** Schedules the next pass, since missed heartbeats cause no store change. */
+    private ReconcilePlan withRecheck(
+            ReconcilePlan plan, boolean moving, Set<String> watched, WorkerSilenceTracker silence) {
+        if (moving) {
+            return plan.withRequeueAfter(MOVING);
+        }
+        return Stream.concat(
+                        watched.stream().map(silence::next), failures.isEmpty() ? Stream.empty() : Stream.of(FAILING))
+                .min(Comparator.naturalOrder())
+                .map(plan::withRequeueAfter)
+                .orElse(plan);
+    }
+
+    private static boolean moves(InstanceSpec instance) {
+        return instance instanceof WorkerInstanceSpec container
+                && container.kind().moves();
+    }
+
+    private static void emitEvents(
+            ReconcileContext context,
+            TransactionBuilder builder,
+            Resource<InstanceSpec, InstanceStatus> instance,
+            InstanceStatus now) {
+        Optional<String> before = instance.status().map(InstanceStatus::node);
+        if (before.filter(node -> !node.isEmpty() && !node.equals(now.node())).isPresent()) {
+            boolean lost = now.why().isEmpty();
+            String text = "Instance '%s' was rescheduled to another worker%s"
+                    .formatted(instance.name(), lost ? ": its own stopped responding." : ". " + now.why());
+            EventSpec.Severity severity = lost ? EventSpec.Severity.WARNING : EventSpec.Severity.NOTICE;
+            context.event(
+                    builder,
+                    new EventSpec(severity, "instance_moved", instance.key().toString(), text));
+        }
+        boolean failed = now.state() == State.FAILED
+                && instance.status().filter(s -> s.state() == State.FAILED).isEmpty();
+        if (failed) {
+            String text = "Instance '%s' is not running. %s".formatted(instance.name(), now.why());
+            String subject = instance.key().toString();
+            context.event(builder, new EventSpec(EventSpec.Severity.WARNING, "instance_failed", subject, text.strip()));
+        } else if (!now.lastExit().equals(instance.status().flatMap(InstanceStatus::lastExit))) {
+            InstanceExit exit = now.lastExit().orElseThrow();
+            context.event(
+                    builder,
+                    new EventSpec(
+                            exit.endedCleanly() ? EventSpec.Severity.NOTICE : EventSpec.Severity.WARNING,
+                            "instance_exited",
+                            instance.key().toString(),
+                            "Instance '%s' has ended. %s".formatted(instance.name(), exit.message())));
+        }
+    }
+}

@@ -1,0 +1,30 @@
+package dev.covey.master.guests.instances;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.platform.api.ResourceHeader;
+import dev.covey.master.platform.kinds.ResourceKind;
+import dev.covey.master.platform.kinds.ResourceSettings;
+import dev.covey.model.KeypairSpec;
+import dev.covey.model.NoStatus;
+import dev.covey.model.Type;
+import dev.covey.model.json.KindDescription.Column;
+
+/** SSH keys for logging in to instances. */
+public final class KeypairKind {
+
+    private KeypairKind() {}
+
+    /** Returns the declaration. */
+    public static ResourceKind<KeypairSpec, NoStatus> declare() {
+        return ResourceKind.of(Type.KEYPAIR, KeypairView.class)
+                .settings(ResourceSettings.of(KeypairSpec.class))
+                .write(
+                        "delete",
+                        "Deletes a keypair that no instance uses.",
+                        write -> new DeleteUnused<>(Type.KEYPAIR, each -> each.setting().keypair(), write.target()))
+                .columns("Manages SSH keys for instances.", Column.of("Public key", "publicKey"));
+    }
+
+    /** An SSH keypair as the API returns it. */
+    public record KeypairView(@JsonUnwrapped ResourceHeader header, @JsonUnwrapped KeypairSpec spec) {}
+}

@@ -1,0 +1,53 @@
+package dev.covey.master.guests.instances;
+
+import dev.covey.master.platform.api.ViewContext;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.LaunchSettings;
+import dev.covey.model.Type;
+import dev.covey.model.WorkerInstanceSpec;
+import java.util.List;
+import java.util.function.BiFunction;
+
+/**
+ * The API fields that instances and elastic clusters share.
+ *
+ * @param backendNetwork The network that it is in; empty for none.
+ * @param keypair Keypair that can log in; empty for none.
+ * @param userData Whether it has user data.
+ */
+public record LaunchFields(
+        String image,
+        String imageName,
+        String flavor,
+        String flavorName,
+        String backendNetwork,
+        String keypair,
+        boolean userData,
+        List<String> capabilities,
+        int maxProcesses,
+        List<String> command,
+        List<String> environment,
+        String zone) {
+    /** Reads them from an instance or from an elastic cluster's template. */
+    public static LaunchFields of(InstanceSpec spec, ViewContext context) {
+        LaunchSettings setting = spec.setting();
+        // A cloud server's specification holds the cloud's own names.
+        BiFunction<Type<?, ?>, String, String> name = (type, id) -> spec.runsInCloud() ? id : context.name(type, id);
+        return new LaunchFields(
+                spec.image(),
+                name.apply(Type.IMAGE, spec.image()),
+                spec.flavor(),
+                name.apply(Type.FLAVOR, spec.flavor()),
+                name.apply(Type.NETWORK, setting.network()),
+                name.apply(Type.KEYPAIR, setting.keypair()),
+                setting.userData().isPresent(),
+                setting.privileges().capabilities(),
+                setting.privileges().maxProcesses(),
+                spec.onWorker().map(WorkerInstanceSpec::command).orElse(List.of()),
+                spec.onWorker().stream()
+                        .flatMap(each -> each.environment().keySet().stream())
+                        .sorted()
+                        .toList(),
+                spec.onWorker().map(each -> each.placement().zone()).orElse(""));
+    }
+}

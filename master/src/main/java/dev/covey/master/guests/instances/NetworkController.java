@@ -1,0 +1,163 @@
+package dev.covey.master.guests.instances;
+
+import dev.covey.master.cluster.membership.ObservedNode;
+import dev.covey.master.guests.migration.state.InstanceMigration;
+import dev.covey.model.HostPort;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.InstanceStatus;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.NetworkSpec;
+import dev.covey.model.NoStatus;
+import dev.covey.model.NodePorts;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.Resource;
+import dev.covey.model.ResourceMeta;
+import dev.covey.model.SegmentSpec;
+import dev.covey.model.SegmentSpec.Neighbour;
+import dev.covey.model.SegmentSpec.Peer;
+import dev.covey.model.Type;
+import dev.covey.runtime.control.Controller;
+import dev.covey.runtime.control.ControllerOutput;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.RowChange;
+import dev.covey.runtime.store.StoreView;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Writes one segment per private network and worker, telling the worker how to reach instances on other workers. Keyed
+ * by network id; a key remains until its segments are deleted.
+ */
+public final class NetworkController implements Controller {
+
+    @Override
+    public String name() {
+        return "networks";
+    }
+
+    @Override
+    public Set<String> inputs() {
+        return Set.of(
+                Key.specPrefix(Kind.NETWORK),
+                Key.specPrefix(Kind.INSTANCE),
+                Key.statusPrefix(Kind.INSTANCE),
+                Key.specPrefix(Kind.NODE),
+                ObservedNode.PREFIX,
+                InstanceMigration.PREFIX);
+    }
+
+    @Override
+    public Set<ControllerOutput> outputs() {
+        return Set.of(ControllerOutput.rows(Key.specPrefix(Kind.SEGMENT)));
+    }
+
+    @Override
+    public Collection<String> keys(StoreView view) {
+        Set<String> keys = new TreeSet<>(view.ids(Kind.NETWORK));
+        new Resources(view).list(Type.SEGMENT).forEach(s -> keys.add(s.spec().network()));
+        return keys;
+    }
+
+    /** Requeues all networks, since there are few. */
+    @Override
+    public Collection<String> touched(RowChange change, StoreView view) {
+        return keys(view);
+    }
+
+    @Override
+    public ReconcilePlan reconcile(String key, ReconcileContext context) {
+        // Each write has a condition on its own row, so reads need no conditions.
+        Resources resources = new Resources(context.untrackedView());
+        TransactionBuilder builder = context.newTransaction();
+        Map<String, Resource<SegmentSpec, NoStatus>> present = new HashMap<>();
+        resources.list(Type.SEGMENT).stream()
+                .filter(s -> s.spec().network().equals(key))
+                .forEach(s -> present.put(s.spec().node(), s));
+        resources.get(Type.NETWORK, key).ifPresent(n -> settle(n, resources, present, context, builder));
+        present.values().forEach(builder::delete);
+        return ReconcilePlan.of(builder, "network membership changed");
+    }
+
+    /** Creates or updates the desired segments and removes them from {@code present}. */
+    private static void settle(
+            Resource<NetworkSpec, NoStatus> network,
+            Resources resources,
+            Map<String, Resource<SegmentSpec, NoStatus>> present,
+            ReconcileContext context,
+            TransactionBuilder builder) {
+        List<Resource<InstanceSpec, InstanceStatus>> members = members(resources, network.id());
+        List<Neighbour> neighbours = members.stream()
+                .map(i -> new Neighbour(i.name(), i.spec().setting().address()))
+                .sorted(Comparator.comparing(Neighbour::address))
+                .toList();
+        Map<String, Set<String>> addresses = addresses(members);
+        // Both workers of a migration have tunnels, so that only a route changes at the switch.
+        members.stream()
+                .flatMap(member -> InstanceMigration.active(resources.view(), member.id()).stream())
+                .forEach(migration -> addresses.putIfAbsent(migration.standby(), Set.of()));
+        for (String node : addresses.keySet()) {
+            List<Peer> peers = addresses.entrySet().stream()
+                    .filter(other -> !other.getKey().equals(node))
+                    .flatMap(o -> peer(resources, node, o.getKey(), o.getValue()).stream())
+                    .sorted(Comparator.comparing(Peer::key))
+                    .toList();
+            SegmentSpec wanted =
+                    new SegmentSpec(network.id(), node, network.spec().range(), peers, neighbours);
+            Resource<SegmentSpec, NoStatus> is = present.remove(node);
+            if (is == null) {
+                String id = context.id(network.id() + " on " + node);
+                builder.create(ResourceMeta.first(id, network.name(), context.time()), wanted);
+            } else if (!is.spec().equals(wanted)) {
+                builder.update(is, wanted);
+            }
+        }
+    }
+
+    /** Returns the network's instances that are placed on a worker. */
+    private static List<Resource<InstanceSpec, InstanceStatus>> members(Resources resources, String network) {
+        return resources.list(Type.INSTANCE).stream()
+                .filter(i -> !i.spec().runsInCloud())
+                .filter(i -> i.spec().setting().network().equals(network))
+                .filter(i -> !node(i).isEmpty())
+                .toList();
+    }
+
+    private static String node(Resource<InstanceSpec, InstanceStatus> instance) {
+        return instance.status().map(InstanceStatus::node).orElse("");
+    }
+
+    /** Returns instance addresses grouped by worker. */
+    private static Map<String, Set<String>> addresses(List<Resource<InstanceSpec, InstanceStatus>> members) {
+        Map<String, Set<String>> found = new TreeMap<>();
+        members.forEach(i -> found.computeIfAbsent(node(i), _ -> new TreeSet<>())
+                .add(i.spec().setting().address()));
+        return found;
+    }
+
+    /** Returns the worker as a tunnel peer; empty until it reports its key. */
+    private static Optional<Peer> peer(Resources resources, String from, String node, Set<String> addresses) {
+        Optional<NodeSpec> source = resources.get(Type.NODE, from).map(Resource::spec);
+        return ObservedNode.of(resources.view(), node)
+                .capacity()
+                .map(ObservedNode.Capacity::tunnelKey)
+                .filter(key -> !key.isEmpty())
+                .flatMap(key -> resources.get(Type.NODE, node).map(n -> peer(n.spec(), source, key, addresses)));
+    }
+
+    private static Peer peer(NodeSpec node, Optional<NodeSpec> from, String key, Set<String> addresses) {
+        String host = from.map(node::addressFrom).orElse(node.address());
+        HostPort at = new HostPort(host, NodePorts.tunnels(node.ports()));
+        return new Peer(key, at, List.copyOf(addresses));
+    }
+}

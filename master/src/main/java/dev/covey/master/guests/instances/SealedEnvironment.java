@@ -1,0 +1,31 @@
+package dev.covey.master.guests.instances;
+
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.SealedSecret;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Validates and seals an instance's environment variables. Errors never include their values. */
+public final class SealedEnvironment {
+
+    private SealedEnvironment() {}
+
+    /**
+     * Variables after some were changed.
+     *
+     * @param changes plain values by name; empty removes a variable
+     * @param row that they are sealed for
+     */
+    public static Map<String, SealedSecret> changed(
+            Map<String, SealedSecret> before, Map<String, Optional<String>> changes, String row, StoreSealer seals) {
+        Map<String, SealedSecret> after = new HashMap<>(before);
+        changes.forEach((name, value) -> {
+            FieldChecks.require(InstanceSpec.isText(value.orElse("")), "environment." + name, "is too long or has invalid characters.");
+            value.ifPresentOrElse(text -> after.put(name, seals.seal(row, text)), () -> after.remove(name));
+        });
+        return after;
+    }
+}

@@ -1,0 +1,73 @@
+package dev.covey.master.guests.instances;
+
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.operations.StartOperation;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.Kind;
+import dev.covey.model.Type;
+import java.util.Map;
+
+/**
+ * Starts an operation that pulls an image from a registry.
+ *
+ * @param id that the operation will have
+ * @param image the name of the image
+ * @param reference as {@code docker pull} takes it; without a tag or a digest it is the latest
+ * @param user of the registry; empty to ask it without a login
+ * @param node id or name of the worker that gets it; empty for any
+ */
+public record StartPull(String id, String image, String reference, String user, String node) implements Command {
+
+    /** The type of operation. */
+    public static final String TYPE = "image-pull";
+
+    /** The parameter with the image reference. */
+    public static final String REFERENCE = "reference";
+
+    /** The parameter with the registry user, which may be empty. */
+    public static final String USER = "user";
+
+    /** The parameter with the id of the worker, which may be empty. */
+    public static final String NODE = "node";
+
+    private static final int LONGEST = 512;
+
+    public StartPull {
+        FieldChecks.name("name", image);
+        FieldChecks.that(
+                reference.length() <= LONGEST && reference.matches("[A-Za-z0-9][A-Za-z0-9._:/@\\[\\]-]*"),
+                "reference",
+                "an image such as docker.io/library/nginx:stable",
+                reference);
+        FieldChecks.text("user", user, 0, 256);
+        reference = tagged(reference);
+    }
+
+    /** Adds the default tag; without one Docker would pull all tags. */
+    private static String tagged(String reference) {
+        String last = reference.substring(reference.lastIndexOf('/') + 1);
+        return last.contains(":") || last.contains("@") ? reference : reference + ":latest";
+    }
+
+    @Override
+    public Kind kind() {
+        return Kind.OPERATION;
+    }
+
+    @Override
+    public String verb() {
+        return "pull";
+    }
+
+    @Override
+    public CommandPlan plan(CommandContext context) {
+        ImageChecks.expectFree(context.resources(), image);
+        String worker =
+                node.isEmpty() ? "" : context.resources().find(Type.NODE, node).id();
+        Map<String, String> parameters =
+                Map.of(StartSnapshot.IMAGE, image, REFERENCE, reference, USER, user, NODE, worker);
+        return new StartOperation(id, TYPE, image, parameters).plan(context);
+    }
+}

@@ -1,0 +1,108 @@
+package dev.covey.master.guests.migration;
+
+import dev.covey.master.guests.instances.scheduler.CandidateNode;
+import dev.covey.master.guests.instances.scheduler.ResourceRequirements;
+import dev.covey.master.guests.instances.scheduler.WorkerInventory;
+import dev.covey.master.cluster.membership.ObservedNode;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.version.ReleaseVersion;
+import dev.covey.master.guests.volumes.VolumeChecks;
+import dev.covey.master.guests.volumes.state.PlacedVolume;
+import dev.covey.model.InstanceClass;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.InstanceStatus;
+import dev.covey.model.Kind;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.ProblemException;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.runtime.resource.Resources;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Decides from the store alone whether an instance can migrate, and where to. */
+record MigrationChecks(Resources resources, Resource<WorkerInstanceSpec, InstanceStatus> instance) {
+
+    /**
+     * Returns the id of the target, or throws a conflict with the reason why there is none.
+     *
+     * @param requested id or name of a worker; empty to let the scheduler choose
+     */
+    String target(String requested) {
+        String source = requireMovable();
+        WorkerInventory workers = WorkerInventory.without(resources, instance.id());
+        // A migration to a named worker moves the instance's pin with it.
+        InstanceSpec.Placement placement = instance.spec().placement();
+        WorkerInstanceSpec spec = requested.isEmpty()
+                ? instance.spec()
+                : instance.spec().with(new InstanceSpec.Placement("", placement.zone(), placement.apart(), placement.together(), ""));
+        ResourceRequirements need = workers.needToMigrate(spec);
+        if (requested.isEmpty()) {
+            Set<String> unfit = resources.view().ids(Kind.NODE).stream()
+                    .filter(node ->
+                            node.equals(source) || incompatibility(source, node).isPresent())
+                    .collect(Collectors.toSet());
+            return workers.scheduler()
+                    .place(need.failedOn(unfit))
+                    .map(CandidateNode::id)
+                    .orElseThrow(() -> refusal("no other worker can take it. Name one to see why"));
+        }
+        Resource<NodeSpec, NodeStatus> target = resources.find(Type.NODE, requested);
+        if (target.id().equals(source)) {
+            throw refusal("it is on '%s' already".formatted(target.name()));
+        }
+        workers.scheduler()
+                .whyNotOn(target.id(), need, false)
+                .or(() -> incompatibility(source, target.id()))
+                .ifPresent(why -> {
+                    throw refusal("worker '%s' does not fit: %s".formatted(target.name(), why));
+                });
+        return target.id();
+    }
+
+    private String requireMovable() {
+        if (instance.spec().kind() == InstanceClass.REPLICA) {
+            throw refusal("it is a replica, which a drain replaces instead");
+        }
+        InstanceStatus status = instance.status()
+                .filter(each ->
+                        each.state() == InstanceStatus.State.RUNNING || each.state() == InstanceStatus.State.STOPPED)
+                .orElseThrow(() -> refusal("it is neither running nor stopped. See 'covey" + " instance list'"));
+        PlacedVolume.attachedTo(resources, instance.spec()).forEach(VolumeChecks::requireReady);
+        return status.node();
+    }
+
+    /** Returns why the memory of a running virtual machine cannot be loaded on the target. */
+    private Optional<String> incompatibility(String source, String target) {
+        Optional<ObservedNode.Machines> from =
+                ObservedNode.of(resources.view(), source).machines();
+        Optional<ObservedNode.Machines> to =
+                ObservedNode.of(resources.view(), target).machines();
+        boolean live = instance.spec().options().machine().isPresent()
+                && instance.status().orElseThrow().state() == InstanceStatus.State.RUNNING;
+        if (!live || from.isEmpty() || to.isEmpty()) {
+            return Optional.empty();
+        }
+        if (!from.get().accelerator().equals(to.get().accelerator())) {
+            return Optional.of("with accelerator %s instead of %s. Stop the instance to move it"
+                    .formatted(to.get().accelerator(), from.get().accelerator()));
+        }
+        return Optional.of("with QEMU %s, older than %s. Upgrade it, or stop the instance to move it"
+                        .formatted(to.get().version(), from.get().version()))
+                .filter(_ -> isOlder(to.get().version(), from.get().version()));
+    }
+
+    private static boolean isOlder(String one, String other) {
+        return ReleaseVersion.parse(one + ".0")
+                .flatMap(left -> ReleaseVersion.parse(other + ".0").map(left::isBefore))
+                .orElse(false);
+    }
+
+    private ProblemException refusal(String why) {
+        return CommandPreconditions.conflict(
+                "cannot_migrate", "Cannot migrate instance '%s': %s.".formatted(instance.name(), why));
+    }
+}

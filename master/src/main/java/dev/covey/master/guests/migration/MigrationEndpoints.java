@@ -1,0 +1,98 @@
+package dev.covey.master.guests.migration;
+
+import dev.covey.master.guests.instances.WorkerInstanceCheck;
+import dev.covey.master.guests.migration.state.InstanceMigration;
+import dev.covey.master.platform.api.AccessLevel;
+import dev.covey.master.platform.api.ApiEndpoint;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.http.IntRange;
+import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.operations.OperationView;
+import dev.covey.master.platform.operations.StartOperation;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.Kind;
+import dev.covey.model.Type;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.resource.Resources;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The REST endpoint that migrates an instance. */
+public record MigrationEndpoints(CommandExecutor executor, IdGenerator ids) {
+
+    private static final long MIN_BYTES_PER_SECOND = 100_000;
+
+    /** Returns the endpoints. */
+    public List<ApiEndpoint> endpoints() {
+        return List.of(ApiEndpoint.writes(
+                RequestMethod.POST,
+                ApiEndpoint.SELF + "/instances/{instance}:migrate",
+                AccessLevel.ADMIN,
+                new EndpointDoc(
+                        "instances",
+                        "Moves an instance and its volumes to another worker.",
+                        EndpointDoc.Payload.of(MigrateInstanceRequest.class),
+                        202,
+                        EndpointDoc.Payload.of(OperationView.class)),
+                call -> executor.accept(
+                        call,
+                        new StartMigration(
+                                ids.id(), call.variable("instance"), call.body(MigrateInstanceRequest.class)))));
+    }
+
+    /**
+     * The request to migrate an instance.
+     *
+     * @param node The target. Default: the scheduler chooses.
+     * @param maxBytesPerSecond Limits the copy of each disk, and that of the memory.
+     * @param maxPauseSeconds The migration of a container fails instead of stopping it for longer.
+     */
+    record MigrateInstanceRequest(
+            Optional<String> node,
+            Optional<Long> maxBytesPerSecond,
+            @IntRange(min = 1, max = 86_400) Optional<Integer> maxPauseSeconds) {}
+
+    private record StartMigration(String id, String instance, MigrateInstanceRequest request) implements Command {
+
+        @Override
+        public Kind kind() {
+            return Kind.OPERATION;
+        }
+
+        @Override
+        public String verb() {
+            return "migrate";
+        }
+
+        @Override
+        public CommandPlan plan(CommandContext context) {
+            Resources resources = context.resources();
+            WorkerInstanceCheck.expect(resources.find(Type.INSTANCE, instance));
+            var found = resources.find(Type.WORKER_INSTANCE, instance);
+            request.maxBytesPerSecond()
+                    .ifPresent(rate -> FieldChecks.range("maxBytesPerSecond", rate, MIN_BYTES_PER_SECOND, 1L << 40));
+            InstanceMigration.requireNone(resources, found, context.newTransaction());
+            String target =
+                    new MigrationChecks(resources, found).target(request.node().orElse(""));
+            return new StartOperation(
+                            id,
+                            MigrationJob.TYPE,
+                            found.name(),
+                            Map.of(
+                                    MigrationJob.INSTANCE,
+                                    found.id(),
+                                    MigrationJob.TARGET,
+                                    target,
+                                    MigrationJob.RATE,
+                                    String.valueOf(request.maxBytesPerSecond().orElse(0L)),
+                                    MigrationJob.MAX_PAUSE,
+                                    String.valueOf(request.maxPauseSeconds().orElse(0))))
+                    .plan(context);
+        }
+    }
+}

@@ -1,0 +1,205 @@
+package dev.covey.master.guests.migration;
+
+import dev.covey.master.guests.instances.JobRequest;
+import dev.covey.master.guests.instances.NodeRequestBroker;
+import dev.covey.master.guests.migration.state.InstanceMigration;
+import dev.covey.master.platform.operations.JobCommandRunner;
+import dev.covey.master.platform.operations.JobContext;
+import dev.covey.master.platform.operations.OperationJob;
+import dev.covey.model.InstanceStatus;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.time.Clock;
+import dev.covey.wire.v1.MigrationProgress;
+import dev.covey.wire.v1.MigrationRequest;
+import dev.covey.wire.v1.NodeRequest;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+
+/**
+ * Migrates an instance: has its worker copy it, then commits the switch. A failure or a cancellation before the commit
+ * aborts the migration, and the instance goes on at its source. The copy continues while the active master changes.
+ */
+public record MigrationJob(NodeRequestBroker broker, JobCommandRunner commands, Clock clock, Consumer<Duration> pause)
+        implements OperationJob {
+
+    static final String TYPE = "instance-migrate";
+    static final String INSTANCE = "instance";
+    static final String TARGET = "node";
+    static final String RATE = "maxBytesPerSecond";
+    static final String MAX_PAUSE = "maxPauseSeconds";
+
+    /** In the order of {@link MigrationProgress.Stage}. */
+    private static final List<String> STAGES =
+            List.of("Prepare the target", "Copy the disks", "Copy the memory or the last changes", "Switch over");
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+
+    @Override
+    public String type() {
+        return TYPE;
+    }
+
+    @Override
+    public List<String> stages() {
+        return STAGES;
+    }
+
+    @Override
+    public boolean resumable() {
+        return true;
+    }
+
+    @Override
+    public String run(JobContext context) throws InterruptedException {
+        Optional<InstanceMigration> earlier = own(context);
+        if (earlier.filter(MigrationJob::isCommitted).isPresent()) {
+            return awaitEnd(context);
+        }
+        OptionalLong pausedSince;
+        try (JobRequest source = attach(context)) {
+            pausedSince = awaitHandOver(context, source);
+            advance(context, InstanceMigration.Phase.COMMITTED);
+        } catch (ProblemException e) {
+            if (context.isSuspended()) {
+                context.step(); // throws the problem that has the job resumed
+            }
+            advance(context, InstanceMigration.Phase.ABORTED);
+            if (own(context).filter(MigrationJob::isCommitted).isPresent()) {
+                return awaitEnd(context); // a commit with an unknown outcome has succeeded
+            }
+            throw e;
+        }
+        boolean running = context.resources()
+                .require(Type.INSTANCE, context.parameter(INSTANCE))
+                .spec()
+                .running();
+        String result = awaitEnd(context);
+        return running && pausedSince.isPresent()
+                ? "%s, paused for at most %d ms"
+                        .formatted(result, clock.since(pausedSince.getAsLong()).toMillis())
+                : result;
+    }
+
+    /** Attaches to the copy that an earlier run has started, or else begins a migration. */
+    private JobRequest attach(JobContext context) throws InterruptedException {
+        Optional<InstanceMigration> earlier =
+                own(context).filter(found -> found.phase() == InstanceMigration.Phase.COPYING);
+        if (earlier.isPresent()) {
+            try {
+                return broker.resume(context, step(earlier.get()), earlier.get().source(), 0);
+            } catch (ProblemException e) {
+                if (!e.problem().code().equals(NodeRequestBroker.RESTARTED)) {
+                    throw e;
+                }
+                advance(context, InstanceMigration.Phase.ABORTED);
+            }
+        }
+        context.stage(STAGES.getFirst());
+        advance(context, InstanceMigration.Phase.COPYING);
+        InstanceMigration migration = own(context).orElseThrow();
+        return broker.start(
+                context,
+                step(migration),
+                migration.source(),
+                NodeRequest.newBuilder()
+                        .setInstance(context.parameter(INSTANCE))
+                        .setMigration(MigrationRequest.newBuilder()
+                                .setNumber(migration.number())
+                                .setMaxBytesPerSecond(number(context, RATE))
+                                .setMaxPauseSeconds((int) number(context, MAX_PAUSE))));
+    }
+
+    private static String step(InstanceMigration migration) {
+        return "migration " + migration.number();
+    }
+
+    /**
+     * Relays the source's progress until the hand-over. Returns when the instance paused, on the monotonic clock; empty
+     * if the hand-over may have waited for a master.
+     */
+    private OptionalLong awaitHandOver(JobContext context, JobRequest source) throws InterruptedException {
+        MigrationProgress progress = source.next().getMigration();
+        while (progress.getStage() != MigrationProgress.Stage.HANDED_OVER) {
+            context.stage(STAGES.get(Math.clamp(progress.getStageValue(), 0, STAGES.size() - 1)));
+            context.log(progress.getText());
+            progress = source.next().getMigration();
+        }
+        return context.isResumed() || source.wasInterrupted()
+                ? OptionalLong.empty()
+                : OptionalLong.of(clock.nanos()
+                        - Duration.ofMillis(progress.getPausedMillis()).toNanos());
+    }
+
+    private static boolean isCommitted(InstanceMigration migration) {
+        return EnumSet.range(InstanceMigration.Phase.COMMITTED, InstanceMigration.Phase.SUCCEEDED)
+                .contains(migration.phase());
+    }
+
+    private static long number(JobContext context, String parameter) {
+        return context.parameter(parameter).isEmpty() ? 0 : Long.parseLong(context.parameter(parameter));
+    }
+
+    /** A committed migration cannot be cancelled, so this ignores a cancellation. */
+    private String awaitEnd(JobContext context) throws InterruptedException {
+        context.scope().reportProgress(STAGES.getLast(), "");
+        while (true) {
+            InstanceMigration migration =
+                    own(context).orElseThrow(() -> failed("The instance was deleted or migrated again."));
+            var instance = context.resources().require(Type.INSTANCE, context.parameter(INSTANCE));
+            if (!migration.isActive() && migration.phase() != InstanceMigration.Phase.SUCCEEDED) {
+                throw failed("The migration was aborted. " + migration.why());
+            }
+            if (migration.phase() == InstanceMigration.Phase.SUCCEEDED) {
+                return "instance %s on %s"
+                        .formatted(
+                                instance.name(),
+                                context.resources()
+                                        .get(Type.NODE, migration.target())
+                                        .map(Resource::name)
+                                        .orElse(""));
+            }
+            if (migration.phase() == InstanceMigration.Phase.SWITCHED
+                    && instance.status()
+                            .filter(status -> status.state() == InstanceStatus.State.UNREACHABLE)
+                            .isPresent()) {
+                throw failed("The target stopped responding after the switch. The source keeps its copy"
+                        + " until the target reports whether it has started the instance.");
+            }
+            if (context.scope().stopped() || Thread.currentThread().isInterrupted()) {
+                context.scope().confirmNow();
+            }
+            pause.accept(POLL_INTERVAL);
+        }
+    }
+
+    private static ProblemException failed(String why) {
+        return new ProblemException(new Problem.Failed("migration_failed", why.strip()));
+    }
+
+    private static Optional<InstanceMigration> own(JobContext context) {
+        return InstanceMigration.of(context.resources().view(), context.parameter(INSTANCE))
+                .filter(migration -> migration.operation().equals(context.operation()));
+    }
+
+    /** The row's revision keeps a step from being taken for a repetition of an earlier one. */
+    private void advance(JobContext context, InstanceMigration.Phase phase) throws InterruptedException {
+        String instance = context.parameter(INSTANCE);
+        long revision = context.resources()
+                .view()
+                .get(InstanceMigration.PREFIX + instance)
+                .map(StoreRow::modRevision)
+                .orElse(0L);
+        commands.run(
+                context,
+                phase + " " + revision,
+                new AdvanceMigration(instance, context.operation(), phase, context.parameter(TARGET)));
+    }
+}

@@ -1,0 +1,85 @@
+package dev.covey.master.guests.volumes;
+
+import dev.covey.master.guests.instances.VolumeAttachments;
+import dev.covey.master.guests.instances.scheduler.VolumeRoom;
+import dev.covey.master.guests.migration.state.InstanceMigration;
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.guests.volumes.state.PlacedVolume;
+import dev.covey.model.InstanceStatus;
+import dev.covey.model.Kind;
+import dev.covey.model.Type;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.StoreRow;
+import java.util.Optional;
+
+/**
+ * Attaches a volume to an instance.
+ *
+ * @param volume id or name
+ */
+public record AttachVolume(String volume, AttachVolumeRequest request) implements Command {
+
+    /**
+     * The request to attach a volume.
+     *
+     * @param instance Name or id of the instance.
+     * @param path The mount point in a container.
+     */
+    public record AttachVolumeRequest(String instance, Optional<String> path) {}
+
+    @Override
+    public Kind kind() {
+        return Kind.VOLUME;
+    }
+
+    @Override
+    public String verb() {
+        return "attach";
+    }
+
+    @Override
+    public CommandPlan plan(CommandContext context) {
+        Resources resources = context.resources();
+        PlacedVolume found = PlacedVolume.find(resources, volume);
+        var instance = resources.find(Type.WORKER_INSTANCE, request.instance());
+        TransactionBuilder builder = context.newTransaction();
+        InstanceMigration.requireNone(resources, instance, builder);
+        builder.update(
+                instance,
+                VolumeAttachments.attach(
+                        resources,
+                        instance.id(),
+                        instance.spec(),
+                        found,
+                        request.path().orElse(""),
+                        builder));
+        String row = instance.key().statusRow();
+        builder.expect(row, resources.view().get(row).map(StoreRow::modRevision).orElse(0L));
+        instance.status()
+                .map(InstanceStatus::node)
+                .filter(node -> !node.isEmpty())
+                .ifPresent(node -> requireUsable(resources, found, node));
+        return CommandPlan.of(
+                builder, found.resource().key(), "name %s, instance %s".formatted(found.name(), instance.name()));
+    }
+
+    private static void requireUsable(Resources resources, PlacedVolume volume, String node) {
+        if (!volume.isUsableOn(node)) {
+            String where = resources
+                    .get(Type.NODE, volume.location().node())
+                    .map(other -> "it is on '%s'".formatted(other.name()))
+                    .orElse("that worker lacks its pool");
+            throw CommandPreconditions.conflict(
+                    "volume_elsewhere",
+                    "Volume '%s' is not available on the instance's worker: %s. Migrate the instance first."
+                            .formatted(volume.name(), where));
+        }
+        if (volume.location().node().isEmpty()) {
+            VolumeRoom.require(resources, volume.spec(), node, volume.spec().bytes());
+        }
+    }
+}

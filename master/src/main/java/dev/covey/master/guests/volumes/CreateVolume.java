@@ -1,0 +1,87 @@
+package dev.covey.master.guests.volumes;
+
+import dev.covey.master.guests.instances.ImageChecks;
+import dev.covey.master.guests.instances.scheduler.VolumeRoom;
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.ImageSpec;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.NoStatus;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.PoolSpec;
+import dev.covey.model.Resource;
+import dev.covey.model.ResourceMeta;
+import dev.covey.model.Type;
+import dev.covey.model.VolumeSpec;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Creates a volume, on a given worker or on that of the first instance that uses it. */
+public record CreateVolume(CreateVolumeRequest request) implements Command {
+
+    /**
+     * The request to create a volume.
+     *
+     * @param name Its name: up to 128 printable characters.
+     * @param bytes Its size, rounded up to a multiple of 4 MiB.
+     * @param pool Default: the worker's data directory.
+     * @param node Its worker. Default: that of the first instance that uses it.
+     * @param image A qcow2 or raw image with its initial content.
+     */
+    public record CreateVolumeRequest(
+            String name, long bytes, Optional<String> pool, Optional<String> node, Optional<String> image) {}
+
+    @Override
+    public Kind kind() {
+        return Kind.VOLUME;
+    }
+
+    @Override
+    public String verb() {
+        return "create";
+    }
+
+    @Override
+    public CommandPlan plan(CommandContext context) {
+        Resources resources = context.resources();
+        TransactionBuilder builder = context.newTransaction();
+        Optional<Resource<PoolSpec, NoStatus>> pool = request.pool().map(name -> resources.find(Type.POOL, name));
+        Optional<Resource<ImageSpec, NoStatus>> image =
+                request.image().map(name -> ImageChecks.requireComplete(resources, name));
+        image.ifPresent(found ->
+                FieldChecks.that(found.spec().layout().isDisk(), "image", "a qcow2 or raw image", found.name()));
+        Stream.concat(pool.stream(), image.stream())
+                .forEach(used -> builder.expect(used.key().specRow(), used.revision()));
+        String node = request.node()
+                .map(name -> workerWith(resources, pool.map(Resource::spec), name))
+                .orElse("");
+        VolumeSpec spec = VolumeSpec.of(
+                request.bytes(),
+                pool.map(Resource::id).orElse(""),
+                new VolumeSpec.Origin(node, image.map(Resource::id).orElse(""), ""));
+        VolumeRoom.require(resources, spec, node, spec.bytes());
+        ResourceMeta meta = context.newMeta(request.name());
+        return CommandPlan.of(
+                builder.create(meta, spec),
+                new Key(Kind.VOLUME, meta.id()),
+                "name %s, %d bytes".formatted(request.name(), spec.bytes()));
+    }
+
+    /** Returns the id of a worker; refuses one that lacks the pool. */
+    static String workerWith(Resources resources, Optional<PoolSpec> pool, String name) {
+        Resource<NodeSpec, NodeStatus> node = resources.find(Type.NODE, name);
+        FieldChecks.that(node.spec().worker(), "node", "a worker", node.name());
+        FieldChecks.that(
+                pool.map(spec -> spec.nodes().contains(node.id())).orElse(true),
+                "node",
+                "a worker that has the volume's pool",
+                node.name());
+        return node.id();
+    }
+}

@@ -1,0 +1,96 @@
+package dev.covey.master.guests.volumes;
+
+import dev.covey.master.guests.instances.DeleteUnused;
+import dev.covey.master.platform.api.AccessLevel;
+import dev.covey.master.platform.api.ApiCall;
+import dev.covey.master.platform.api.ApiEndpoint;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.kinds.KindEndpoints;
+import dev.covey.master.platform.kinds.ResourceKind;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.Kind;
+import dev.covey.model.NoStatus;
+import dev.covey.model.PoolSpec;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.runtime.ids.IdGenerator;
+import java.util.List;
+import java.util.Optional;
+
+/** REST endpoints for storage pools. */
+public record PoolEndpoints(CommandExecutor executor, KindEndpoints kinds, IdGenerator ids) {
+
+    private static final String TAG = "volumes";
+    private static final String ALL = ApiEndpoint.SELF + "/pools";
+    private static final String ONE = ALL + "/{pool}";
+
+    /** Returns the endpoints. */
+    public List<ApiEndpoint> endpoints() {
+        return kinds.of(
+ResourceKind.of(Type.POOL, PoolView.class).write("delete", "Deletes a pool that has no volumes.", write -> new DeleteUnused<>(Type.POOL, _ -> "", write.target())),
+ApiEndpoint.writes(
+                        RequestMethod.POST,
+                        ALL,
+                        AccessLevel.ADMIN,
+                        VolumeEndpoints.starts(
+                                "Creates a pool on the workers that can use it.",
+                                EndpointDoc.Payload.of(CreatePoolRequest.class)),
+                        this::create),
+ApiEndpoint.writes(
+                        RequestMethod.POST,
+                        ONE + ":extend",
+                        AccessLevel.ADMIN,
+                        VolumeEndpoints.starts(
+                                "Adds workers to a pool.", EndpointDoc.Payload.of(ExtendPoolRequest.class)),
+                        this::extend));
+    }
+
+    private ApiResponse create(ApiCall call) {
+        var body = call.body(CreatePoolRequest.class);
+        FieldChecks.name("name", body.name());
+        if (executor.reader().local().named(Type.POOL, body.name()).isPresent()) {
+            throw new ProblemException(new Problem.AlreadyExists(Kind.POOL, body.name()));
+        }
+        return start(call, ids.id(), body.name(), new PoolSpec(body.driver(), body.source(), List.of()), body.nodes());
+    }
+
+    private ApiResponse extend(ApiCall call) {
+        Resource<PoolSpec, NoStatus> pool = executor.reader().local().find(Type.POOL, call.variable("pool"));
+        return start(
+                call,
+                pool.id(),
+                pool.name(),
+                pool.spec(),
+                call.body(ExtendPoolRequest.class).nodes());
+    }
+
+    private ApiResponse start(ApiCall call, String pool, String name, PoolSpec spec, Optional<List<String>> nodes) {
+        List<String> workers = nodes.orElse(List.of()).stream()
+                .map(node -> CreateVolume.workerWith(executor.reader().local(), Optional.empty(), node))
+                .toList();
+        return executor.accept(
+                call, PoolJob.start(ids.id(), pool, name, new PoolSpec(spec.driver(), spec.source(), workers)));
+    }
+
+    /**
+     * The request to create a storage pool.
+     *
+     * @param name Its name: up to 128 printable characters.
+     * @param driver The kind of storage.
+     * @param source An absolute path, VG/THINPOOL for LVM, or a ZFS dataset.
+     * @param nodes The workers that must have it. Default: all that can use it.
+     */
+    record CreatePoolRequest(String name, PoolSpec.Driver driver, String source, Optional<List<String>> nodes) {}
+
+    /**
+     * The request to add workers to a pool.
+     *
+     * @param nodes The workers to add. Default: all that can use it.
+     */
+    record ExtendPoolRequest(Optional<List<String>> nodes) {}
+}

@@ -1,0 +1,31 @@
+package dev.covey.master.guests.volumes;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.platform.api.ResourceHeader;
+import dev.covey.master.platform.api.ViewContext;
+import dev.covey.model.PoolSpec;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import java.util.List;
+
+/**
+ * A storage pool as the API returns it.
+ *
+ * @param nodes Names of the workers that have it.
+ */
+public record PoolView(
+        @JsonUnwrapped ResourceHeader header, PoolSpec.Driver driver, String source, List<String> nodes) {
+
+    /** Builds the view of a stored resource. */
+    public static PoolView of(Resource<?, ?> resource, PoolSpec spec, ViewContext context) {
+        return new PoolView(
+                ResourceHeader.of(resource),
+                spec.driver(),
+                spec.source(),
+                spec.nodes().stream()
+                        .map(id -> context.name(Type.NODE, id))
+                        .filter(name -> !name.isEmpty())
+                        .sorted()
+                        .toList());
+    }
+}

@@ -1,0 +1,42 @@
+package dev.covey.master.guests.volumes;
+
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.operations.StartOperation;
+import dev.covey.master.guests.volumes.state.PlacedVolume;
+import dev.covey.model.Kind;
+import java.util.Map;
+
+/**
+ * Starts an operation on a volume.
+ *
+ * @param id that the operation will have
+ * @param volume id or name
+ * @param snapshot its name; empty if the action has none
+ */
+record StartVolumeAction(String id, VolumeAction what, String volume, String snapshot) implements Command {
+
+    @Override
+    public Kind kind() {
+        return Kind.OPERATION;
+    }
+
+    @Override
+    public String verb() {
+        return "start";
+    }
+
+    @Override
+    public CommandPlan plan(CommandContext context) {
+        PlacedVolume found = PlacedVolume.find(context.resources(), volume);
+        CommandPlan plan = new StartOperation(
+                        id,
+                        what.type(),
+                        found.name(),
+                        Map.of(VolumeAction.VOLUME, found.id(), VolumeAction.SNAPSHOT_NAME, snapshot))
+                .plan(context);
+        what.check(context.resources(), found, snapshot, plan.builder());
+        return plan;
+    }
+}

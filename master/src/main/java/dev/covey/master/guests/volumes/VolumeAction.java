@@ -1,0 +1,91 @@
+package dev.covey.master.guests.volumes;
+
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.guests.volumes.state.PlacedVolume;
+import dev.covey.model.DisplayNames;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.InstanceStatus;
+import dev.covey.model.ShellWords;
+import dev.covey.model.Type;
+import dev.covey.model.VolumeSpec;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
+
+/** The operations that a volume's worker carries out on request. */
+public enum VolumeAction {
+    SNAPSHOT("volume-snapshot", "Take the snapshot"),
+    ROLL_BACK("volume-rollback", "Restore the snapshot's data"),
+    DELETE_SNAPSHOT("volume-snapshot-delete", "Delete the snapshot"),
+    REPLICATE("volume-replicate", "Update the replica");
+
+    /** The operation's parameter with the volume's id. */
+    public static final String VOLUME = "volume";
+
+    /** The operation's parameter with the snapshot's name. */
+    static final String SNAPSHOT_NAME = "snapshot";
+
+    private final String type;
+    private final String stage;
+
+    VolumeAction(String type, String stage) {
+        this.type = type;
+        this.stage = stage;
+    }
+
+    String type() {
+        return type;
+    }
+
+    String stage() {
+        return stage;
+    }
+
+    /** Refuses the action unless it can run now. The request and the job both check. */
+    void check(Resources resources, PlacedVolume volume, String snapshot, TransactionBuilder builder) {
+        VolumeChecks.requireReady(volume);
+        VolumeChecks.requireNotMigrating(resources, volume, builder);
+        switch (this) {
+            case SNAPSHOT -> {
+                FieldChecks.name("name", snapshot);
+                FieldChecks.maxCount("snapshots", volume.snapshots().size() + 1, VolumeSpec.MAX_SNAPSHOTS);
+                FieldChecks.require(
+                        volume.snapshots().stream()
+                                .noneMatch(each -> each.name().equals(snapshot)),
+                        "name",
+                        "'" + snapshot + "' is taken by another snapshot of this volume.");
+            }
+            case ROLL_BACK -> {
+                var _ = find(volume, snapshot);
+                resources
+                        .get(Type.INSTANCE, volume.spec().instance())
+                        .filter(instance -> instance.status()
+                                .filter(status -> status.state() == InstanceStatus.State.STOPPED)
+                                .isEmpty())
+                        .ifPresent(instance -> {
+                            throw CommandPreconditions.conflict(
+                                    "not_stopped",
+                                    "Cannot roll back while instance '%1$s' is running. Run 'covey instance stop %2$s'."
+                                            .formatted(instance.name(), ShellWords.lastArgument(instance.name())));
+                        });
+            }
+            case DELETE_SNAPSHOT -> {
+                var _ = find(volume, snapshot);
+            }
+            case REPLICATE ->
+                FieldChecks.require(volume.replicaNode().isPresent(), "volume", "'" + volume.name() + "' is not replicated.");
+        }
+    }
+
+    static VolumeSpec.VolumeSnapshot find(PlacedVolume volume, String name) {
+        return volume.snapshots().stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> CommandPreconditions.conflict(
+                        "no_snapshot",
+                        "Volume '%s' has no snapshot '%s'. See 'covey volume snapshots %s'."
+                                .formatted(
+                                        volume.name(),
+                                        DisplayNames.abbreviated(name, DisplayNames.MAX_LENGTH),
+                                        ShellWords.lastArgument(volume.name()))));
+    }
+}

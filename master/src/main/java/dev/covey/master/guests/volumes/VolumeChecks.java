@@ -1,0 +1,36 @@
+package dev.covey.master.guests.volumes;
+
+import dev.covey.master.guests.migration.state.InstanceMigration;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.guests.volumes.state.PlacedVolume;
+import dev.covey.model.Type;
+import dev.covey.model.VolumeStatus;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
+import java.util.Optional;
+
+/** Preconditions that the commands and jobs for volumes share. */
+public final class VolumeChecks {
+
+    private VolumeChecks() {}
+
+    /** Refuses a change to a volume while its instance migrates. */
+    static void requireNotMigrating(Resources resources, PlacedVolume volume, TransactionBuilder builder) {
+        resources
+                .get(Type.INSTANCE, volume.spec().instance())
+                .ifPresent(instance -> InstanceMigration.requireNone(resources, instance, builder));
+    }
+
+    /** Refuses a volume that its worker does not report as ready. */
+    public static void requireReady(PlacedVolume volume) {
+        Optional<VolumeStatus> status = volume.resource().status();
+        if (status.filter(each -> each.state() == VolumeStatus.State.READY).isEmpty()) {
+            throw CommandPreconditions.conflict(
+                    "volume_not_ready",
+                    "Volume '%s' is not ready. %s"
+                            .formatted(
+                                    volume.name(), status.map(VolumeStatus::why).orElse(""))
+                            .strip());
+        }
+    }
+}

@@ -1,0 +1,105 @@
+package dev.covey.master.guests.volumes;
+
+import dev.covey.master.platform.api.AccessLevel;
+import dev.covey.master.platform.api.ApiCall;
+import dev.covey.master.platform.api.ApiEndpoint;
+import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.EndpointHandler;
+import dev.covey.master.platform.api.QueryParameter;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.kinds.KindEndpoints;
+import dev.covey.master.platform.kinds.ResourceKind;
+import dev.covey.master.platform.operations.OperationView;
+import dev.covey.master.guests.volumes.AttachVolume.AttachVolumeRequest;
+import dev.covey.master.guests.volumes.ChangeVolume.UpdateVolumeRequest;
+import dev.covey.master.guests.volumes.CreateVolume.CreateVolumeRequest;
+import dev.covey.model.DisplayNames;
+import dev.covey.model.Type;
+import dev.covey.model.VolumeSpec;
+import dev.covey.model.VolumeStatus;
+import dev.covey.runtime.ids.IdGenerator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** REST endpoints for volumes and their snapshots. */
+public record VolumeEndpoints(CommandExecutor executor, KindEndpoints kinds, IdGenerator ids) {
+
+    private static final String TAG = "volumes";
+    private static final String ALL = ApiEndpoint.SELF + "/volumes";
+    private static final String ONE = ALL + "/{volume}";
+    private static final String SNAPSHOT = ONE + "/snapshots/{snapshot}";
+    private static final QueryParameter FORCE = QueryParameter.flag("force", "Deletes it even if it holds data.");
+
+    /** Returns the endpoints. */
+    public List<ApiEndpoint> endpoints() {
+        return Stream.concat(kinds.of(declare()).stream(), operationEndpoints().stream())
+                .toList();
+    }
+
+    private static ResourceKind<VolumeSpec, VolumeStatus> declare() {
+        return ResourceKind.of(Type.VOLUME, VolumeView.class)
+                .write("create", "Creates a volume.", CreateVolumeRequest.class, write -> new CreateVolume(write.body(CreateVolumeRequest.class)))
+                .write("update", "Grows a volume or changes its replication.", UpdateVolumeRequest.class,
+                        write -> new ChangeVolume(write.target(), write.body(UpdateVolumeRequest.class)))
+                .write("delete", "Deletes a volume.", write -> new DeleteVolume(write.target(), write.flags().contains(FORCE)), FORCE)
+                .write("attach", "Attaches a volume to an instance.", AttachVolumeRequest.class,
+                        write -> new AttachVolume(write.target(), write.body(AttachVolumeRequest.class)))
+                .write("detach", "Detaches a volume from its instance.", write -> new DetachVolume(write.target()));
+    }
+
+    private List<ApiEndpoint> operationEndpoints() {
+        return List.of(
+                write(
+                        RequestMethod.POST,
+                        ONE + ":replicate",
+                        starts("Updates a volume's replica now."),
+                        call -> start(call, VolumeAction.REPLICATE, "")),
+                write(
+                        RequestMethod.POST,
+                        ONE + "/snapshots",
+                        starts("Takes a snapshot of a volume.", EndpointDoc.Payload.of(VolumeSnapshotRequest.class)),
+                        this::snapshot),
+                write(
+                        RequestMethod.POST,
+                        SNAPSHOT + ":rollback",
+                        starts("Returns a volume to a snapshot's data."),
+                        call -> start(call, VolumeAction.ROLL_BACK, call.variable("snapshot"))),
+                write(
+                        RequestMethod.DELETE,
+                        SNAPSHOT,
+                        starts("Deletes a snapshot."),
+                        call -> start(call, VolumeAction.DELETE_SNAPSHOT, call.variable("snapshot"))));
+    }
+
+    private static ApiEndpoint write(RequestMethod method, String path, EndpointDoc doc, EndpointHandler handler) {
+        return ApiEndpoint.writes(method, path, AccessLevel.ADMIN, doc, handler);
+    }
+
+    private static EndpointDoc starts(String summary) {
+        return starts(summary, EndpointDoc.Payload.NONE);
+    }
+
+    static EndpointDoc starts(String summary, EndpointDoc.Payload request) {
+        return new EndpointDoc(TAG, summary, request, 202, EndpointDoc.Payload.of(OperationView.class));
+    }
+
+    private ApiResponse snapshot(ApiCall call) {
+        return start(
+                call,
+                VolumeAction.SNAPSHOT,
+                DisplayNames.normalized(call.body(VolumeSnapshotRequest.class).name()));
+    }
+
+    private ApiResponse start(ApiCall call, VolumeAction action, String snapshot) {
+        return executor.accept(call, new StartVolumeAction(ids.id(), action, call.variable("volume"), snapshot));
+    }
+
+    /**
+     * The request to take a snapshot.
+     *
+     * @param name The snapshot's name.
+     */
+    record VolumeSnapshotRequest(String name) {}
+}

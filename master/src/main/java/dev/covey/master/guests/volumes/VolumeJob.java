@@ -1,0 +1,157 @@
+package dev.covey.master.guests.volumes;
+
+import dev.covey.master.guests.instances.JobRequest;
+import dev.covey.master.guests.instances.NodeRequestBroker;
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.operations.JobCommandRunner;
+import dev.covey.master.platform.operations.JobContext;
+import dev.covey.master.platform.operations.OperationJob;
+import dev.covey.master.guests.volumes.state.PlacedVolume;
+import dev.covey.model.Kind;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.VolumeSpec;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.wire.v1.NodeRequest;
+import dev.covey.wire.v1.VolumeRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Has a volume's worker take, restore or delete a snapshot, or update the replica. */
+public record VolumeJob(VolumeAction action, NodeRequestBroker broker, JobCommandRunner commands)
+        implements OperationJob {
+    private static final String STEP = "volume";
+
+    private interface Attach {
+        JobRequest run() throws InterruptedException;
+    }
+
+    @Override
+    public String type() {
+        return action.type();
+    }
+
+    @Override
+    public List<String> stages() {
+        return List.of(action.stage());
+    }
+
+    @Override
+    public boolean resumable() {
+        return true;
+    }
+
+    @Override
+    public String run(JobContext context) throws InterruptedException {
+        context.stage(action.stage());
+        Resources resources = context.resources();
+        PlacedVolume volume = PlacedVolume.find(resources, context.parameter(VolumeAction.VOLUME));
+        String name = context.parameter(VolumeAction.SNAPSHOT_NAME);
+        String id = "s" + context.operation().substring(0, 8);
+        if (volume.snapshots().stream().anyMatch(each -> each.id().equals(id))) {
+            return "snapshot " + name;
+        }
+        if (context.isResumed() && action == VolumeAction.ROLL_BACK) {
+            // A rollback that is repeated later could discard new writes.
+            awaitRollback(() -> broker.resume(context, STEP, volume.location().node(), 0));
+            return "snapshot " + name;
+        }
+        if (context.isResumed()
+                && action == VolumeAction.DELETE_SNAPSHOT
+                && volume.snapshots().stream().noneMatch(each -> each.name().equals(name))) {
+            return "snapshot " + name;
+        }
+        action.check(resources, volume, name, new TransactionBuilder(resources.view()));
+        VolumeRequest.Builder request = VolumeRequest.newBuilder().setVolume(volume.id());
+        switch (action) {
+            case SNAPSHOT -> {
+                start(context, volume, request.setTakeSnapshot(id)).awaitEnd();
+                commands.run(context, "record", new RecordSnapshot(volume, id, Optional.of(name)));
+            }
+            case ROLL_BACK -> {
+                request.setRollBack(VolumeAction.find(volume, name).id());
+                awaitRollback(() -> start(context, volume, request));
+            }
+            case DELETE_SNAPSHOT -> {
+                String old = VolumeAction.find(volume, name).id();
+                start(context, volume, request.setDeleteSnapshot(old)).awaitEnd();
+                commands.run(context, "record", new RecordSnapshot(volume, old, Optional.empty()));
+            }
+            case REPLICATE -> start(context, volume, request.setReplicate(true)).awaitEnd();
+        }
+        return name.isEmpty() ? "volume " + volume.name() : "snapshot " + name;
+    }
+
+    private static void awaitRollback(Attach request) throws InterruptedException {
+        try {
+            request.run().awaitEnd();
+        } catch (ProblemException e) {
+            if (!List.of(NodeRequestBroker.DISCONNECTED, NodeRequestBroker.RESTARTED)
+                    .contains(e.problem().code())) {
+                throw e;
+            }
+            throw new ProblemException(new Problem.Failed(
+                    "outcome_unknown",
+                    "Its worker restarted or does not answer. If it had begun the rollback,"
+                            + " it finishes it, and the newer data is gone."));
+        }
+    }
+
+    private JobRequest start(JobContext context, PlacedVolume volume, VolumeRequest.Builder request)
+            throws InterruptedException {
+        return broker.start(
+                context,
+                STEP,
+                volume.location().node(),
+                NodeRequest.newBuilder().setVolume(request));
+    }
+
+    /**
+     * Records that a snapshot was taken or, without a name, deleted.
+     *
+     * @param before the volume as it was when its worker was asked
+     */
+    private record RecordSnapshot(PlacedVolume before, String id, Optional<String> name) implements Command {
+
+        @Override
+        public Kind kind() {
+            return Kind.VOLUME;
+        }
+
+        @Override
+        public String verb() {
+            return name.isPresent() ? "snapshot" : "delete-snapshot";
+        }
+
+        @Override
+        public CommandPlan plan(CommandContext context) {
+            PlacedVolume volume = PlacedVolume.find(context.resources(), before.id());
+            TransactionBuilder builder = context.newTransaction();
+            List<VolumeSpec.VolumeSnapshot> all = new ArrayList<>(volume.snapshots());
+            all.removeIf(each -> each.id().equals(id));
+            if (name.isPresent()) {
+                VolumeAction.SNAPSHOT.check(context.resources(), volume, name.get(), builder);
+                if (!volume.location().copy().equals(before.location().copy())) {
+                    throw CommandPreconditions.conflict(
+                            "volume_moved",
+                            "The volume moved to another worker meanwhile. Take the snapshot" + " again.");
+                }
+                all.add(new VolumeSpec.VolumeSnapshot(
+                        id,
+                        name.get(),
+                        context.now(),
+                        volume.spec().bytes(),
+                        volume.location().failovers()));
+            }
+            return CommandPlan.of(
+                    builder.update(volume.resource(), volume.spec().withSnapshots(all)),
+                    volume.resource().key(),
+                    "name " + volume.name());
+        }
+    }
+}

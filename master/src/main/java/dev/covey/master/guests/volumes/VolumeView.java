@@ -1,0 +1,101 @@
+package dev.covey.master.guests.volumes;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.platform.api.ResourceHeader;
+import dev.covey.master.platform.api.ViewContext;
+import dev.covey.master.guests.volumes.state.PlacedVolume;
+import dev.covey.model.Kind;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.model.VolumeMount;
+import dev.covey.model.VolumeSpec;
+import dev.covey.model.VolumeStatus;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A volume as the API returns it.
+ *
+ * @param pool Name of its pool; empty for the worker's data directory.
+ * @param instance Id of the instance that it is attached to; empty for none.
+ * @param path The mount point in a container, or / for the root disk of a virtual machine.
+ * @param holdsData Whether anything can have been written to it.
+ * @param replication Absent unless it is replicated.
+ * @param snapshots Oldest first.
+ */
+public record VolumeView(
+        @JsonUnwrapped ResourceHeader header,
+        long bytes,
+        String pool,
+        boolean shared,
+        String instance,
+        String instanceName,
+        String path,
+        boolean holdsData,
+        Optional<ReplicationView> replication,
+        List<SnapshotView> snapshots,
+        VolumeStateView status) {
+
+    /**
+     * The standby copy of a volume.
+     *
+     * @param dataFrom When its data was current; absent until the first replication is complete.
+     */
+    public record ReplicationView(String nodeName, int everyMinutes, Optional<Instant> dataFrom) {}
+
+    /** A snapshot of a volume. */
+    public record SnapshotView(String name, Instant at, long bytes) {}
+
+    /**
+     * The state of a volume.
+     *
+     * @param generation Of the specification that its worker has applied.
+     * @param failover The latest switch to its replica.
+     */
+    public record VolumeStateView(
+            VolumeStatus.State state,
+            String why,
+            String node,
+            String nodeName,
+            long generation,
+            Optional<VolumeStatus.Failover> failover) {}
+
+    /** Builds the view of a stored resource. */
+    public static VolumeView of(Resource<?, ?> resource, VolumeSpec spec, ViewContext context) {
+        Optional<VolumeStatus> status = resource.status().map(VolumeStatus.class::cast);
+        PlacedVolume volume = PlacedVolume.of(
+                context.resources(), new Resource<>(Kind.VOLUME, resource.meta(), spec, status, resource.revision()));
+        String node = volume.location().node();
+        String path = context.resources().get(Type.WORKER_INSTANCE, spec.instance()).stream()
+                .flatMap(instance -> instance.spec().options().volumes().stream())
+                .filter(mount -> mount.volume().equals(resource.id()))
+                .map(VolumeMount::path)
+                .findFirst()
+                .orElse("");
+        return new VolumeView(
+                ResourceHeader.of(resource),
+                spec.bytes(),
+                context.name(Type.POOL, spec.pool()),
+                volume.isShared(),
+                spec.instance(),
+                context.name(Type.INSTANCE, spec.instance()),
+                path,
+                spec.holdsData(),
+                spec.replication()
+                        .map(replication -> new ReplicationView(
+                                context.name(Type.NODE, volume.replicaNode().orElse(replication.node())),
+                                replication.everyMinutes(),
+                                status.flatMap(VolumeStatus::replica).flatMap(VolumeStatus.Replica::dataFrom))),
+                volume.snapshots().stream()
+                        .map(each -> new SnapshotView(each.name(), each.at(), each.bytes()))
+                        .toList(),
+                new VolumeStateView(
+                        status.map(VolumeStatus::state).orElse(VolumeStatus.State.PENDING),
+                        status.map(VolumeStatus::why).orElse(""),
+                        node,
+                        context.name(Type.NODE, node),
+                        status.map(VolumeStatus::generation).orElse(0L),
+                        status.flatMap(VolumeStatus::failover)));
+    }
+}

@@ -1,5 +1,0 @@
-/** Filters and scores workers for instances, and spreads groups over zones and workers. */
-@NullMarked
-package dev.covey.master.instances.scheduler;
-
-import org.jspecify.annotations.NullMarked;

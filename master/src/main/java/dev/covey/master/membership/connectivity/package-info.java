@@ -1,5 +1,0 @@
-/** Checks that masters can reach each other and machines that want to join. */
-@NullMarked
-package dev.covey.master.membership.connectivity;
-
-import org.jspecify.annotations.NullMarked;

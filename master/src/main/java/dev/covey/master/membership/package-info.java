@@ -1,5 +1,0 @@
-/** Nodes: joining, liveness, role changes, master swaps and removal. */
-@NullMarked
-package dev.covey.master.membership;
-
-import org.jspecify.annotations.NullMarked;

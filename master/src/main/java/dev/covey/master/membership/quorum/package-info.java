@@ -1,5 +1,0 @@
-/** Admits new masters to the database, and promotes, demotes and removes its members. */
-@NullMarked
-package dev.covey.master.membership.quorum;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Runs, confirms, retries and cancels long-running operations. */
-@NullMarked
-package dev.covey.master.operations;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Builds the initial state after a forced recovery or restore, and lists the changes that were lost. */
-@NullMarked
-package dev.covey.master.recovery;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Streams changes of resources to API clients as server-sent events. */
-@NullMarked
-package dev.covey.master.watch;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,222 @@
+package dev.covey.master.cluster.backups;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.covey.master.cluster.operations.OperationsController;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.operations.JobRegistry;
+import dev.covey.master.platform.operations.OperationScheduler;
+import dev.covey.model.BackupSchedule;
+import dev.covey.model.NodeRole;
+import dev.covey.model.OperationSpec;
+import dev.covey.model.OperationStatus.State;
+import dev.covey.model.ProblemException;
+import dev.covey.model.SealedSecret;
+import dev.covey.model.Type;
+import dev.covey.pki.identity.MasterKeys;
+import dev.covey.pki.x509.TrustBundle;
+import dev.covey.runtime.control.EngineFixture;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.resource.ResourceSeeder;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.store.KeySpaceView;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BackupsTest {
+
+    private static final String CLUSTER = "c0ffee00-0000-4000-8000-000000000001";
+    private static final String PASSPHRASE = "an iron, often";
+    private static final IdGenerator IDS = IdGenerator.secure();
+    private static final Duration DAY = Duration.ofDays(1);
+
+    @TempDir
+    Path disk;
+
+    private Path place = Path.of("");
+    private JobRegistry jobs = new JobRegistry(List.of());
+    private EngineFixture bench = new EngineFixture();
+
+    @BeforeEach
+    void begin() {
+        place = disk.resolve("backups");
+        MasterKeys keys = MasterKeys.generate(CLUSTER, bench.clock.instant(), IDS::secret);
+        jobs = new JobRegistry(List.of(new BackupJob(new BackupJob.Dependencies(
+                () -> contents(keys), disk, new BackupTargetResolver(bench.clock), new OpenSeals(), IDS::secret))));
+        bench = new EngineFixture(new OperationScheduler(new ScheduledBackups()), new OperationsController(jobs));
+        bench.seed.cluster(CLUSTER).node("m1", NodeRole.MASTER).user("anna", 1);
+        bench.settle();
+    }
+
+    private BackupArchive contents(MasterKeys keys) {
+        return new BackupArchive(
+                new BackupArchive.Origin(CLUSTER, "m1", bench.clock.instant(), "0.1.0"),
+                TrustBundle.of(keys.authority().certificate()),
+                keys,
+                bench.store.view().keys());
+    }
+
+    /** Seals as the seed does. */
+    private static final class OpenSeals implements StoreSealer {
+        @Override
+        public SealedSecret seal(String row, String secret) {
+            return ResourceSeeder.sealed(secret);
+        }
+
+        @Override
+        public String open(String row, SealedSecret sealed) {
+            return ResourceSeeder.open(sealed);
+        }
+    }
+
+    private void schedule(int everyHours, int keep) {
+        BackupSchedule schedule = new BackupSchedule(
+                bench.clock.instant(),
+                place.toString(),
+                everyHours,
+                keep,
+                ResourceSeeder.sealed(PASSPHRASE),
+                Optional.empty());
+        bench.seed.change(Type.OWN_CLUSTER, CLUSTER, spec -> spec.with(schedule));
+        bench.settle();
+    }
+
+    /** Carries out what the controllers have begun last. */
+    private void carryOut() {
+        EngineFixture.Started begun = bench.started.getLast();
+        jobs.effector(Runnable::run, bench.store)
+                .start(begun.effect(), begun.scope())
+                .whenComplete((result, failure) -> {
+                    if (failure == null) {
+                        begun.end().complete(result);
+                    } else {
+                        begun.end().completeExceptionally(failure);
+                    }
+                });
+        bench.settle();
+    }
+
+    private BackupHistory record() {
+        return BackupHistory.of(bench.resources());
+    }
+
+    private List<Path> files() throws IOException {
+        try (Stream<Path> files = Files.list(place)) {
+            return files.sorted().toList();
+        }
+    }
+
+    @Test
+    void theFirstBackupRunsAtOnceAndContainsStateAndKeys() throws IOException {
+        schedule(24, 7);
+        carryOut();
+        assertThat(record().lastGood()).isPresent();
+        assertThat(record().next()).hasValue(record().lastGood().orElseThrow().plus(DAY));
+        Path file = files().getFirst();
+        assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        BackupArchive archive = BackupArchive.read(file, PASSPHRASE);
+        Resources saved = new Resources(new KeySpaceView(archive.state()));
+        assertThat(saved.list(Type.USER)).extracting(user -> user.name()).containsExactly("anna");
+        assertThat(archive.keys().authority().clusterId()).isEqualTo(CLUSTER);
+        assertThat(archive.toString()).doesNotContain("PRIVATE");
+        assertThatThrownBy(() -> BackupArchive.read(file, "another iron")).isInstanceOf(ProblemException.class);
+        assertThat(disk.resolve("backup.new")).doesNotExist();
+    }
+
+    @Test
+    void aBackupRunsEachPeriodAndTheOldestAreDeleted() throws IOException {
+        schedule(24, 2);
+        for (int day = 0; day < 4; day++) {
+            assertThat(bench.started).hasSize(day + 1);
+            carryOut();
+            bench.clock.advance(DAY);
+            bench.settle();
+        }
+        assertThat(files()).hasSize(2);
+        Files.writeString(place.resolve("notes.txt"), "not ours");
+        carryOut();
+        assertThat(files()).hasSize(3).contains(place.resolve("notes.txt"));
+    }
+
+    @Test
+    void aFailedBackupLeavesNoFileRecordsTheReasonAndIsRetriedWithinAnHour() throws IOException {
+        Files.writeString(place, "a file where the directory should be");
+        schedule(24, 7);
+        carryOut();
+        assertThat(record().failure().orElseThrow()).contains(": FileAlreadyExistsException " + place);
+        assertThat(disk.resolve("backup.new")).doesNotExist();
+        Files.delete(place);
+        bench.clock.advance(Duration.ofHours(1));
+        bench.settle();
+        carryOut();
+        assertThat(record().failure()).isEmpty();
+        assertThat(files()).hasSize(1);
+    }
+
+    @Test
+    void aBackupIsOverdueAfterTwoPeriodsWithoutSuccess() {
+        schedule(24, 7);
+        assertThat(record().overdue(bench.clock.instant().plus(DAY.multipliedBy(2))))
+                .isEmpty();
+        assertThat(record().overdue(bench.clock.instant().plus(Duration.ofHours(49))))
+                .isPresent();
+    }
+
+    @Test
+    void anOnDemandScheduleStartsNoBackup() {
+        schedule(0, 7);
+        bench.clock.advance(DAY.multipliedBy(30));
+        bench.settle();
+        assertThat(bench.started).isEmpty();
+        assertThat(record().next()).isEmpty();
+        assertThat(record().overdue(bench.clock.instant())).isEmpty();
+    }
+
+    @Test
+    void aBackupToAnotherTargetPrunesNothingAndDoesNotCountAsScheduled() throws IOException {
+        schedule(0, 1);
+        Path elsewhere = disk.resolve("usb");
+        for (int i = 0; i < 2; i++) {
+            Map<String, String> to = Map.of(BackupHistory.ELSEWHERE, elsewhere.toString());
+            bench.seed.create("o" + i, OperationSpec.of(BackupSchedule.OPERATION, "", "anna", to));
+            bench.settle();
+            carryOut();
+            bench.clock.advance(DAY);
+            assertThat(bench.resources()
+                            .require(Type.OPERATION, "o" + i)
+                            .status()
+                            .orElseThrow()
+                            .state())
+                    .isEqualTo(State.SUCCEEDED);
+        }
+        try (Stream<Path> files = Files.list(elsewhere)) {
+            assertThat(files).hasSize(2);
+        }
+        assertThat(record().lastGood()).isEmpty();
+    }
+
+    @Test
+    void aBackupWithoutATargetIsRefused() {
+        bench.seed.create("o", OperationSpec.of(BackupSchedule.OPERATION, "", "anna", Map.of()));
+        bench.settle();
+        EngineFixture.Started begun = bench.started.getLast();
+        assertThatThrownBy(() -> jobs.effector(Runnable::run, bench.store)
+                        .start(begun.effect(), begun.scope())
+                        .toCompletableFuture()
+                        .join())
+                .isInstanceOf(CompletionException.class)
+                .hasMessageContaining("covey backup schedule");
+    }
+}

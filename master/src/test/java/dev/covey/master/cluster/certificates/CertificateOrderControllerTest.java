@@ -1,0 +1,142 @@
+package dev.covey.master.cluster.certificates;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.covey.master.platform.operations.OperationScheduler;
+import dev.covey.model.AcmeSettings;
+import dev.covey.model.Kind;
+import dev.covey.model.NodeRole;
+import dev.covey.model.OperationSpec;
+import dev.covey.model.OperationStatus;
+import dev.covey.model.OperationStatus.State;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.pki.RandomSource;
+import dev.covey.pki.ca.CertificateAuthority;
+import dev.covey.pki.ca.CertificateTemplate;
+import dev.covey.pki.x509.P256Key;
+import dev.covey.pki.x509.PeerName;
+import dev.covey.pki.x509.PemCodec;
+import dev.covey.runtime.control.EngineFixture;
+import dev.covey.runtime.ids.SeededIdGenerator;
+import dev.covey.runtime.resource.ResourceSeeder;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+final class CertificateOrderControllerTest {
+
+    private static final String SERVICE = "https://ca.example.org/directory";
+
+    private static final String ISSUER = "019a0000-0000-7000-8000-000000000001";
+
+    private final RandomSource chance = new SeededIdGenerator(1)::secret;
+    private final EngineFixture bench = new EngineFixture(new OperationScheduler(new PublicCertificateOrders()));
+
+    @BeforeEach
+    void begin() {
+        bench.seed.cluster("c").node("m1", NodeRole.MASTER).node("w1", NodeRole.WORKER);
+        bench.settle();
+    }
+
+    private void choose(String service) {
+        AcmeSettings settings = new AcmeSettings(service, "", bench.clock.instant());
+        bench.seed.change(Type.OWN_CLUSTER, "c", spec -> spec.withAcme(Optional.of(settings)));
+        bench.settle();
+    }
+
+    private List<Resource<OperationSpec, OperationStatus>> orders() {
+        return new Resources(bench.store.view()).list(Type.OPERATION);
+    }
+
+    /** What is ordered and has not ended is over now. */
+    private void end(State state) {
+        for (var order : orders()) {
+            if (order.status().isEmpty()) {
+                OperationStatus ended = new OperationStatus(state, 1, List.of(), List.of(), "so");
+                bench.seed.status(Kind.OPERATION, order.id(), ended);
+            }
+        }
+        bench.settle();
+    }
+
+    /** It lives for ten days. */
+    private void issued(String... names) {
+        Instant now = bench.clock.instant();
+        CertificateAuthority service = CertificateAuthority.create(ISSUER, now, chance);
+        CertificateTemplate order = new CertificateTemplate(
+                PeerName.server(ISSUER, "masters"),
+                P256Key.generate().publicKey(),
+                Set.of(names),
+                Set.of(),
+                Duration.ofDays(10));
+        PublicCertificate certificate = new PublicCertificate(
+                SERVICE,
+                List.of(names),
+                PemCodec.text(service.issue(order, now, chance)),
+                ResourceSeeder.sealed("key"),
+                ResourceSeeder.sealed("account"));
+        bench.seed.commit(new TransactionBuilder(bench.store.view()).put(certificate.put()));
+        end(State.SUCCEEDED);
+    }
+
+    @Test
+    void nothingIsOrderedWithoutAnAcmeService() {
+        bench.pass(Duration.ofDays(1));
+        assertThat(orders()).isEmpty();
+    }
+
+    @Test
+    void aCertificateIsOrderedForTheMastersNamesAndRenewed() {
+        choose(SERVICE);
+        assertThat(orders())
+                .singleElement()
+                .extracting(order -> order.spec().subject())
+                .isEqualTo("m1.example");
+        bench.pass(Duration.ofHours(5));
+        assertThat(orders()).as("one at a time").hasSize(1);
+        issued("m1.example");
+        bench.pass(Duration.ofDays(4));
+        assertThat(orders()).hasSize(1);
+        bench.pass(Duration.ofDays(5));
+        assertThat(orders()).hasSize(2);
+    }
+
+    @Test
+    void changedNamesOrAnotherServiceTriggerANewOrder() {
+        choose(SERVICE);
+        issued("m1.example");
+        bench.seed.node("m2", NodeRole.MASTER);
+        bench.settle();
+        assertThat(orders()).hasSize(2);
+        issued("m1.example", "m2.example");
+        choose("https://other.example.org/directory");
+        assertThat(orders()).hasSize(3);
+    }
+
+    @Test
+    void aFailedOrderIsRetriedAfterAnHour() {
+        choose(SERVICE);
+        end(State.FAILED);
+        bench.pass(Duration.ofMinutes(50));
+        assertThat(orders()).hasSize(1);
+        bench.pass(Duration.ofMinutes(20));
+        assertThat(orders()).hasSize(2);
+        end(State.FAILED);
+        choose(SERVICE);
+        assertThat(orders()).as("somebody has just asked for it").hasSize(3);
+    }
+
+    @Test
+    void nothingIsOrderedWithoutAMasterName() {
+        bench.seed.roles("m1", NodeRole.WORKER);
+        choose(SERVICE);
+        assertThat(orders()).isEmpty();
+    }
+}

@@ -1,0 +1,114 @@
+package dev.covey.master.cluster.notifications;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.covey.model.EventSpec;
+import dev.covey.model.EventSpec.Severity;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.SealedSecret;
+import dev.covey.model.Type;
+import dev.covey.model.WebhookSettings;
+import dev.covey.runtime.control.EngineFixture;
+import dev.covey.runtime.resource.TransactionBuilder;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class WebhookControllerTest {
+    private static final WebhookSettings SETTINGS =
+            new WebhookSettings("example.org", new SealedSecret("x"), Severity.WARNING);
+
+    private final EngineFixture bench = new EngineFixture(NotificationController.webhook());
+    private int events;
+
+    private void happens(Severity severity, String text) {
+        String id = "%012x-%04x".formatted(bench.time.now().toEpochMilli(), events++);
+        bench.seed.commit(new TransactionBuilder(bench.store.view())
+                .event(id, bench.time.now(), new EventSpec(severity, "test", "", text)));
+        bench.settle();
+    }
+
+    private void isSetUp() {
+        bench.seed.cluster("c");
+        bench.seed.change(Type.OWN_CLUSTER, "c", spec -> spec.withWebhook(Optional.of(SETTINGS)));
+        bench.settle();
+    }
+
+    private WebhookMessage last() {
+        return ((WebhookEffect) bench.started.getLast().effect()).message();
+    }
+
+    private void taken() {
+        bench.started.getLast().end().complete("HTTP status 204");
+        bench.settle();
+    }
+
+    private void failed() {
+        bench.started
+                .getLast()
+                .end()
+                .completeExceptionally(new ProblemException(new Problem.Failed("webhook_failed", "no route")));
+        bench.settle();
+    }
+
+    private List<String> texts() {
+        return bench.started.stream()
+                .map(s -> ((WebhookEffect) s.effect()).message().event().text())
+                .toList();
+    }
+
+    @Test
+    void eventsAreDeliveredOneByOneInOrder() {
+        happens(Severity.ALARM, "before it was set up");
+        isSetUp();
+        happens(Severity.NOTICE, "a notice");
+        happens(Severity.WARNING, "first");
+        happens(Severity.ALARM, "second");
+        assertThat(bench.started).isEmpty();
+        bench.pass(NotificationController.SETTLED.plusSeconds(1));
+        assertThat(texts()).containsExactly("first");
+        taken();
+        bench.pass(Duration.ofSeconds(1));
+        assertThat(texts()).containsExactly("first", "second");
+        taken();
+        bench.pass(Duration.ofHours(1));
+        assertThat(bench.started).hasSize(2);
+    }
+
+    @Test
+    void aFailedDeliveryIsRetriedWithBackoff() {
+        isSetUp();
+        happens(Severity.ALARM, "node x is lost");
+        bench.pass(NotificationController.SETTLED.plusSeconds(1));
+        failed();
+        bench.pass(Duration.ofSeconds(11));
+        assertThat(bench.started).hasSize(2);
+        failed();
+        bench.pass(Duration.ofSeconds(50));
+        assertThat(bench.started).hasSize(2);
+        bench.pass(Duration.ofSeconds(11));
+        assertThat(bench.started).hasSize(3);
+        taken();
+        bench.pass(Duration.ofHours(1));
+        assertThat(texts()).containsOnly("node x is lost").hasSize(3);
+        assertThat(bench.resources().list(Type.EVENT))
+                .filteredOn(e -> e.spec().reason().equals("webhook_failed"))
+                .hasSize(1);
+    }
+
+    @Test
+    void theNextLeaderRepeatsAnUnconfirmedDelivery() {
+        isSetUp();
+        happens(Severity.ALARM, "node x is lost");
+        bench.pass(NotificationController.SETTLED.plusSeconds(1));
+        WebhookMessage first = last();
+        bench.reign();
+        assertThat(bench.started).hasSize(2);
+        assertThat(last()).isEqualTo(first);
+        taken();
+        bench.reign();
+        assertThat(bench.started).hasSize(2);
+    }
+}

@@ -1,0 +1,217 @@
+package dev.covey.master.elastic.openstack;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.covey.master.elastic.ElasticController;
+import dev.covey.master.elastic.InstanceLoadSource;
+import dev.covey.master.elastic.state.ElasticState;
+import dev.covey.master.elastic.state.HeldStack;
+import dev.covey.master.elastic.state.ObservedStack;
+import dev.covey.master.elastic.state.ObservedStack.Server;
+import dev.covey.master.guests.instances.InstancesController;
+import dev.covey.master.platform.metrics.NoHeartbeats;
+import dev.covey.model.ClientPolicy;
+import dev.covey.model.CloudServerSpec;
+import dev.covey.model.ClusterSpec;
+import dev.covey.model.ClusterStatus;
+import dev.covey.model.ElasticClusterSpec;
+import dev.covey.model.ElasticSpec;
+import dev.covey.model.ElasticSpec.ListenerSpec;
+import dev.covey.model.ElasticSpec.Rollout;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.InstanceStatus;
+import dev.covey.model.LaunchSettings;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.Resource;
+import dev.covey.model.ScalingPolicy;
+import dev.covey.model.Type;
+import dev.covey.model.json.Json;
+import dev.covey.runtime.control.EngineFixture;
+import dev.covey.runtime.resource.TransactionBuilder;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** An elastic cluster in a cloud that does what the store says, a little later. */
+class StackControllerTest {
+
+    private static final String SHOP = "shop";
+    private static final Rollout ROLLING = new Rollout(Rollout.Mode.ROLLING, 1, 0, 0);
+
+    private final EngineFixture bench = new EngineFixture(
+            new InstancesController(new NoHeartbeats()),
+            new ElasticController((_, _, _) -> heard()),
+            new StackController());
+    private final Map<String, Server> servers = new HashMap<>();
+    private int done;
+    private double connections;
+    private boolean mute;
+
+    private static ElasticSpec spec(int version, int size, String image) {
+        LaunchSettings place = new LaunchSettings("north", "backend", "", "", Optional.empty());
+        return new ElasticSpec(
+                new CloudServerSpec(image, "m1.small", place),
+                version,
+                new ScalingPolicy(size, size, 0.7, 0.2),
+                new ListenerSpec(
+                        OptionalInt.of(80),
+                        OptionalInt.of(8080),
+                        ListenerSpec.Protocol.HTTP,
+                        "",
+                        443,
+                        false,
+                        20,
+                        ClientPolicy.DEFAULT),
+                ROLLING);
+    }
+
+    /** Each server has as many. */
+    private List<InstanceLoadSource.Point> heard() {
+        double each = connections / Math.max(1, state().healthy());
+        return IntStream.range(0, 120)
+                .mapToObj(
+                        i -> new InstanceLoadSource.Point(bench.clock.instant().minusSeconds(5L * i), each))
+                .toList();
+    }
+
+    private void change(int version, int size, String image) {
+        var cluster = bench.resources().require(Type.CLUSTER, SHOP);
+        ClusterSpec next = new ElasticClusterSpec(spec(version, size, image));
+        bench.seed.commit(new TransactionBuilder(bench.store.view()).update(cluster, next));
+    }
+
+    private void pass(Duration time) {
+        for (long i = 0; i < time.toSeconds(); i++) {
+            answer();
+            bench.pass(Duration.ofSeconds(1));
+        }
+    }
+
+    /** Ends the steps that were begun. */
+    private void answer() {
+        while (done < bench.started.size()) {
+            var step = bench.started.get(done++);
+            if (mute) {
+                step.end().completeExceptionally(silence());
+            } else {
+                step.end().complete(poll(((StackEffect) step.effect()).cluster()));
+            }
+        }
+    }
+
+    private static ProblemException silence() {
+        return new ProblemException(new Problem.Failed("cloud_silent", "Nobody answers."));
+    }
+
+    private String poll(String cluster) {
+        List<Resource<InstanceSpec, InstanceStatus>> wanted = bench.resources().list(Type.INSTANCE);
+        servers.keySet().retainAll(wanted.stream().map(Resource::id).toList());
+        if (bench.resources().get(Type.CLUSTER, cluster).isEmpty() && servers.isEmpty()) {
+            return StackEffect.GONE;
+        }
+        wanted.forEach(i -> servers.merge(i.id(), BORN, (_, _) -> grown(i.spec().image())));
+        return Json.text(new ObservedStack("s", ObservedStack.State.SETTLED, "", "b", "203.0.113.9", "", "", servers));
+    }
+
+    private static final Server BORN = new Server(Server.State.PREPARING, "", "", false);
+
+    private static Server grown(String image) {
+        return image.equals("bad")
+                ? new Server(Server.State.FAILED, "No valid host was found.", "", false)
+                : new Server(Server.State.RUNNING, "", "10.9.0.10", true);
+    }
+
+    private ElasticState state() {
+        return ElasticState.of(bench.store.view(), SHOP).orElseThrow();
+    }
+
+    private void running() {
+        bench.seed.create(SHOP, new ElasticClusterSpec(spec(1, 2, "one")));
+        pass(Duration.ofSeconds(30));
+        assertThat(state().status().state()).isEqualTo(ClusterStatus.State.ACTIVE);
+        assertThat(state().healthy()).isEqualTo(2);
+    }
+
+    private List<String> images() {
+        return bench.resources().list(Type.INSTANCE).stream()
+                .map(i -> i.spec().image())
+                .toList();
+    }
+
+    @Test
+    void theClusterScalesOutScalesInAndChangesItsImage() {
+        running();
+        change(1, 4, "one");
+        pass(Duration.ofSeconds(30));
+        assertThat(state().healthy()).isEqualTo(4);
+        change(1, 1, "one");
+        pass(Duration.ofMinutes(1));
+        assertThat(images()).containsExactly("one");
+        change(2, 1, "two");
+        pass(Duration.ofMinutes(2));
+        assertThat(images()).containsExactly("two");
+    }
+
+    @Test
+    void theClusterScalesByConnections() {
+        running();
+        var cluster = bench.resources().require(Type.CLUSTER, SHOP);
+        ElasticSpec was = cluster.spec().elastic().orElseThrow();
+        ScalingPolicy policy = ScalingPolicy.of(1, 6, 0.7, 0.2, "connections:100", 0, List.of());
+        ElasticSpec next = new ElasticSpec(was.member(), 1, policy, was.listener(), was.rollout());
+        bench.seed.commit(new TransactionBuilder(bench.store.view()).update(cluster, new ElasticClusterSpec(next)));
+        connections = 250;
+        pass(Duration.ofMinutes(2));
+        assertThat(state().healthy()).isEqualTo(5);
+        connections = 10;
+        pass(Duration.ofMinutes(15));
+        assertThat(state().healthy()).isEqualTo(1);
+    }
+
+    @Test
+    void aFailedUpdateIsRolledBackAndTheOldServersStay() {
+        running();
+        change(2, 2, "bad");
+        pass(Duration.ofMinutes(15));
+        assertThat(images()).containsExactly("one", "one");
+        assertThat(state().refused()).isEqualTo(2);
+    }
+
+    @Test
+    void anUnresponsiveCloudCausesNoChanges() {
+        running();
+        mute = true;
+        pass(Duration.ofMinutes(20));
+        assertThat(images()).containsExactly("one", "one");
+        assertThat(state().healthy()).isEqualTo(2);
+        assertThat(state().status().why()).contains("Nobody answers.");
+        mute = false;
+        pass(Duration.ofSeconds(30));
+        assertThat(state().status().why()).isEmpty();
+    }
+
+    @Test
+    void aDeletedClustersStackIsTrackedAcrossMastersUntilItIsGone() {
+        running();
+        var cluster = bench.resources().require(Type.CLUSTER, SHOP);
+        bench.seed.commit(new TransactionBuilder(bench.store.view()).delete(cluster));
+        mute = true;
+        pass(Duration.ofMinutes(1));
+        assertThat(images()).isEmpty();
+        assertThat(HeldStack.all(bench.store.view())).hasSize(1);
+        bench.reign();
+        mute = false;
+        pass(Duration.ofMinutes(1));
+        assertThat(HeldStack.all(bench.store.view())).isEmpty();
+        assertThat(ObservedStack.of(bench.store.view(), SHOP)).isEmpty();
+        int before = bench.started.size();
+        pass(Duration.ofMinutes(1));
+        assertThat(bench.started).as("nobody asks any more").hasSize(before);
+    }
+}

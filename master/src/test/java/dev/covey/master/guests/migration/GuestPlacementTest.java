@@ -1,0 +1,337 @@
+package dev.covey.master.guests.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.covey.master.guests.instances.InstancesController;
+import dev.covey.master.guests.instances.ObservedInstance;
+import dev.covey.master.cluster.membership.ObservedNode;
+import dev.covey.master.guests.migration.state.InstanceMigration;
+import dev.covey.master.platform.command.CommandActor;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.metrics.NodeLiveness;
+import dev.covey.master.guests.volumes.state.ObservedVolume;
+import dev.covey.master.guests.volumes.state.PlacedVolume;
+import dev.covey.model.AccessRole;
+import dev.covey.model.FlavorSpec;
+import dev.covey.model.InstanceClass;
+import dev.covey.model.InstanceOptions;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.Kind;
+import dev.covey.model.LaunchSettings;
+import dev.covey.model.MachineSettings;
+import dev.covey.model.NodeRole;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.OperationSpec;
+import dev.covey.model.OperationStatus;
+import dev.covey.model.PoolSpec;
+import dev.covey.model.ReportedState;
+import dev.covey.model.Type;
+import dev.covey.model.VolumeMount;
+import dev.covey.model.VolumeSpec;
+import dev.covey.model.VolumeStatus;
+import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.json.Json;
+import dev.covey.runtime.control.EngineFixture;
+import dev.covey.runtime.ids.SeededIdGenerator;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Who owns a guest and its volumes through migrations, drains and the loss of workers. */
+final class GuestPlacementTest {
+
+    private static final long GIBIBYTE = 1L << 30;
+    private static final ObservedNode.Machines USUAL =
+            new ObservedNode.Machines("kvm", "8.2", "x86-64-v3", true, List.of("vmbr0"));
+
+    private final Map<String, Long> lost = new HashMap<>();
+    private final EngineFixture engine =
+            new EngineFixture(new InstancesController(new Heartbeats()), new DrainMigrationController());
+
+    private final class Heartbeats implements NodeLiveness {
+        @Override
+        public long since() {
+            return 0;
+        }
+
+        @Override
+        public Optional<Long> lastHeard(String node) {
+            return Optional.of(lost.getOrDefault(node, engine.clock.nanos()));
+        }
+
+        @Override
+        public Optional<Long> lastTwoWayContact(String node) {
+            return lastHeard(node);
+        }
+
+        @Override
+        public Optional<Duration> clockOffset(String node) {
+            return Optional.empty();
+        }
+    }
+
+    @BeforeEach
+    void createWorkers() {
+        for (String node : List.of("a", "b", "c")) {
+            engine.seed
+                    .node(node, NodeRole.WORKER)
+                    .status(
+                            Kind.NODE,
+                            node,
+                            new NodeStatus(NodeStatus.State.READY, engine.clock.instant(), "", "1", List.of()));
+            offer(node, USUAL);
+        }
+    }
+
+    private void offer(String node, ObservedNode.Machines machines) {
+        var capacity = new ObservedNode.Capacity(
+                4000, 8 * GIBIBYTE, 100 * GIBIBYTE, true, true, false, "", Optional.of(machines));
+        put(ObservedNode.row(node), new ObservedNode("1", List.of(), Optional.of(capacity)));
+    }
+
+    private void put(String row, Record value) {
+        engine.seed.commit(new TransactionBuilder(engine.store.view()).put(row, Json.bytes(value)));
+        engine.settle();
+    }
+
+    private Resources resources() {
+        return new Resources(engine.store.view());
+    }
+
+    /** Creates the singleton "vm" with the root volume "root", running on "a". */
+    private void createGuest(String pool, Optional<VolumeSpec.Replication> replication) {
+        var hardware = new MachineSettings(MachineSettings.Firmware.BIOS, "x86-64-v3", List.of("vmbr0"));
+        var options = new InstanceOptions(
+                Optional.of(new FlavorSpec(1000, GIBIBYTE, 0)),
+                InstanceOptions.RestartPolicy.ALWAYS,
+                0,
+                0,
+                0,
+                List.of(new VolumeMount("root", VolumeMount.ROOT)),
+                "",
+                Optional.of(hardware));
+        engine.seed.create(
+                "root",
+                VolumeSpec.of(GIBIBYTE, pool, new VolumeSpec.Origin("a", "", ""))
+                        .withReplication(replication)
+                        .attachedTo("vm"));
+        engine.seed.create(
+                "vm",
+                new WorkerInstanceSpec(
+                        "",
+                        "",
+                        true,
+                        List.of(),
+                        Map.of(),
+                        List.of(),
+                        InstanceSpec.Placement.NONE,
+                        InstanceClass.SINGLETON,
+                        Optional.empty(),
+                        LaunchSettings.NONE,
+                        options));
+        put(ObservedVolume.PREFIX + "root", new ObservedVolume("a", "root-0", 1, ReportedState.ACTIVE, "", true, Optional.empty()));
+        report("a", ReportedState.ACTIVE, 0);
+    }
+
+    private void report(String node, ReportedState state, long migration) {
+        put(
+                ObservedInstance.row("vm"),
+                new ObservedInstance(node, state, "", Optional.empty(), Optional.of(migration), Optional.empty()));
+    }
+
+    private void advance(InstanceMigration.Phase phase) {
+        if (resources().get(Type.OPERATION, "operation").isEmpty()) {
+            engine.seed.create("operation", OperationSpec.of(MigrationJob.TYPE, "vm", "anna", Map.of()));
+        }
+        var context = new CommandContext(
+                resources(),
+                engine.clock.instant(),
+                new SeededIdGenerator(1),
+                new CommandActor("anna", AccessRole.ADMIN));
+        TransactionBuilder builder = new AdvanceMigration("vm", "operation", phase, "b")
+                .plan(context)
+                .builder();
+        if (!builder.isEmpty()) {
+            engine.seed.commit(builder);
+        }
+        engine.settle();
+    }
+
+    private void lose(String node) {
+        lost.put(node, engine.clock.nanos());
+        engine.pass(Duration.ofSeconds(20));
+    }
+
+    private void assertOwner(String node, String copy) {
+        assertThat(resources()
+                        .require(Type.INSTANCE, "vm")
+                        .status()
+                        .orElseThrow()
+                        .node())
+                .isEqualTo(node);
+        assertThat(PlacedVolume.find(resources(), "root").location())
+                .extracting(VolumeStatus.Location::node, VolumeStatus.Location::copy)
+                .containsExactly(node, copy);
+    }
+
+    private InstanceMigration.Phase phase() {
+        return InstanceMigration.of(engine.store.view(), "vm").orElseThrow().phase();
+    }
+
+    private void assertRefused(ObservedNode.Machines target, String reason) {
+        offer("b", target);
+        assertThatThrownBy(() ->
+                        new MigrationChecks(resources(), resources().require(Type.WORKER_INSTANCE, "vm")).target("b"))
+                .hasMessageContaining(reason);
+    }
+
+    @Test
+    void aTargetThatDoesNotFitIsRefusedWithTheReason() {
+        createGuest("", Optional.empty());
+        assertRefused(
+                new ObservedNode.Machines("kvm", "8.2", "x86-64-v2", true, List.of("vmbr0")),
+                "processor below x86-64-v3");
+        assertRefused(
+                new ObservedNode.Machines("kvm", "7.2", "x86-64-v3", true, List.of("vmbr0")),
+                "QEMU 7.2, older than 8.2");
+        assertRefused(
+                new ObservedNode.Machines("kvm", "8.2", "x86-64-v3", true, List.of()), "without the bridge vmbr0");
+        assertRefused(
+                new ObservedNode.Machines("tcg", "8.2", "x86-64-v3", true, List.of("vmbr0")),
+                "accelerator tcg instead of kvm");
+        offer("c", new ObservedNode.Machines("kvm", "10.0", "x86-64-v4", true, List.of("vmbr0")));
+        assertThat(new MigrationChecks(resources(), resources().require(Type.WORKER_INSTANCE, "vm")).target(""))
+                .isEqualTo("c");
+    }
+
+    @Test
+    void theSourceIsReleasedOnlyWhenTheTargetHasStartedTheGuest() {
+        createGuest("", Optional.empty());
+        advance(InstanceMigration.Phase.COPYING);
+        assertOwner("a", "root-0");
+        advance(InstanceMigration.Phase.COMMITTED);
+        assertOwner("b", "root-m1operatio");
+        advance(InstanceMigration.Phase.ABORTED);
+        report("b", ReportedState.ACTIVE, 0);
+        report("b", ReportedState.WAITING, 1);
+        assertThat(phase())
+                .as("after a late abort and reports that prove nothing")
+                .isEqualTo(InstanceMigration.Phase.SWITCHED);
+        report("b", ReportedState.ACTIVE, 1);
+        assertThat(phase()).isEqualTo(InstanceMigration.Phase.SUCCEEDED);
+    }
+
+    @Test
+    void aTargetThatRefusesGivesTheGuestBackWithItsOldDisk() {
+        createGuest("", Optional.empty());
+        advance(InstanceMigration.Phase.COPYING);
+        advance(InstanceMigration.Phase.COMMITTED);
+        report("b", ReportedState.REFUSED, 1);
+        assertOwner("a", "root-0");
+        assertThat(phase()).isEqualTo(InstanceMigration.Phase.ABORTED);
+    }
+
+    @Test
+    void aTargetThatIsLostAfterTheSwitchLeavesASingletonToTheSourceNotToAnOlderReplica() {
+        createGuest("", Optional.of(new VolumeSpec.Replication("c", 5)));
+        put(
+                ObservedVolume.REPLICA_PREFIX + "root",
+                new ObservedVolume("c", "root-r0", 1, ReportedState.ACTIVE, "", false, Optional.of(engine.clock.instant())));
+        advance(InstanceMigration.Phase.COPYING);
+        advance(InstanceMigration.Phase.COMMITTED);
+        lose("b");
+        assertOwner("a", "root-0");
+        assertThat(phase()).isEqualTo(InstanceMigration.Phase.ABANDONED);
+    }
+
+    @Test
+    void aMigrationEndsWithItsOperationAndCannotBeCommittedAfterwards() {
+        createGuest("", Optional.empty());
+        advance(InstanceMigration.Phase.COPYING);
+        engine.seed.status(
+                Kind.OPERATION,
+                "operation",
+                new OperationStatus(OperationStatus.State.FAILED, 1, List.of(), List.of(), ""));
+        engine.pass(Duration.ofSeconds(2));
+        advance(InstanceMigration.Phase.COMMITTED);
+        assertThat(phase()).isEqualTo(InstanceMigration.Phase.ABORTED);
+        assertOwner("a", "root-0");
+    }
+
+    @Test
+    void aSingletonWaitsForItsWorkerUntilItsReplicaHasData() {
+        createGuest("", Optional.of(new VolumeSpec.Replication("c", 5)));
+        put(
+                ObservedVolume.REPLICA_PREFIX + "root",
+                new ObservedVolume("c", "root-r0", 1, ReportedState.ACTIVE, "", false, Optional.empty()));
+        lose("a");
+        assertOwner("a", "root-0");
+        assertThat(resources()
+                        .require(Type.INSTANCE, "vm")
+                        .status()
+                        .orElseThrow()
+                        .why())
+                .contains("without its volumes");
+    }
+
+    @Test
+    void aFailoverEndsAMigrationAndKeepsTheLostWorkersData() {
+        createGuest("", Optional.of(new VolumeSpec.Replication("c", 5)));
+        Instant replicated = engine.clock.instant();
+        put(
+                ObservedVolume.REPLICA_PREFIX + "root",
+                new ObservedVolume("c", "root-r0", 1, ReportedState.ACTIVE, "", false, Optional.of(replicated)));
+        advance(InstanceMigration.Phase.COPYING);
+        lose("a");
+        advance(InstanceMigration.Phase.COMMITTED);
+        assertOwner("c", "root-r0");
+        PlacedVolume root = PlacedVolume.find(resources(), "root");
+        assertThat(root.replicaNode()).contains("a");
+        assertThat(root.resource().status().flatMap(VolumeStatus::failover).map(VolumeStatus.Failover::dataFrom))
+                .contains(replicated);
+        assertThat(resources().list(Type.VOLUME))
+                .extracting(volume -> volume.spec().origin())
+                .contains(new VolumeSpec.Origin("a", "", "root-0"));
+    }
+
+    @Test
+    void aSharedVolumeFailsOverWithinItsPool() {
+        engine.seed.create("nas", new PoolSpec(PoolSpec.Driver.SHARED, "/mnt/nas", List.of("a", "c")));
+        createGuest("nas", Optional.empty());
+        lose("a");
+        assertOwner("c", "root-0");
+    }
+
+    @Test
+    void aSharedVolumeIsFreeOnlyOnceItsWorkerHasClosedIt() {
+        engine.seed.create("nas", new PoolSpec(PoolSpec.Driver.SHARED, "/mnt/nas", List.of("a", "c")));
+        engine.seed.create(
+                "data",
+                VolumeSpec.of(GIBIBYTE, "nas", new VolumeSpec.Origin("a", "", ""))
+                        .attachedTo("gone"));
+        put(
+                ObservedVolume.PREFIX + "data",
+                new ObservedVolume("a", "data-0", 1, ReportedState.ACTIVE, "", false, Optional.empty()));
+        engine.seed.change(Type.VOLUME, "data", spec -> spec.attachedTo(""));
+        engine.settle();
+        assertThat(PlacedVolume.find(resources(), "data").isUsableOn("c"))
+                .as("by an old report")
+                .isFalse();
+        put(ObservedVolume.PREFIX + "data", new ObservedVolume("a", "data-0", 2, ReportedState.ACTIVE, "", true, Optional.empty()));
+        assertThat(PlacedVolume.find(resources(), "data").isUsableOn("c"))
+                .as("while it is open")
+                .isFalse();
+        put(
+                ObservedVolume.PREFIX + "data",
+                new ObservedVolume("a", "data-0", 2, ReportedState.ACTIVE, "", false, Optional.empty()));
+        assertThat(PlacedVolume.find(resources(), "data").isUsableOn("c")).isTrue();
+    }
+}
