@@ -78,10 +78,10 @@ public final class ApiFixture implements AutoCloseable {
     public final FakeClock time = new FakeClock();
 
     /** Cluster time as a master derives it from {@link #time}. */
-    final ClusterTime clusterTime = new ClusterTime(time);
+    public final ClusterTime clusterTime = new ClusterTime(time);
 
     /** Whether the API goes by {@link #clusterTime}, which holds jumps; set it before the start. */
-    boolean usesClusterTime;
+    public boolean usesClusterTime;
 
     /** Live figures. */
     public final ClusterMetrics telemetry = new ClusterMetrics();
@@ -96,7 +96,7 @@ public final class ApiFixture implements AutoCloseable {
     public final List<String> passwords = new ArrayList<>();
 
     /** The same passwords, for jobs to take. */
-    final PendingSshCredentials vault = new PendingSshCredentials(() -> 0);
+    public final PendingSshCredentials vault = new PendingSshCredentials(() -> 0);
 
     /** Who has logged in. */
     public final List<String> loggedIn = new ArrayList<>();
@@ -114,7 +114,7 @@ public final class ApiFixture implements AutoCloseable {
     private final TaskRunner tasks = new TaskRunner("rig");
 
     /** Answers node requests for all workers. */
-    final FakeRequestWorker worker = new FakeRequestWorker();
+    public final FakeRequestWorker worker = new FakeRequestWorker();
 
     private final Function<StoreReader, ActiveMasterForwarder> forwarder;
     private final String self;

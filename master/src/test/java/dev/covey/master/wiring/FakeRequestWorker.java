@@ -14,19 +14,19 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /** Workers that answer each request at once as a test says, or not at all. */
-final class FakeRequestWorker implements NodeRequestSender {
+public final class FakeRequestWorker implements NodeRequestSender {
 
     /** The replies to a request; nothing for no answer. */
-    volatile Function<NodeRequest, List<NodeReply.Builder>> says = _ -> List.of();
+    public volatile Function<NodeRequest, List<NodeReply.Builder>> says = _ -> List.of();
 
     /** Who answers, if it is not who was asked. */
-    volatile String impostor = "";
+    public volatile String impostor = "";
 
-    final List<NodeRequest> asked = new CopyOnWriteArrayList<>();
-    final List<NodeRequestInput> told = new CopyOnWriteArrayList<>();
+    public final List<NodeRequest> asked = new CopyOnWriteArrayList<>();
+    public final List<NodeRequestInput> told = new CopyOnWriteArrayList<>();
     private volatile NodeReplyListener listener = (_, _) -> {};
 
-    void answersTo(NodeReplyListener master) {
+    public void answersTo(NodeReplyListener master) {
         listener = master;
     }
 

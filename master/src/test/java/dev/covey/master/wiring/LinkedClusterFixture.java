@@ -21,9 +21,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /** A cluster that lives elsewhere: another store, another authority, served over TLS. */
-final class LinkedClusterFixture implements AutoCloseable {
+public final class LinkedClusterFixture implements AutoCloseable {
 
-    static final String ID = "0dd00000-0000-4000-8000-000000000002";
+    public static final String ID = "0dd00000-0000-4000-8000-000000000002";
 
     private final ApiFixture fixture = new ApiFixture(MemoryStore.single("m1"), "m1", _ -> ActiveMasterForwarder.NONE);
     private final ServerCertificates papers = new ServerCertificates(ApiFixture.CLUSTER, fixture.keys, fixture.time);
@@ -31,7 +31,7 @@ final class LinkedClusterFixture implements AutoCloseable {
     private final int port;
     private int tokens;
 
-    LinkedClusterFixture() {
+    public LinkedClusterFixture() {
         new ResourceSeeder(fixture.store).cluster(ID).node("m1", NodeRole.MASTER, NodeRole.WORKER);
         port = serve();
     }
@@ -43,7 +43,7 @@ final class LinkedClusterFixture implements AutoCloseable {
     }
 
     /** Adds a master that serves the same store on another port, and returns its address. */
-    String addMaster(String id) {
+    public String addMaster(String id) {
         int https = serve();
         new ResourceSeeder(fixture.store)
                 .create(
@@ -60,19 +60,19 @@ final class LinkedClusterFixture implements AutoCloseable {
         return "127.0.0.1:" + https;
     }
 
-    void stopOldestMaster() {
+    public void stopOldestMaster() {
         masters.removeFirst().close();
     }
 
     /** The status of an anonymous request for the masters' addresses. */
-    int locate(String credentialHash) {
+    public int locate(String credentialHash) {
         return stranger()
                 .post(ClusterAddresses.LOCATE_PATH, "{\"credentialHash\":\"%s\"}".formatted(credentialHash))
                 .status();
     }
 
     /** As root there. */
-    TestApiClient root() {
+    public TestApiClient root() {
         return stranger().root();
     }
 
@@ -85,19 +85,19 @@ final class LinkedClusterFixture implements AutoCloseable {
         return new TestApiClient(client, "https://127.0.0.1:" + port, Map.of());
     }
 
-    String token(String role) {
+    public String token(String role) {
         tokens++;
         String tokenRequest = "{\"name\":\"console-%d\",\"role\":\"%s\"}".formatted(tokens, role);
         return root().post("/v1/tokens", tokenRequest).json().path("token").asString();
     }
 
     /** What links it. */
-    String link(String token) {
+    public String link(String token) {
         return "{\"name\":\"other\",\"link\":{\"address\":\"https://127.0.0.1:%d\",\"caDigest\":\"sha256:%s\",\"token\":\"%s\"}}"
                 .formatted(port, papers.digest(), token);
     }
 
-    String digest() {
+    public String digest() {
         return papers.digest();
     }
 

@@ -1,7 +1,9 @@
-package dev.covey.master.wiring;
+package dev.covey.master.cluster.time;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.master.wiring.ApiFixture;
+import dev.covey.master.wiring.TestApiClient;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.clustertime.ClusterTime;

@@ -1,8 +1,9 @@
-package dev.covey.master.wiring;
+package dev.covey.master.cluster.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.cluster.membership.ObservedAddresses;
+import dev.covey.master.wiring.ApiFixture;
+import dev.covey.master.wiring.TestApiClient;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeLink;
 import dev.covey.model.NodeStatus;

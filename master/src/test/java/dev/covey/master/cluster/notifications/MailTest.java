@@ -1,8 +1,9 @@
-package dev.covey.master.wiring;
+package dev.covey.master.cluster.notifications;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.cluster.notifications.FakeMailServer;
+import dev.covey.master.wiring.ApiFixture;
+import dev.covey.master.wiring.TestApiClient;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

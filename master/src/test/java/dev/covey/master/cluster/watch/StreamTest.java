@@ -1,8 +1,11 @@
-package dev.covey.master.wiring;
+package dev.covey.master.cluster.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.platform.metrics.NodeMetrics;
+import dev.covey.master.wiring.ApiFixture;
+import dev.covey.master.wiring.EventReader;
+import dev.covey.master.wiring.TestApiClient;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

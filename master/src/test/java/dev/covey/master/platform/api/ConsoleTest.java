@@ -1,7 +1,9 @@
-package dev.covey.master.wiring;
+package dev.covey.master.platform.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.master.wiring.ApiFixture;
+import dev.covey.master.wiring.TestApiClient;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

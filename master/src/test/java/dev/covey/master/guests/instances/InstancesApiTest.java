@@ -1,7 +1,9 @@
-package dev.covey.master.wiring;
+package dev.covey.master.guests.instances;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.master.wiring.ApiFixture;
+import dev.covey.master.wiring.TestApiClient;
 import dev.covey.pki.Sha256Digests;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;

@@ -1,8 +1,10 @@
-package dev.covey.master.wiring;
+package dev.covey.master.vpn.subscription;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.vpn.subscription.relay.RelayProtocol;
+import dev.covey.master.wiring.ApiFixture;
+import dev.covey.master.wiring.TestApiClient;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeStatus;

@@ -1,7 +1,9 @@
-package dev.covey.master.wiring;
+package dev.covey.master.cluster.backups;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.master.wiring.ApiFixture;
+import dev.covey.master.wiring.TestApiClient;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import java.io.IOException;

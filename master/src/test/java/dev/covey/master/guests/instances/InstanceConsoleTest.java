@@ -1,9 +1,10 @@
-package dev.covey.master.wiring;
+package dev.covey.master.guests.instances;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.covey.master.guests.instances.InstanceFailure;
+import dev.covey.master.wiring.ApiFixture;
+import dev.covey.master.wiring.TestApiClient;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;

@@ -1,8 +1,10 @@
-package dev.covey.master.wiring;
+package dev.covey.master.cluster.administrators;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.covey.master.wiring.ApiFixture;
+import dev.covey.master.wiring.TestApiClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

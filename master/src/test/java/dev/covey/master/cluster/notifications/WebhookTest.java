@@ -1,10 +1,12 @@
-package dev.covey.master.wiring;
+package dev.covey.master.cluster.notifications;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.covey.master.wiring.ApiFixture;
+import dev.covey.master.wiring.TestApiClient;
 import dev.covey.model.json.Json;
 import java.io.IOException;
 import java.net.InetAddress;

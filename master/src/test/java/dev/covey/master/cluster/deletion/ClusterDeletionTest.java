@@ -1,4 +1,4 @@
-package dev.covey.master.wiring;
+package dev.covey.master.cluster.deletion;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -6,13 +6,16 @@ import static org.awaitility.Awaitility.await;
 import dev.covey.master.cluster.backups.BackupArchive;
 import dev.covey.master.cluster.backups.BackupJob;
 import dev.covey.master.cluster.backups.BackupTargetResolver;
-import dev.covey.master.cluster.deletion.ClusterDeletionJob;
-import dev.covey.master.cluster.deletion.DeletionRecord;
 import dev.covey.master.elastic.state.HeldStack;
 import dev.covey.master.platform.command.CommandRunner;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.operations.JobCommandRunner;
 import dev.covey.master.platform.operations.JobRegistry;
+import dev.covey.master.wiring.ApiFixture;
+import dev.covey.master.wiring.ControlPlane;
+import dev.covey.master.wiring.MasterContext;
+import dev.covey.master.wiring.StepScheduler;
+import dev.covey.master.wiring.TestApiClient;
 import dev.covey.model.ClusterTombstone;
 import dev.covey.model.Type;
 import dev.covey.pki.x509.TrustBundle;

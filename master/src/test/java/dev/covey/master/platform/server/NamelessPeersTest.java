@@ -1,4 +1,4 @@
-package dev.covey.master.wiring;
+package dev.covey.master.platform.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,10 +1,11 @@
-package dev.covey.master.wiring;
+package dev.covey.master.cluster.certificates;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.cluster.certificates.ObservedCertificates;
 import dev.covey.master.cluster.certificates.ObservedCertificates.Item;
 import dev.covey.master.cluster.certificates.ObservedCertificates.Use;
+import dev.covey.master.wiring.ApiFixture;
+import dev.covey.master.wiring.TestApiClient;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.TransactionBuilder;

@@ -1,8 +1,9 @@
-package dev.covey.master.wiring;
+package dev.covey.master.elastic.openstack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.elastic.openstack.CloudStub;
+import dev.covey.master.wiring.ApiFixture;
+import dev.covey.master.wiring.TestApiClient;
 import dev.covey.model.LaunchSettings;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;

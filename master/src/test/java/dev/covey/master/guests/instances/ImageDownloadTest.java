@@ -1,14 +1,18 @@
-package dev.covey.master.wiring;
+package dev.covey.master.guests.instances;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.covey.master.guests.instances.ImageDownloadJob;
 import dev.covey.master.platform.command.CommandRunner;
 import dev.covey.master.platform.operations.JobCommandRunner;
 import dev.covey.master.platform.operations.JobRegistry;
+import dev.covey.master.wiring.ApiFixture;
+import dev.covey.master.wiring.ControlPlane;
+import dev.covey.master.wiring.MasterContext;
+import dev.covey.master.wiring.StepScheduler;
+import dev.covey.master.wiring.TestApiClient;
 import dev.covey.model.ImageSpec;
 import dev.covey.model.json.Json;
 import dev.covey.pki.Sha256Digests;

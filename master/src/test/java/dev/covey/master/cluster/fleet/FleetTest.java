@@ -1,8 +1,12 @@
-package dev.covey.master.wiring;
+package dev.covey.master.cluster.fleet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.covey.master.wiring.ApiFixture;
+import dev.covey.master.wiring.EventReader;
+import dev.covey.master.wiring.LinkedClusterFixture;
+import dev.covey.master.wiring.TestApiClient;
 import dev.covey.pki.token.BearerTokens;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,8 +1,10 @@
-package dev.covey.master.wiring;
+package dev.covey.master.elastic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.elastic.state.ElasticState;
+import dev.covey.master.wiring.ApiFixture;
+import dev.covey.master.wiring.TestApiClient;
 import dev.covey.model.FlavorSpec;
 import dev.covey.model.ImageSpec;
 import dev.covey.runtime.resource.ResourceSeeder;

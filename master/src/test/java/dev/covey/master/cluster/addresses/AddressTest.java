@@ -1,8 +1,9 @@
-package dev.covey.master.wiring;
+package dev.covey.master.cluster.addresses;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.cluster.addresses.HostAddresses;
+import dev.covey.master.wiring.ApiFixture;
+import dev.covey.master.wiring.TestApiClient;
 import dev.covey.model.HostPort;
 import dev.covey.model.VirtualIp;
 import dev.covey.pki.join.JoinString;

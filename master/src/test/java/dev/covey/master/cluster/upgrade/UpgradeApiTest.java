@@ -1,4 +1,4 @@
-package dev.covey.master.wiring;
+package dev.covey.master.cluster.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,7 +13,8 @@ import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.master.platform.version.ReleaseVersion;
-import dev.covey.master.cluster.upgrade.UpgradeEndpoints;
+import dev.covey.master.wiring.ApiFixture;
+import dev.covey.master.wiring.TestApiClient;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeRole;
 import dev.covey.model.NodeStatus;
