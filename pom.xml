@@ -149,7 +149,7 @@
           <configuration>
             <forkedProcessTimeoutInSeconds>1200</forkedProcessTimeoutInSeconds>
             <trimStackTrace>false</trimStackTrace>
-            <!-- For ./dev docs and IDEs. ./dev test starts JUnit itself: see tools/test. -->
+            <!-- For mvn verify, ./dev docs and IDEs. ./dev test starts JUnit itself: see tools/test. -->
             <excludedGroups>acceptance,long,heat</excludedGroups>
             <argLine>"@${maven.multiModuleProjectDirectory}/tools/test/jvm.options"</argLine>
             <systemPropertyVariables>
@@ -158,6 +158,7 @@
           </configuration>
         </plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.5.0</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.5.1</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.10.0</version></plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
@@ -195,6 +196,19 @@
     </pluginManagement>
     <plugins>
       <plugin><groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId></plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <!-- For tools/gates, which the last module runs. -->
+          <execution>
+            <id>gates-classpath</id>
+            <phase>pre-integration-test</phase>
+            <goals><goal>build-classpath</goal></goals>
+            <configuration><outputFile>${project.build.directory}/test.classpath</outputFile></configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 

@@ -2,6 +2,7 @@ package dev.covey.store;
 
 import dev.covey.model.HostPort;
 import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.store.EtcdProgram;
 import dev.covey.runtime.store.StoreTestDsl;
 import dev.covey.runtime.store.StoreView;
 import dev.covey.runtime.time.Clock;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** A member in the test's JVM, with a real etcd and real TLS on a loopback address of its own. */
 final class TestMember implements PeerDirectory {
 
-    static final Path PROGRAM = Path.of(System.getProperty("covey.etcd", "set by ./dev test"));
+    static final Path PROGRAM = EtcdProgram.find();
 
     /** The row that holds the election timeout in milliseconds. */
     static final String TIMEOUT_ROW = "timeout";

@@ -3,7 +3,6 @@ package dev.covey.node.recovery;
 import dev.covey.node.contact.EpochClient.EpochReply;
 import dev.covey.node.contact.ReplicaPosition;
 import dev.covey.node.directory.NodeFile;
-import dev.covey.node.program.InstallDirectory;
 import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.model.JoinStringSpec;
 import dev.covey.model.NodeLink;
@@ -11,6 +10,7 @@ import dev.covey.model.NodePorts;
 import dev.covey.model.NodeRole;
 import dev.covey.model.SessionSpec;
 import dev.covey.runtime.resource.ResourceSeeder;
+import dev.covey.runtime.store.EtcdProgram;
 import dev.covey.runtime.store.memory.MemoryStore;
 import dev.covey.store.OfflineStore;
 import java.time.Instant;
@@ -21,6 +21,11 @@ import java.util.Set;
 
 /** Three masters, of which {@code m3} is left; {@code m1} and {@code w1} are workers too. */
 final class RecoveryFixture {
+
+    static {
+        // The code under test starts etcd, too.
+        EtcdProgram.find();
+    }
 
     static final Instant NOW = Instant.parse("2031-01-01T03:00:00Z");
     static final String CLUSTER = "c0ffee00-0000-4000-8000-000000000001";
@@ -86,6 +91,6 @@ final class RecoveryFixture {
     private RecoveryFixture() {}
 
     static OfflineStore offline() {
-        return new OfflineStore(InstallDirectory.etcd(), "m3");
+        return new OfflineStore(EtcdProgram.find(), "m3");
     }
 }

@@ -20,7 +20,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 final class OpenApiGoldenTest {
-    private static final Path GOLDEN = Path.of(System.getProperty("covey.root", "."), "docs/openapi.json");
+    private static final Path GOLDEN = Path.of(System.getProperty("covey.root", ".."), "docs/openapi.json");
 
     private final ApiFixture fixture = new ApiFixture();
     private final List<ApiEndpoint> endpoints = MasterApi.endpoints(fixture.dependencies());

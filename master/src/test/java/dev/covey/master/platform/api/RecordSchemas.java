@@ -44,7 +44,7 @@ import tools.jackson.databind.node.ObjectNode;
  * {@code FooView} becomes the schema {@code Foo}; records with other names are inlined.
  */
 public final class RecordSchemas {
-    private static final Path ROOT = Path.of(System.getProperty("covey.root", "."));
+    private static final Path ROOT = Path.of(System.getProperty("covey.root", ".."));
     private static final String UNWRAPPED = "x-unwrapped";
 
     private final Map<String, ObjectNode> schemas = new TreeMap<>();

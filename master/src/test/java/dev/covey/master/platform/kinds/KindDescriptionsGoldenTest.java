@@ -24,7 +24,7 @@ import tools.jackson.databind.JsonNode;
 /** Writes and checks the files from which the command line derives its commands. */
 final class KindDescriptionsGoldenTest {
 
-    private static final Path DIRECTORY = Path.of(System.getProperty("covey.root", "."), "cli/src/main/resources/dev/covey/cli/kinds");
+    private static final Path DIRECTORY = Path.of(System.getProperty("covey.root", ".."), "cli/src/main/resources/dev/covey/cli/kinds");
 
     @Test
     void theCommandLineHasTheCurrentDescriptions() throws IOException {
