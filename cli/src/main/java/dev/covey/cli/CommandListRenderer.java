@@ -16,7 +16,9 @@ final class CommandListRenderer {
                             + " quorum standby address firewall time upgrade"),
             new Group("VPN", "inbound route user"),
             new Group("Instances", "instance image volume pool flavor network keypair loadbalancer cloud"),
-            new Group("Administration", "apply export config admin token audit backup cert mail webhook operation operations"),
+            new Group(
+                    "Administration",
+                    "apply export config admin token audit backup cert mail webhook operation operations"),
             new Group(
                     "This machine",
                     "up create join server doctor reconnect leave uninstall login logout" + " completion help"));

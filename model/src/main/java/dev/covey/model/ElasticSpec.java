@@ -151,7 +151,10 @@ public record ElasticSpec(
                     "healthPath",
                     "cannot be set with protocol tcp.");
             FieldChecks.port("tlsPort", tlsPort);
-            FieldChecks.require(!port.equals(OptionalInt.of(tlsPort)), "tlsPort", "cannot be " + tlsPort + ", which is the cluster's plain port.");
+            FieldChecks.require(
+                    !port.equals(OptionalInt.of(tlsPort)),
+                    "tlsPort",
+                    "cannot be " + tlsPort + ", which is the cluster's plain port.");
             FieldChecks.require(!onlyTls || protocol == Protocol.HTTP, "onlyTls", "cannot be used with protocol tcp.");
             FieldChecks.range("drainSeconds", drainSeconds, 0, 3600);
             // Missing in rows that earlier versions wrote.

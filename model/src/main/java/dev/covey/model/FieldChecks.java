@@ -58,10 +58,7 @@ public final class FieldChecks {
                 name.codePoints().anyMatch(DisplayNames::isVisible) && name.equals(name.strip()),
                 field,
                 "must be visible text that neither starts nor ends with a space.");
-        require(
-                !name.equals(".") && !name.equals(".."),
-                field,
-                "cannot be '.' or '..', which a URL cannot hold.");
+        require(!name.equals(".") && !name.equals(".."), field, "cannot be '.' or '..', which a URL cannot hold.");
     }
 
     /** Validates that a string has no control characters and a length, in code points. */

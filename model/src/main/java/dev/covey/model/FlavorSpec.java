@@ -11,9 +11,15 @@ import dev.covey.model.json.ValueFormat;
  * @param diskBytes Disk space to reserve.
  */
 public record FlavorSpec(
-        @Setting(byDefault = "1000", fixed = true, option = "--cpu", format = ValueFormat.CORES) int cpuMillis,
-        @Setting(fixed = true, option = "--memory", format = ValueFormat.CAPACITY) long memoryBytes,
-        @Setting(byDefault = "0", fixed = true, option = "--disk", format = ValueFormat.CAPACITY) long diskBytes) implements ResourceSpec {
+        @Setting(byDefault = "1000", fixed = true, option = "--cpu", format = ValueFormat.CORES)
+        int cpuMillis,
+
+        @Setting(fixed = true, option = "--memory", format = ValueFormat.CAPACITY)
+        long memoryBytes,
+
+        @Setting(byDefault = "0", fixed = true, option = "--disk", format = ValueFormat.CAPACITY)
+        long diskBytes)
+        implements ResourceSpec {
 
     private static final long MEBIBYTE = 1L << 20;
 

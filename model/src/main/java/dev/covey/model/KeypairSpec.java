@@ -9,7 +9,9 @@ import dev.covey.model.json.ValueFormat;
  * @param publicKey The public key: one line as in {@code authorized_keys}, without options.
  */
 public record KeypairSpec(
-        @Setting(fixed = true, format = ValueFormat.FILE, optionDefault = "${sys:user.home}/.ssh/id_ed25519.pub") String publicKey) implements ResourceSpec {
+        @Setting(fixed = true, format = ValueFormat.FILE, optionDefault = "${sys:user.home}/.ssh/id_ed25519.pub")
+        String publicKey)
+        implements ResourceSpec {
 
     private static final int MAX_LENGTH = 8192;
 
@@ -19,6 +21,8 @@ public record KeypairSpec(
         FieldChecks.require(
                 publicKey.matches("(ssh|ecdsa|sk)-[a-z0-9@.-]+ [A-Za-z0-9+/]{40,}={0,2}( [^\\r\\n]*)?"),
                 "publicKey",
-                publicKey.startsWith("-----") ? "is a private key. Use its .pub file." : "must be a public key in OpenSSH format, as in a .pub file.");
+                publicKey.startsWith("-----")
+                        ? "is a private key. Use its .pub file."
+                        : "must be a public key in OpenSSH format, as in a .pub file.");
     }
 }

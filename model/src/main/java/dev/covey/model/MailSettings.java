@@ -55,10 +55,7 @@ public record MailSettings(
                 "security",
                 "must be starttls or tls, unless the server is a loopback address such as 127.0.0.1.");
         FieldChecks.text("user", user, 0, 255);
-        FieldChecks.require(
-                user.isEmpty() == password.isEmpty(),
-                "password",
-                "and the user must be given together.");
+        FieldChecks.require(user.isEmpty() == password.isEmpty(), "password", "and the user must be given together.");
         address("from", from);
         to = List.copyOf(to);
         FieldChecks.range("to", to.size(), 1, MAX_RECIPIENTS);

@@ -7,7 +7,8 @@ import dev.covey.model.json.Setting;
  *
  * @param range Its address range, such as {@code 10.200.0.0/16}. Default: an unused one.
  */
-public record NetworkSpec(@Setting(computed = true, fixed = true) String range) implements ResourceSpec {
+public record NetworkSpec(
+        @Setting(computed = true, fixed = true) String range) implements ResourceSpec {
 
     public NetworkSpec {
         range = PrivateSubnet.parse(range).toString();

@@ -4,8 +4,7 @@ import java.time.Duration;
 
 /**
  * The reason why a request failed, as reported to API clients and CLI users. Exhaustive switches map it to an HTTP
- * response and an exit code; code never matches on the message. The message says what is wrong and what to
- * do.
+ * response and an exit code; code never matches on the message. The message says what is wrong and what to do.
  */
 public sealed interface Problem {
 

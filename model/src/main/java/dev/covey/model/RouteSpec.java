@@ -7,7 +7,8 @@ import dev.covey.model.json.Setting;
  *
  * @param algorithm How users are spread over its inbounds.
  */
-public record RouteSpec(@Setting(byDefault = "\"leastLoaded\"") Algorithm algorithm) implements ResourceSpec {
+public record RouteSpec(
+        @Setting(byDefault = "\"leastLoaded\"") Algorithm algorithm) implements ResourceSpec {
 
     /** How one inbound of the pool is chosen for a user. */
     public enum Algorithm {

@@ -78,7 +78,8 @@ public record ScalingPolicy(
                 .toList();
         for (String each : periods) {
             int then = ScalingWindow.parse(each).least();
-            FieldChecks.require(then <= most, "schedules", "cannot ask for more instances than the maximum size, " + most + ".");
+            FieldChecks.require(
+                    then <= most, "schedules", "cannot ask for more instances than the maximum size, " + most + ".");
         }
     }
 

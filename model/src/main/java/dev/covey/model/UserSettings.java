@@ -17,9 +17,16 @@ import java.util.Optional;
  */
 public record UserSettings(
         @Setting(byDefault = "true") boolean enabled,
-        @Setting(byDefault = "0", option = "--limit", format = ValueFormat.TRAFFIC) long dataLimitBytes,
-        @Setting(option = "--expires", format = ValueFormat.DATE) Optional<Instant> expiresAt,
-        @Setting(byDefault = "[]", option = "--route", refersTo = Kind.ROUTE) List<String> routes,
+
+        @Setting(byDefault = "0", option = "--limit", format = ValueFormat.TRAFFIC)
+        long dataLimitBytes,
+
+        @Setting(option = "--expires", format = ValueFormat.DATE)
+        Optional<Instant> expiresAt,
+
+        @Setting(byDefault = "[]", option = "--route", refersTo = Kind.ROUTE)
+        List<String> routes,
+
         @Setting(byDefault = "\"\"") String note) {
 
     public UserSettings {

@@ -121,7 +121,8 @@ public record WorkerInstanceSpec(
     public WorkerInstanceSpec started(String variable, SealedSecret value) {
         Map<String, SealedSecret> more = new HashMap<>(environment);
         more.put(variable, value);
-        return new WorkerInstanceSpec(image, flavor, true, command, more, ports, placement, kind, owner, setting, options);
+        return new WorkerInstanceSpec(
+                image, flavor, true, command, more, ports, placement, kind, owner, setting, options);
     }
 
     @Override

@@ -25,7 +25,9 @@ final class ScalingPolicyTest {
                 .isEqualTo(2);
         assertThat(least(workingHours, "2026-12-21T07:00:00Z")).isEqualTo(6);
         assertThat(least(workingHours, "2026-12-21T17:00:00Z")).isEqualTo(2);
-        assertThat(least(workingHours, "2026-12-26T23:00:00Z")).as("saturday night").isEqualTo(4);
+        assertThat(least(workingHours, "2026-12-26T23:00:00Z"))
+                .as("saturday night")
+                .isEqualTo(4);
         assertThat(least(workingHours, "2026-12-27T01:59:00Z")).isEqualTo(4);
         assertThat(least(workingHours, "2026-12-27T22:30:00Z")).as("sunday").isEqualTo(2);
         assertThat(least(with("fri-mon 00:00-00:00 5"), "2026-12-27T12:00:00Z")).isEqualTo(5);

@@ -94,7 +94,11 @@ public final class ClusterSimulation {
         this.parser = new ScriptCommandParser(new SeededIdGenerator(seed));
         this.recovery = new SimulatedRecovery(world, new SeededIdGenerator(seed));
         this.client = new SimulatedClient(new SimulatedClient.Surroundings(
-                network, trace, names, name -> world.machine(name).flatMap(SimulatedMachine::runningMaster), faults::add));
+                network,
+                trace,
+                names,
+                name -> world.machine(name).flatMap(SimulatedMachine::runningMaster),
+                faults::add));
         seed().cluster("covey");
         machines.values().forEach(m -> seed().node(m.name(), m.roles().toArray(NodeRole[]::new)));
     }

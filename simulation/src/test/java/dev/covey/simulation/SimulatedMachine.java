@@ -113,7 +113,9 @@ public final class SimulatedMachine {
     /** Its master with its process, where requests come in. */
     Optional<SimulatedClient.RunningMaster> runningMaster() {
         SimulatedProcess now = process;
-        return now == null || !now.isAlive() ? Optional.empty() : master().map(m -> new SimulatedClient.RunningMaster(now, m));
+        return now == null || !now.isAlive()
+                ? Optional.empty()
+                : master().map(m -> new SimulatedClient.RunningMaster(now, m));
     }
 
     /** Starts the process unless it runs. */
@@ -194,8 +196,9 @@ public final class SimulatedMachine {
     }
 
     private Optional<SimulatedConnection.Port.Open> agentPort() {
-        return runningMaster().map(o ->
-                new SimulatedConnection.Port.Open(o.process(), o.master().reception()));
+        return runningMaster()
+                .map(o -> new SimulatedConnection.Port.Open(
+                        o.process(), o.master().reception()));
     }
 
     /** Ends the process as {@code kill -9} does. The core goes on. */

@@ -1,7 +1,5 @@
 package dev.covey.simulation;
 
-import dev.covey.runtime.keyspace.KeyRange;
-import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.master.cluster.membership.RecoveryRecord;
 import dev.covey.master.cluster.recovery.LostChange;
 import dev.covey.master.cluster.recovery.NewEpoch;
@@ -10,6 +8,8 @@ import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.keyspace.KeyRange;
+import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.KeySpaceView;
 import dev.covey.runtime.store.StoreIncarnation;

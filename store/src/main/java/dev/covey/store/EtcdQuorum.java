@@ -121,7 +121,8 @@ final class EtcdQuorum implements QuorumMembership {
                 return;
             }
             if (local.members().size() >= MAX_MEMBERS) {
-                throw conflict("quorum_full", "A cluster can have at most " + MAX_MEMBERS + " masters. Remove one first.");
+                throw conflict(
+                        "quorum_full", "A cluster can have at most " + MAX_MEMBERS + " masters. Remove one first.");
             }
             local.client.addLearner(node).join();
         });
@@ -143,9 +144,7 @@ final class EtcdQuorum implements QuorumMembership {
     public CompletionStage<Void> remove(String node) {
         return change(() -> {
             if (node.equals(local.node())) {
-                throw conflict(
-                        "quorum_unsafe",
-                        "This member is the leader. Transfer the leadership first.");
+                throw conflict("quorum_unsafe", "This member is the leader. Transfer the leadership first.");
             }
             if (local.members().containsKey(node)) {
                 requireQuorumWithout(node);
@@ -205,8 +204,7 @@ final class EtcdQuorum implements QuorumMembership {
                 return leadership.leadershipState().leader().equals(Optional.of(node));
             })) {
                 throw new ProblemException(new Problem.Unavailable(
-                        "'" + node + "' has not taken over. See 'covey masters'.",
-                        Duration.ofSeconds(1)));
+                        "'" + node + "' has not taken over. See 'covey masters'.", Duration.ofSeconds(1)));
             }
         } finally {
             transfer.complete(true);
@@ -217,8 +215,7 @@ final class EtcdQuorum implements QuorumMembership {
     private void requireCaughtUp(String node) {
         MemberEntry _ = entry(node);
         if (!eventually(() -> caughtUp(node))) {
-            throw conflict(
-                    "not_caught_up", "'" + node + "' has not caught up: it is lagging or not responding.");
+            throw conflict("not_caught_up", "'" + node + "' has not caught up: it is lagging or not responding.");
         }
     }
 

@@ -1,10 +1,10 @@
 package dev.covey.store;
 
-import dev.covey.runtime.keyspace.KeyRange;
-import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.keyspace.KeyRange;
+import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.runtime.net.SocketDirectory;
 import dev.covey.runtime.quorum.QuorumMembership;
 import dev.covey.runtime.store.CommitOutcome;
@@ -134,8 +134,7 @@ public final class EtcdStore implements Store, AutoCloseable {
         } catch (IOException e) {
             throw new ProblemException(new Problem.Failed(
                     "port_in_use",
-                    "Cannot listen on %s for the other masters: %s."
-                            .formatted(local.config.listen(), e.getMessage())));
+                    "Cannot listen on %s for the other masters: %s.".formatted(local.config.listen(), e.getMessage())));
         }
         checking.start();
         disk.start();

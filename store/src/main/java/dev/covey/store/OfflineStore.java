@@ -1,13 +1,13 @@
 package dev.covey.store;
 
-import dev.covey.runtime.keyspace.KeyRange;
-import dev.covey.runtime.keyspace.KeySpace;
-import dev.covey.runtime.keyspace.KeyValue;
-import dev.covey.runtime.keyspace.KvTransaction;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.disk.DurableFiles;
 import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.keyspace.KeyRange;
+import dev.covey.runtime.keyspace.KeySpace;
+import dev.covey.runtime.keyspace.KeyValue;
+import dev.covey.runtime.keyspace.KvTransaction;
 import dev.covey.runtime.net.SocketDirectory;
 import dev.covey.runtime.store.StoreTransaction;
 import dev.covey.runtime.task.TaskRunner;

@@ -5,9 +5,9 @@ import static dev.covey.store.TestCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.runtime.quorum.QuorumView;
 import dev.covey.runtime.store.KeySpaceView;
 import dev.covey.runtime.store.StoreIncarnation;

@@ -2,11 +2,11 @@ package dev.covey.agent.vpn;
 
 import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.desired.DesiredStateStore;
+import dev.covey.agent.platform.report.StatusReporter;
+import dev.covey.agent.platform.time.ClusterTimeEstimate;
 import dev.covey.agent.vpn.driver.DriverException;
 import dev.covey.agent.vpn.driver.InboundConfig;
 import dev.covey.agent.vpn.driver.VpnDriver;
-import dev.covey.agent.platform.report.StatusReporter;
-import dev.covey.agent.platform.time.ClusterTimeEstimate;
 import dev.covey.runtime.task.StepLoop;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.ItemStatus;
@@ -231,7 +231,8 @@ public final class VpnReconciler implements StepLoop.Step {
         }
     }
 
-    private void converge(AssignedInbound assignedInbound, boolean fullSync, long clusterMillis) throws DriverException {
+    private void converge(AssignedInbound assignedInbound, boolean fullSync, long clusterMillis)
+            throws DriverException {
         InboundConfig inbound = assignedInbound.inbound().orElseThrow();
         String route = assignedInbound.route();
         if (!inbounds.isOpen(inbound.id(), inbound.fingerprint())) {

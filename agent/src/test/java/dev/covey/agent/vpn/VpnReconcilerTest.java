@@ -203,7 +203,14 @@ final class VpnReconcilerTest {
                         .build());
         step();
         assertThat(vpn.takeCalls()).containsExactly("open b []");
-        assertThat(states()).isEqualTo(Map.of("inbound/a", ItemStatus.State.FAILED, "inbound/b", ItemStatus.State.ACTIVE, "inbound/c", ItemStatus.State.FAILED));
+        assertThat(states())
+                .isEqualTo(Map.of(
+                        "inbound/a",
+                        ItemStatus.State.FAILED,
+                        "inbound/b",
+                        ItemStatus.State.ACTIVE,
+                        "inbound/c",
+                        ItemStatus.State.FAILED));
         assertThat(status("inbound/a").getWhy()).contains("carrierPigeon");
         assertThat(status("inbound/c").getWhy()).doesNotContain("short");
     }

@@ -93,7 +93,9 @@ record ApplyExecutor(ClusterInventory inventory, OutputPrinter output, InstantSo
     }
 
     private static Optional<String> operation(ApiReply reply) {
-        return reply.status() == ACCEPTED ? Optional.of(CellFormatter.text(reply.json().path("id"))) : Optional.empty();
+        return reply.status() == ACCEPTED
+                ? Optional.of(CellFormatter.text(reply.json().path("id")))
+                : Optional.empty();
     }
 
     private void await(String id) {

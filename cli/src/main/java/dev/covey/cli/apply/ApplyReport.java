@@ -46,7 +46,8 @@ final class ApplyReport {
 
     /** Returns the line that says that a change was made. */
     static String result(ResourceChange change, Optional<String> operation) {
-        List<String> notes = new ArrayList<>(change.action() instanceof ResourceChange.Delete ? List.of() : change.notes());
+        List<String> notes =
+                new ArrayList<>(change.action() instanceof ResourceChange.Delete ? List.of() : change.notes());
         operation.ifPresent(id -> notes.add("operation " + id + " is running"));
         return change.title() + " " + change.verb() + (change.writes() ? "d" : "")
                 + (notes.isEmpty() ? "" : " (" + String.join("; ", notes) + ")");

@@ -92,7 +92,8 @@ final class ClusterInventory {
 
     /** Returns the path of one resource. It has the id, so it never leads to a successor of the same name. */
     String path(DeclaredKind kind, JsonNode view) {
-        String id = ApiClient.encodeSegment(view.path("id").asString(view.path("name").asString("")));
+        String id = ApiClient.encodeSegment(
+                view.path("id").asString(view.path("name").asString("")));
         return switch (kind) {
             case SETTINGS -> kind.path();
             case CLUSTER -> clusterPath(id);

@@ -99,13 +99,12 @@ enum DeclaredKind {
 
     /** Returns the JSON pointers at which a response may show a request's field, best first. */
     List<String> pointers(String field) {
-        List<String> sections =
-                switch (this) {
-                    case INSTANCE -> List.of("/", "/guest/", "/guest/machine/");
-                    case CLUSTER -> List.of("/", "/elastic/");
-                    case REPOSITORY -> List.of("/", "/schedule/");
-                    default -> List.of("/");
-                };
+        List<String> sections = switch (this) {
+            case INSTANCE -> List.of("/", "/guest/", "/guest/machine/");
+            case CLUSTER -> List.of("/", "/elastic/");
+            case REPOSITORY -> List.of("/", "/schedule/");
+            default -> List.of("/");
+        };
         return switch (word() + "." + field) {
             case "volume.node" -> List.of("/status/nodeName");
             case "volume.replicateTo" -> List.of("/replication/nodeName");

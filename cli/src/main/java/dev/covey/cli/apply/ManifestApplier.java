@@ -113,7 +113,8 @@ public final class ManifestApplier {
     }
 
     private CliException stopped(ResourceChange change, CliException cause, int position) {
-        long made = changes.stream().limit(position).filter(ResourceChange::writes).count();
+        long made =
+                changes.stream().limit(position).filter(ResourceChange::writes).count();
         long all = changes.stream().filter(ResourceChange::writes).count();
         return new CliException(
                 cause.exit(),

@@ -67,7 +67,9 @@ final class ManifestBinder {
 
     private Optional<ScalarNode> header(Map<String, NodeTuple> entries, String key) {
         NodeTuple entry = entries.remove(key);
-        if (entry != null && entry.getValueNode() instanceof ScalarNode node && !text(node).orElse("").isEmpty()) {
+        if (entry != null
+                && entry.getValueNode() instanceof ScalarNode node
+                && !text(node).orElse("").isEmpty()) {
             return Optional.of(node);
         }
         error(document.root(), "Expected the document to have a '%s', but it has none.".formatted(key));
@@ -87,7 +89,9 @@ final class ManifestBinder {
         for (NodeTuple entry : mapping.getValue()) {
             String key = text(entry.getKeyNode()).orElse("");
             if (entries.put(key, entry) != null) {
-                error(entry.getKeyNode(), "Expected '%s' once, but found it again.".formatted(CellFormatter.quoted(key)));
+                error(
+                        entry.getKeyNode(),
+                        "Expected '%s' once, but found it again.".formatted(CellFormatter.quoted(key)));
             }
         }
         return entries;
@@ -123,7 +127,8 @@ final class ManifestBinder {
         return switch (schema.type()) {
             case "object" ->
                 node instanceof MappingNode mapping ? mapping(field, mapping, schema) : wrong(field, node, "a mapping");
-            case "array" -> node instanceof SequenceNode list ? list(field, list, schema) : wrong(field, node, "a list");
+            case "array" ->
+                node instanceof SequenceNode list ? list(field, list, schema) : wrong(field, node, "a list");
             case "boolean" ->
                 text.matches("(?i)true|false")
                         ? NODES.booleanNode(Boolean.parseBoolean(text))
@@ -195,7 +200,8 @@ final class ManifestBinder {
     private JsonNode source(String field, MappingNode mapping) {
         List<NodeTuple> entries = mapping.getValue();
         String key = entries.size() == 1 ? text(entries.getFirst().getKeyNode()).orElse("") : "";
-        String name = key.isEmpty() ? "" : text(entries.getFirst().getValueNode()).orElse("");
+        String name =
+                key.isEmpty() ? "" : text(entries.getFirst().getValueNode()).orElse("");
         boolean file = key.equals(ExternalValues.FROM_FILE);
         if (name.isEmpty() || !(file || key.equals(ExternalValues.FROM_ENV))) {
             return wrong(field, mapping, "text, {fromEnv: NAME} or {fromFile: PATH}");

@@ -115,9 +115,8 @@ record ResourceDiffer(
     private JsonNode withRemovals(String field, JsonNode actual) {
         JsonNode value = resolved(field);
         if (value instanceof ObjectNode map && fieldSchema(field).isMap()) {
-            Stream<String> keys = actual.isArray()
-                    ? actual.valueStream().map(JsonNode::asString)
-                    : actual.propertyNames().stream();
+            Stream<String> keys =
+                    actual.isArray() ? actual.valueStream().map(JsonNode::asString) : actual.propertyNames().stream();
             keys.filter(key -> !map.has(key)).forEach(map::putNull);
         }
         return value;

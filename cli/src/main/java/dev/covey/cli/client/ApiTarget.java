@@ -92,7 +92,8 @@ public record ApiTarget(String server, String token, Optional<Path> caFile, Opti
         if (server.length() > 300 || !url.matches() || port(url) > 65_535) {
             throw new CliException(
                     ExitCode.USAGE,
-                    "--server must be an address such as https://10.0.0.1:8443, not '%s'.".formatted(CellFormatter.quoted(server)));
+                    "--server must be an address such as https://10.0.0.1:8443, not '%s'."
+                            .formatted(CellFormatter.quoted(server)));
         }
         return url;
     }

@@ -107,8 +107,7 @@ final class TlsDialer {
         } catch (IOException | CertificateException e) {
             throw new CliException(
                     ExitCode.FAILED,
-                    "Cannot read the cluster's certificates in %s: %s"
-                            .formatted(caFile, e.getMessage()));
+                    "Cannot read the cluster's certificates in %s: %s".formatted(caFile, e.getMessage()));
         }
     }
 }

@@ -97,7 +97,7 @@ public final class AccountCommands {
                 @Option(names = "--role", paramLabel = "ROLE", required = true, description = "Role: admin or viewer.")
                         String role,
                 @ApiField("expiresAt")
-                @Option(
+                        @Option(
                                 names = "--expires",
                                 paramLabel = "WHEN",
                                 description = "Expiry date, or a duration such as 90d. Defaults to" + " never.")

@@ -20,8 +20,7 @@ public final class AddressCommands {
     private static final String DNS_NAME = "dns-name";
     private static final String BALANCER = "balancer";
     private static final String DNS_ZONE = "dns-zone";
-    private static final String NOTHING =
-            "Nothing to set. Give --virtual-ip, --dns-name, --dns-zone or --balancer.";
+    private static final String NOTHING = "Nothing to set. Give --virtual-ip, --dns-name, --dns-zone or --balancer.";
 
     @Command(name = "show", description = "Shows the stable addresses and their status.")
     void show(@Mixin GlobalOptions options) {
@@ -123,8 +122,7 @@ public final class AddressCommands {
             }
             if (dnsName != null) {
                 if (dnsServer == null || keyFile == null) {
-                    throw new CliException(
-                            ExitCode.USAGE, "--dns-name requires --dns-server and --tsig-key-file.");
+                    throw new CliException(ExitCode.USAGE, "--dns-name requires --dns-server and --tsig-key-file.");
                 }
                 ObjectNode body = TsigKeyFile.read(keyFile);
                 bodies.put(DNS_NAME, body.put("name", dnsName).put("server", dnsServer));

@@ -143,7 +143,6 @@ final class ApiRequests {
     }
 
     private static CliException usage(String allowed, String found) {
-        return new CliException(
-                ExitCode.USAGE, "'%s' is not %s.".formatted(CellFormatter.quoted(found), allowed));
+        return new CliException(ExitCode.USAGE, "'%s' is not %s.".formatted(CellFormatter.quoted(found), allowed));
     }
 }

@@ -46,7 +46,7 @@ public final class BackupCommands {
                     @Nullable
                     String to,
             @ApiField("everyHours")
-            @Option(
+                    @Option(
                             names = "--every",
                             paramLabel = "TIME",
                             description = "Interval, such as 6h. Defaults to 1d; 0h disables scheduled" + " backups.")

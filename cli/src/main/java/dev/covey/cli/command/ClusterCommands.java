@@ -112,7 +112,7 @@ public final class ClusterCommands {
             @Option(names = "--lazy", description = "Keep existing instances; only new ones use the new image.")
                     boolean lazy,
             @ApiField("rollout.canary")
-            @Option(
+                    @Option(
                             names = "--canary",
                             paramLabel = "N",
                             description = "Replace this many instances, then pause until you repeat the"
@@ -138,7 +138,8 @@ public final class ClusterCommands {
                     String size) {
         if (!size.matches("[1-9][0-9]{0,2}|auto")) {
             throw new CliException(
-                    ExitCode.USAGE, "The size must be a number or auto, not '%s'.".formatted(CellFormatter.quoted(size)));
+                    ExitCode.USAGE,
+                    "The size must be a number or auto, not '%s'.".formatted(CellFormatter.quoted(size)));
         }
         int fixed = size.equals("auto") ? 0 : Integer.parseInt(size);
         ApiClient client = options.client();
@@ -193,8 +194,7 @@ public final class ClusterCommands {
     private static ObjectNode demand(String text) {
         if (!text.matches("[0-9]{1,5}:[0-9]{1,9}(\\.[0-9]{1,6})?")) {
             throw new CliException(
-                    ExitCode.USAGE,
-                    "--load must look like 10:2.5, not '%s'.".formatted(CellFormatter.quoted(text)));
+                    ExitCode.USAGE, "--load must look like 10:2.5, not '%s'.".formatted(CellFormatter.quoted(text)));
         }
         int colon = text.indexOf(':');
         return Json.object()
@@ -269,7 +269,7 @@ public final class ClusterCommands {
             @Option(names = "--support-url", paramLabel = "URL", description = "Support URL shown to users.") @Nullable
                     String supportUrl,
             @ApiField("electionTimeoutMillis")
-            @Option(
+                    @Option(
                             names = "--election-timeout",
                             paramLabel = "TIME",
                             description = "How long the active master can be unresponsive before another"
@@ -277,7 +277,7 @@ public final class ClusterCommands {
                     @Nullable
                     String electionTimeout,
             @ApiField("nodeTimeoutMillis")
-            @Option(
+                    @Option(
                             names = "--node-timeout",
                             paramLabel = "TIME",
                             description =

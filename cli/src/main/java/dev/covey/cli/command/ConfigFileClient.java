@@ -75,8 +75,7 @@ record ConfigFileClient(ApiClient client, String path) {
                     .encodeToString(ConfigWriteRequest.checkSize(in.readNBytes(ConfigEntry.MAX_FILE_BYTES + 1)));
         } catch (IOException e) {
             throw new CliException(
-                    ExitCode.USAGE,
-                    "Cannot read the file '%s'.".formatted(CellFormatter.quoted(file.toString())));
+                    ExitCode.USAGE, "Cannot read the file '%s'.".formatted(CellFormatter.quoted(file.toString())));
         }
     }
 }

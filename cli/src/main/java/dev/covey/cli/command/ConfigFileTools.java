@@ -74,7 +74,8 @@ record ConfigFileTools(ConfigFileClient file, OutputPrinter output) {
                 .findFirst()
                 .or(() -> UserTerminal.find().map(_ -> "vi"))
                 .orElseThrow(() -> new CliException(
-                        ExitCode.USAGE, "Editing requires a terminal or $EDITOR. In a script, use 'covey config put'."));
+                        ExitCode.USAGE,
+                        "Editing requires a terminal or $EDITOR. In a script, use 'covey config put'."));
     }
 
     private static String runEditor(String editor, Path copy) throws IOException, InterruptedException {
@@ -84,8 +85,7 @@ record ConfigFileTools(ConfigFileClient file, OutputPrinter output) {
                 .waitFor();
         if (exit != 0) {
             throw new CliException(
-                    ExitCode.FAILED,
-                    "The editor exited with status %d. Nothing was saved.".formatted(exit));
+                    ExitCode.FAILED, "The editor exited with status %d. Nothing was saved.".formatted(exit));
         }
         return ConfigFileClient.encode(copy);
     }

@@ -43,7 +43,8 @@ public final class DomainCommands {
             @Parameters(index = "1", paramLabel = "DOMAIN", description = "Domain name, such as www.example.org.")
                     String domain,
             @ApiField("certificate")
-            @Option(names = "--cert", paramLabel = "FILE", description = "Certificate chain in PEM format.") @Nullable
+                    @Option(names = "--cert", paramLabel = "FILE", description = "Certificate chain in PEM format.")
+                    @Nullable
                     Path certificate,
             @Option(names = "--key", paramLabel = "FILE", description = "File with the certificate's private key.")
                     @Nullable

@@ -41,8 +41,7 @@ final class ExecSession {
         } catch (IOException e) {
             throw new CliException(
                     ExitCode.FAILED,
-                    "Cannot control the terminal: %s. Run the command in a pipe."
-                            .formatted(e.getMessage()));
+                    "Cannot control the terminal: %s. Run the command in a pipe.".formatted(e.getMessage()));
         }
     }
 

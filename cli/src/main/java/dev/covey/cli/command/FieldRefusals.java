@@ -48,7 +48,8 @@ public final class FieldRefusals {
                 argument.userObject() instanceof AnnotatedElement source ? source.getAnnotation(ApiField.class) : null;
         return declared != null
                 ? List.of(declared.value()).contains(field)
-                : argument.userObject() instanceof KindDescription.Option derived && derived.field().equals(field);
+                : argument.userObject() instanceof KindDescription.Option derived
+                        && derived.field().equals(field);
     }
 
     /** Finds the option with the field's name, or else such a parameter. */

@@ -147,14 +147,14 @@ public final class FirewallCommands {
     void test(
             @Mixin GlobalOptions options,
             @ApiField("source")
-            @Option(
+                    @Option(
                             names = "--from",
                             required = true,
                             paramLabel = "HOST",
                             description = "IP address, node or instance:NAME.")
                     String from,
             @ApiField("destination")
-            @Option(
+                    @Option(
                             names = "--to",
                             required = true,
                             paramLabel = "HOST:PORT",

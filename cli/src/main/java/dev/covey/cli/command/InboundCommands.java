@@ -182,7 +182,8 @@ public final class InboundCommands {
                     boolean plan) {
         if (plan) {
             options.output()
-                    .plan(options.client().delete(ApiRequests.of(ALL, name) + "?plan=true")
+                    .plan(options.client()
+                            .delete(ApiRequests.of(ALL, name) + "?plan=true")
                             .json());
             return;
         }

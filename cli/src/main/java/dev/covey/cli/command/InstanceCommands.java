@@ -283,7 +283,7 @@ public final class InstanceCommands {
                     @Nullable
                     String node,
             @ApiField("maxBytesPerSecond")
-            @Option(
+                    @Option(
                             names = "--max-rate",
                             paramLabel = "SIZE",
                             description = "Bytes per second for each disk and for the memory, such as" + " 50M.")

@@ -51,8 +51,7 @@ public final class InstanceConsoleCommand implements Callable<Integer> {
         } catch (IOException e) {
             throw new CliException(
                     ExitCode.FAILED,
-                    "Cannot control the terminal: %s. Run the command in a pipe."
-                            .formatted(e.getMessage()));
+                    "Cannot control the terminal: %s. Run the command in a pipe.".formatted(e.getMessage()));
         } finally {
             System.err.println();
         }

@@ -187,9 +187,7 @@ final class InstanceSettingsOptions {
                 ? fileOrKey
                 : TextFile.read(ApiRequests.parsePath(fileOrKey));
         if (key.contains("PRIVATE KEY")) {
-            throw new CliException(
-                    ExitCode.USAGE,
-                    "--ssh-key is a private key. Use its .pub file.");
+            throw new CliException(ExitCode.USAGE, "--ssh-key is a private key. Use its .pub file.");
         }
         return key;
     }
@@ -197,8 +195,7 @@ final class InstanceSettingsOptions {
     private static ObjectNode port(String text) {
         if (!text.matches("[0-9]{1,5}:[0-9]{1,5}")) {
             throw new CliException(
-                    ExitCode.USAGE,
-                    "--port must look like 8080:80, not '%s'.".formatted(CellFormatter.quoted(text)));
+                    ExitCode.USAGE, "--port must look like 8080:80, not '%s'.".formatted(CellFormatter.quoted(text)));
         }
         int colon = text.indexOf(':');
         return Json.object()

@@ -48,7 +48,10 @@ public final class KindCommands {
 
     /** Returns the command for one of the {@link #names}, with the command methods of some classes added. */
     public static CommandLine of(String name, List<Class<?>> handWritten) {
-        Kind kind = Stream.of(Kind.values()).filter(each -> each.word().equals(name)).findFirst().orElseThrow();
+        Kind kind = Stream.of(Kind.values())
+                .filter(each -> each.word().equals(name))
+                .findFirst()
+                .orElseThrow();
         KindCommands commands = new KindCommands(kind);
         CommandSpec group = CommandSpec.create().name(name);
         group.usageMessage().description(commands.description.summary());
@@ -86,19 +89,26 @@ public final class KindCommands {
                         Stream.of(TableColumn.at("NAME", "/name")),
                         description.columns().stream()
                                 .filter(Column::inList)
-                                .map(column -> new TableColumn(column.heading().toUpperCase(Locale.ROOT), item -> cell(column, item))))
+                                .map(column -> new TableColumn(
+                                        column.heading().toUpperCase(Locale.ROOT), item -> cell(column, item))))
                 .toArray(TableColumn[]::new));
         return mixin(
-                command("list", "Lists %s.".formatted(kind.plural()), (_, options) -> selection.print(options, kind.plural(), table)),
+                command(
+                        "list",
+                        "Lists %s.".formatted(kind.plural()),
+                        (_, options) -> selection.print(options, kind.plural(), table)),
                 selection);
     }
 
     private CommandSpec show() {
-        return command("show", "Shows one %s.".formatted(kind.word()), this::show).addPositional(target().required(true).build());
+        return command("show", "Shows one %s.".formatted(kind.word()), this::show)
+                .addPositional(target().required(true).build());
     }
 
     private void show(CommandSpec spec, GlobalOptions options) {
-        JsonNode item = options.client().get(ApiRequests.of(kind.plural(), name(spec).orElseThrow())).json();
+        JsonNode item = options.client()
+                .get(ApiRequests.of(kind.plural(), name(spec).orElseThrow()))
+                .json();
         if (options.output().isMachineReadable()) {
             options.output().document(item);
             return;
@@ -106,13 +116,19 @@ public final class KindCommands {
         Map<String, String> facts = new LinkedHashMap<>();
         facts.put("Name", CellFormatter.text(item.path("name")));
         description.columns().forEach(column -> facts.put(column.heading(), cell(column, item)));
-        facts.put("Labels", item.path("labels").propertyStream()
-                .map(label -> CellFormatter.safe(label.getKey()) + "=" + CellFormatter.text(label.getValue()))
-                .collect(Collectors.joining(", ")));
+        facts.put(
+                "Labels",
+                item.path("labels")
+                        .propertyStream()
+                        .map(label -> CellFormatter.safe(label.getKey()) + "=" + CellFormatter.text(label.getValue()))
+                        .collect(Collectors.joining(", ")));
         facts.put("Created", CellFormatter.time(item.path("createdAt")));
         facts.put("Id", CellFormatter.text(item.path("id")));
         facts.values().removeIf(String::isEmpty);
-        options.output().lines(facts.entrySet().stream().map(fact -> "%-12s %s".formatted(fact.getKey(), fact.getValue())).toList());
+        options.output()
+                .lines(facts.entrySet().stream()
+                        .map(fact -> "%-12s %s".formatted(fact.getKey(), fact.getValue()))
+                        .toList());
     }
 
     private static String cell(Column column, JsonNode item) {
@@ -126,7 +142,9 @@ public final class KindCommands {
         boolean empty = values.stream().map(CellFormatter::text).allMatch(text -> text.isEmpty() || text.equals("0"));
         return empty && !column.whenEmpty().isEmpty()
                 ? column.whenEmpty()
-                : values.stream().map(value -> CellFormatter.of(column.format(), value)).collect(Collectors.joining(", "));
+                : values.stream()
+                        .map(value -> CellFormatter.of(column.format(), value))
+                        .collect(Collectors.joining(", "));
     }
 
     private CommandSpec write(Verb verb) {
@@ -136,17 +154,26 @@ public final class KindCommands {
         CommandSpec spec = command(verb.name(), verb.summary(), (parsed, options) -> {
             boolean plan = parsed.commandLine().getParseResult().hasMatchedOption("--plan");
             KindWriter writer = new KindWriter(options, kind, verb, settings.body(parsed, options), plan);
-            Optional<String> filter = Optional.ofNullable(parsed.commandLine().getParseResult().matchedOptionValue("--filter", null));
+            Optional<String> filter =
+                    Optional.ofNullable(parsed.commandLine().getParseResult().matchedOptionValue("--filter", null));
             if (name(parsed).isPresent() == filter.isPresent()) {
-                throw new CliException(ExitCode.USAGE, "Name one %s, or select several with --filter.".formatted(kind.word()));
+                throw new CliException(
+                        ExitCode.USAGE, "Name one %s, or select several with --filter.".formatted(kind.word()));
             }
-            name(parsed).ifPresentOrElse(name -> writer.one(name, confirm), () -> writer.matching(filter.orElseThrow(), confirm));
+            name(parsed)
+                    .ifPresentOrElse(
+                            name -> writer.one(name, confirm), () -> writer.matching(filter.orElseThrow(), confirm));
         });
         settings.addTo(spec);
-        spec.addOption(OptionSpec.builder("--plan").type(boolean.class).description("Show what would change, and change nothing.").build());
+        spec.addOption(OptionSpec.builder("--plan")
+                .type(boolean.class)
+                .description("Show what would change, and change nothing.")
+                .build());
         if (creates) {
-            return spec.addPositional(
-                    target().paramLabel("NAME").description("Name of the new %s.".formatted(kind.word())).required(true).build());
+            return spec.addPositional(target().paramLabel("NAME")
+                    .description("Name of the new %s.".formatted(kind.word()))
+                    .required(true)
+                    .build());
         }
         spec.addOption(OptionSpec.builder("--filter")
                 .paramLabel("FILTER")

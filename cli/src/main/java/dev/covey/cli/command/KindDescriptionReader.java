@@ -18,23 +18,49 @@ final class KindDescriptionReader {
         JsonNode kind = Json.readTree(json);
         return new KindDescription(
                 text(kind, "summary"),
-                kind.path("columns").valueStream().map(KindDescriptionReader::column).toList(),
-                kind.path("options").valueStream().map(KindDescriptionReader::option).toList(),
-                kind.path("verbs").valueStream().map(KindDescriptionReader::verb).toList());
+                kind.path("columns")
+                        .valueStream()
+                        .map(KindDescriptionReader::column)
+                        .toList(),
+                kind.path("options")
+                        .valueStream()
+                        .map(KindDescriptionReader::option)
+                        .toList(),
+                kind.path("verbs")
+                        .valueStream()
+                        .map(KindDescriptionReader::verb)
+                        .toList());
     }
 
     private static Column column(JsonNode node) {
-        return new Column(text(node, "heading"), text(node, "field"), format(node), text(node, "whenEmpty"), node.path("inList").asBoolean());
+        return new Column(
+                text(node, "heading"),
+                text(node, "field"),
+                format(node),
+                text(node, "whenEmpty"),
+                node.path("inList").asBoolean());
     }
 
     private static Option option(JsonNode node) {
         return new Option(
-                text(node, "name"), text(node, "field"), text(node, "label"), text(node, "description"), text(node, "type"), format(node),
-                text(node, "whenOmitted"), node.path("required").asBoolean(), node.path("fixed").asBoolean());
+                text(node, "name"),
+                text(node, "field"),
+                text(node, "label"),
+                text(node, "description"),
+                text(node, "type"),
+                format(node),
+                text(node, "whenOmitted"),
+                node.path("required").asBoolean(),
+                node.path("fixed").asBoolean());
     }
 
     private static Verb verb(JsonNode node) {
-        return new Verb(text(node, "name"), text(node, "summary"), text(node, "done"), text(node, "hint"), node.path("destructive").asBoolean());
+        return new Verb(
+                text(node, "name"),
+                text(node, "summary"),
+                text(node, "done"),
+                text(node, "hint"),
+                node.path("destructive").asBoolean());
     }
 
     private static ValueFormat format(JsonNode node) {

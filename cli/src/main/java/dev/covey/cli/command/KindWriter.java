@@ -41,7 +41,11 @@ record KindWriter(GlobalOptions options, Kind kind, Verb verb, ObjectNode body, 
             default -> client.post(path + ":" + verb.name() + query, body);
         };
         String sentence = "%s '%s' %s. %s"
-                .formatted(capitalized(kind.word()), name, verb.done(), verb.hint().replace("%s", ShellWords.lastArgument(name)))
+                .formatted(
+                        capitalized(kind.word()),
+                        name,
+                        verb.done(),
+                        verb.hint().replace("%s", ShellWords.lastArgument(name)))
                 .strip();
         if (plan) {
             options.output().plan(reply.json());
@@ -58,18 +62,25 @@ record KindWriter(GlobalOptions options, Kind kind, Verb verb, ObjectNode body, 
                 .list(ApiRequests.of(kind.plural()) + ApiRequests.query("filter", filter))
                 .path("items")
                 .valueStream()
-                .<JsonNode>map(item -> Json.object().put("name", item.path("name").asString()).put("revision", item.path("revision").asLong()))
+                .<JsonNode>map(item -> Json.object()
+                        .put("name", item.path("name").asString())
+                        .put("revision", item.path("revision").asLong()))
                 .toList();
         if (!plan && !selected.isEmpty()) {
-            confirm.ask("%s %s (%s%s)".formatted(
-                    capitalized(verb.name()),
-                    count(selected.size()),
-                    selected.stream().limit(NAMES_SHOWN).map(item -> CellFormatter.text(item.path("name"))).collect(Collectors.joining(", ")),
-                    selected.size() > NAMES_SHOWN ? ", …" : ""));
+            confirm.ask("%s %s (%s%s)"
+                    .formatted(
+                            capitalized(verb.name()),
+                            count(selected.size()),
+                            selected.stream()
+                                    .limit(NAMES_SHOWN)
+                                    .map(item -> CellFormatter.text(item.path("name")))
+                                    .collect(Collectors.joining(", ")),
+                            selected.size() > NAMES_SHOWN ? ", …" : ""));
         }
         List<JsonNode> results = new ArrayList<>();
         while (results.size() < selected.size()) {
-            results.addAll(send(selected.subList(results.size(), Math.min(selected.size(), results.size() + ITEMS_PER_REQUEST))));
+            results.addAll(send(
+                    selected.subList(results.size(), Math.min(selected.size(), results.size() + ITEMS_PER_REQUEST))));
         }
         report(results);
     }
@@ -78,26 +89,46 @@ record KindWriter(GlobalOptions options, Kind kind, Verb verb, ObjectNode body, 
     private List<JsonNode> send(List<JsonNode> items) {
         ObjectNode request = Json.object().put("action", verb.name()).set("body", body);
         request.putArray("items").addAll(items);
-        JsonNode all = options.client().post(ApiRequests.of(kind.plural()) + ":bulk" + (plan ? "?plan=true" : ""), request).json().path("items");
-        List<JsonNode> tried = all.valueStream().takeWhile(item -> !outcome(item).equals("skipped")).toList();
+        JsonNode all = options.client()
+                .post(ApiRequests.of(kind.plural()) + ":bulk" + (plan ? "?plan=true" : ""), request)
+                .json()
+                .path("items");
+        List<JsonNode> tried = all.valueStream()
+                .takeWhile(item -> !outcome(item).equals("skipped"))
+                .toList();
         return tried.isEmpty() ? all.valueStream().toList() : tried;
     }
 
     private void report(List<JsonNode> results) {
-        long changed = results.stream().filter(item -> outcome(item).equals("changed")).count();
-        List<JsonNode> failed = results.stream().filter(item -> !outcome(item).endsWith("changed")).toList();
+        long changed =
+                results.stream().filter(item -> outcome(item).equals("changed")).count();
+        List<JsonNode> failed = results.stream()
+                .filter(item -> !outcome(item).endsWith("changed"))
+                .toList();
         ObjectNode document = Json.object();
         document.putArray("items").addAll(results);
         if (!options.output().isMachineReadable()) {
-            options.output().lines((plan ? results : failed).stream()
-                    .map(item -> "%s: %s".formatted(
-                            CellFormatter.text(item.path("name")), CellFormatter.text(item.has("problem") ? item.at("/problem/detail") : item.path("outcome"))))
-                    .toList());
+            options.output()
+                    .lines((plan ? results : failed)
+                            .stream()
+                                    .map(item -> "%s: %s"
+                                            .formatted(
+                                                    CellFormatter.text(item.path("name")),
+                                                    CellFormatter.text(
+                                                            item.has("problem")
+                                                                    ? item.at("/problem/detail")
+                                                                    : item.path("outcome"))))
+                                    .toList());
         }
-        options.output().done(document, "%s matched; %d %s.".formatted(count(results.size()), changed, plan ? "would change" : "changed"));
+        options.output()
+                .done(
+                        document,
+                        "%s matched; %d %s."
+                                .formatted(count(results.size()), changed, plan ? "would change" : "changed"));
         if (!failed.isEmpty()) {
             boolean unknown = failed.stream().anyMatch(item -> outcome(item).equals("unknown"));
-            throw new CliException(unknown ? ExitCode.UNKNOWN : ExitCode.FAILED, "It failed for %s.".formatted(count(failed.size())));
+            throw new CliException(
+                    unknown ? ExitCode.UNKNOWN : ExitCode.FAILED, "It failed for %s.".formatted(count(failed.size())));
         }
     }
 

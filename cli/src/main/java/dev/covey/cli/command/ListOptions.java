@@ -14,7 +14,8 @@ final class ListOptions {
     @Option(
             names = "--filter",
             paramLabel = "FILTER",
-            description = "List only those whose fields match, such as 'labels.plan=trial,createdAt<2031-01-31'. '-o json' shows the fields.")
+            description =
+                    "List only those whose fields match, such as 'labels.plan=trial,createdAt<2031-01-31'. '-o json' shows the fields.")
     @Nullable
     String filter;
 
@@ -29,9 +30,14 @@ final class ListOptions {
 
     /** Prints the selected resources of a collection, or a sentence if it has none at all. */
     void print(GlobalOptions options, String collection, TextTable table, String whenEmpty) {
-        String query = (ApiRequests.query("q", search) + ApiRequests.query("filter", filter) + ApiRequests.query("sort", sort))
+        String query = (ApiRequests.query("q", search)
+                        + ApiRequests.query("filter", filter)
+                        + ApiRequests.query("sort", sort))
                 .replaceAll("(?<=.)\\?", "&");
-        options.output().list(
-                options.client().list(ApiRequests.of(collection) + query), table, search == null && filter == null ? whenEmpty : "Nothing matches.");
+        options.output()
+                .list(
+                        options.client().list(ApiRequests.of(collection) + query),
+                        table,
+                        search == null && filter == null ? whenEmpty : "Nothing matches.");
     }
 }

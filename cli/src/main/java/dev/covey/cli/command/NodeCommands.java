@@ -131,14 +131,14 @@ public final class NodeCommands {
                     @Nullable
                     String publicAddress,
             @ApiField("coefficientMilli")
-            @Option(
+                    @Option(
                             names = "--coefficient",
                             paramLabel = "N",
                             description = "Traffic multiplier: 1 counts traffic once, 2 twice, 0 not at" + " all.")
                     @Nullable
                     BigDecimal coefficient,
             @ApiField("standInSeconds")
-            @Option(
+                    @Option(
                             names = "--stand-in",
                             paramLabel = "DURATION",
                             description = "Promote this worker when a master has been lost for this long,"
@@ -146,7 +146,10 @@ public final class NodeCommands {
                     @Nullable
                     String standIn,
             @ApiField("labels")
-            @Option(names = "--label", paramLabel = "K=V", description = "Label to set; repeatable. K= removes it.")
+                    @Option(
+                            names = "--label",
+                            paramLabel = "K=V",
+                            description = "Label to set; repeatable. K= removes it.")
                     @Nullable
                     Map<String, String> labels) {
         Integer milli = coefficient == null ? null : ApiRequests.milli("--coefficient", coefficient);
@@ -228,7 +231,9 @@ public final class NodeCommands {
         if (plan) {
             globalOptions
                     .output()
-                    .plan(globalOptions.client().delete(ApiRequests.of(ALL, node) + "?plan=true")
+                    .plan(globalOptions
+                            .client()
+                            .delete(ApiRequests.of(ALL, node) + "?plan=true")
                             .json());
             return;
         }

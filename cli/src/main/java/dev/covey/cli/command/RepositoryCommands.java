@@ -136,14 +136,14 @@ public final class RepositoryCommands {
             @Mixin Retention keep,
             @Parameters(paramLabel = "REPOSITORY", description = NAME) String name,
             @ApiField("everyHours")
-            @Option(
+                    @Option(
                             names = "--every",
                             paramLabel = "TIME",
                             description = "Interval, such as 6h or 1d; 0h disables scheduled backups.")
                     @Nullable
                     String every,
             @ApiField("verifyEveryHours")
-            @Option(
+                    @Option(
                             names = "--verify-every",
                             paramLabel = "TIME",
                             description = "Interval of checks that read all data, such as 7d; 0h disables" + " them.")

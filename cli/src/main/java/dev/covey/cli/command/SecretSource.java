@@ -34,7 +34,6 @@ final class SecretSource {
         } catch (IOException e) {
             // reported below, like an empty file
         }
-        throw new CliException(
-                ExitCode.USAGE, "There is no secret in the first line of '%s'.".formatted(file));
+        throw new CliException(ExitCode.USAGE, "There is no secret in the first line of '%s'.".formatted(file));
     }
 }

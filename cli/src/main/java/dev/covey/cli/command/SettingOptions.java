@@ -14,11 +14,14 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The options with which a derived command sets a resource's fields. Only {@code create} and {@code update} have any. */
+/**
+ * The options with which a derived command sets a resource's fields. Only {@code create} and {@code update} have any.
+ */
 final class SettingOptions {
 
     private static final String LABEL = "--label";
-    private static final Option NAME = new Option("--name", "name", "NEW", "New name.", "string", ValueFormat.PLAIN, "", false, false);
+    private static final Option NAME =
+            new Option("--name", "name", "NEW", "New name.", "string", ValueFormat.PLAIN, "", false, false);
 
     private final boolean creates;
     private final List<Option> options;
@@ -27,7 +30,9 @@ final class SettingOptions {
         creates = verb.equals("create");
         options = switch (verb) {
             case "create" -> settings;
-            case "update" -> Stream.concat(Stream.of(NAME), settings.stream().filter(each -> !each.fixed())).toList();
+            case "update" ->
+                Stream.concat(Stream.of(NAME), settings.stream().filter(each -> !each.fixed()))
+                        .toList();
             default -> List.of();
         };
     }
@@ -51,17 +56,20 @@ final class SettingOptions {
                 .description(option.description())
                 .required(creates && option.required());
         if (creates && !option.whenOmitted().isEmpty()) {
-            spec.defaultValue(option.whenOmitted()).description(option.description() + " Defaults to ${DEFAULT-VALUE}.");
+            spec.defaultValue(option.whenOmitted())
+                    .description(option.description() + " Defaults to ${DEFAULT-VALUE}.");
         }
         return switch (option.type()) {
             case "boolean" -> spec.type(Boolean.class).negatable(true).build();
             case "array" -> spec.type(List.class).auxiliaryTypes(String.class).build();
-            case "integer" -> spec.type(switch (option.format()) {
-                        case PLAIN -> Long.class;
-                        case CORES -> BigDecimal.class;
-                        default -> String.class;
-                    })
-                    .build();
+            case "integer" ->
+                spec.type(
+                                switch (option.format()) {
+                                    case PLAIN -> Long.class;
+                                    case CORES -> BigDecimal.class;
+                                    default -> String.class;
+                                })
+                        .build();
             default -> spec.type(String.class).build();
         };
     }
@@ -96,7 +104,10 @@ final class SettingOptions {
             case BigDecimal cores -> body.put(field, ApiRequests.milli(option.name(), cores));
             case List<?> items -> {
                 ArrayNode array = body.putArray(field);
-                items.stream().map(String::valueOf).filter(item -> !items.equals(List.of(""))).forEach(array::add);
+                items.stream()
+                        .map(String::valueOf)
+                        .filter(item -> !items.equals(List.of("")))
+                        .forEach(array::add);
             }
             default -> body.set(field, parse(option.format(), value.toString(), global));
         }
@@ -108,9 +119,11 @@ final class SettingOptions {
             case TRAFFIC -> nodes.numberNode(ApiRequests.size(text));
             case CAPACITY -> nodes.numberNode(ApiRequests.capacity(text));
             case FILE -> nodes.stringNode(TextFile.read(ApiRequests.parsePath(text)));
-            case DATE -> text.equals("never")
-                    ? nodes.nullNode()
-                    : nodes.stringNode(ApiRequests.parseInstant(text, ApiRequests.clusterTime(global)).toString());
+            case DATE ->
+                text.equals("never")
+                        ? nodes.nullNode()
+                        : nodes.stringNode(ApiRequests.parseInstant(text, ApiRequests.clusterTime(global))
+                                .toString());
             case PLAIN, CORES -> nodes.stringNode(text);
         };
     }

@@ -55,8 +55,8 @@ final class SshLoginOptions {
 
     private static String asked(String target) {
         Console console = UserTerminal.find()
-                .orElseThrow(() -> new CliException(
-                        ExitCode.USAGE, "Give --key FILE or --password-stdin to log in with."));
+                .orElseThrow(
+                        () -> new CliException(ExitCode.USAGE, "Give --key FILE or --password-stdin to log in with."));
         char[] typed = console.readPassword("Password for %s: ", target);
         return typed == null ? "" : new String(typed);
     }

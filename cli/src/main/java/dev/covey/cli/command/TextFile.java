@@ -30,7 +30,6 @@ final class TextFile {
             // reported below, like an oversized file
         }
         throw new CliException(
-                ExitCode.USAGE,
-                "Cannot read '%s'. It must be a text file of at most 256 KiB.".formatted(file));
+                ExitCode.USAGE, "Cannot read '%s'. It must be a text file of at most 256 KiB.".formatted(file));
     }
 }

@@ -28,8 +28,7 @@ final class TsigKeyFile {
                     "algorithm", find(ALGORITHM, text, file),
                     "secret", find(SECRET, text, file));
         } catch (IOException e) {
-            throw new CliException(
-                    ExitCode.FAILED, "%s is missing or not readable.".formatted(file));
+            throw new CliException(ExitCode.FAILED, "%s is missing or not readable.".formatted(file));
         }
     }
 
@@ -37,8 +36,7 @@ final class TsigKeyFile {
         Matcher found = what.matcher(text);
         if (!found.find()) {
             throw new CliException(
-                    ExitCode.USAGE,
-                    "%s contains no TSIG key. Create one with 'tsig-keygen covey'.".formatted(file));
+                    ExitCode.USAGE, "%s contains no TSIG key. Create one with 'tsig-keygen covey'.".formatted(file));
         }
         return found.group(1);
     }

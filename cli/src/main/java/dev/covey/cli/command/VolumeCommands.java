@@ -71,14 +71,14 @@ public final class VolumeCommands {
             @Mixin WaitOptions waitOptions,
             @Parameters(paramLabel = "NAME", description = "Name of the new resource.") String name,
             @ApiField("bytes")
-            @Option(
+                    @Option(
                             names = "--size",
                             required = true,
                             paramLabel = "SIZE",
                             description = "Size, such as 20G. A container needs at least 300M.")
                     String size,
             @ApiField("node")
-            @Option(
+                    @Option(
                             names = "--on",
                             paramLabel = "NODE",
                             description = "Its worker. Defaults to that of the first instance that uses" + " it.")
@@ -148,7 +148,7 @@ public final class VolumeCommands {
             @Mixin WaitOptions waitOptions,
             @Parameters(paramLabel = "VOLUME", description = VOLUME) String name,
             @ApiField("bytes")
-            @Option(names = "--size", paramLabel = "SIZE", description = "Larger size; it grows while in use.")
+                    @Option(names = "--size", paramLabel = "SIZE", description = "Larger size; it grows while in use.")
                     @Nullable
                     String size,
             @Option(
@@ -158,7 +158,7 @@ public final class VolumeCommands {
                     @Nullable
                     String node,
             @ApiField("replicateEveryMinutes")
-            @Option(
+                    @Option(
                             names = "--every",
                             paramLabel = "DURATION",
                             description = "Time between replications, from 1m. Defaults to 15m.")

@@ -71,18 +71,26 @@ public final class OutputPrinter {
         plan.path("creates").forEach(each -> out.println("Creates " + named(each) + "."));
         for (JsonNode update : plan.path("updates")) {
             out.println("Updates " + named(update) + ":");
-            update.path("fields").forEach(field -> out.printf(
-                    "  %s: %s -> %s%n", CellFormatter.text(field.path("field")), CellFormatter.text(field.path("from")), CellFormatter.text(field.path("to"))));
+            update.path("fields")
+                    .forEach(field -> out.printf(
+                            "  %s: %s -> %s%n",
+                            CellFormatter.text(field.path("field")),
+                            CellFormatter.text(field.path("from")),
+                            CellFormatter.text(field.path("to"))));
         }
         plan.path("removes").forEach(each -> out.println("Removes " + named(each) + "."));
         plan.path("effects").forEach(effect -> out.println(CellFormatter.text(effect)));
-        plan.path("refusal").asOptional().ifPresent(refusal -> out.println("It would be refused: " + CellFormatter.text(refusal.path("detail"))));
+        plan.path("refusal")
+                .asOptional()
+                .ifPresent(
+                        refusal -> out.println("It would be refused: " + CellFormatter.text(refusal.path("detail"))));
         out.flush();
         note("This is a plan. Nothing was changed.");
     }
 
     private static String named(JsonNode resource) {
-        return "%s '%s'".formatted(CellFormatter.text(resource.path("kind")), CellFormatter.text(resource.path("name")));
+        return "%s '%s'"
+                .formatted(CellFormatter.text(resource.path("kind")), CellFormatter.text(resource.path("name")));
     }
 
     /** Reports a successful deletion. */

@@ -72,7 +72,8 @@ public final class YamlWriter {
 
     /** Without an exponent, which YAML 1.1 and 1.2 write differently. */
     private static String decimal(BigDecimal number) {
-        return number.setScale(Math.max(1, number.scale()), RoundingMode.UNNECESSARY).toPlainString();
+        return number.setScale(Math.max(1, number.scale()), RoundingMode.UNNECESSARY)
+                .toPlainString();
     }
 
     private static Node literal(Tag tag, String text) {

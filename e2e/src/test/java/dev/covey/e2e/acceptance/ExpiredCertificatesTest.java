@@ -150,8 +150,7 @@ final class ExpiredCertificatesTest {
         private boolean served(LabHost host) {
             return host.tried(
                             SHORT,
-                            "echo | openssl s_client -connect %s:443 -noservername 2>&1"
-                                    .formatted(host.address()))
+                            "echo | openssl s_client -connect %s:443 -noservername 2>&1".formatted(host.address()))
                     .contains("CN = site.test");
         }
 

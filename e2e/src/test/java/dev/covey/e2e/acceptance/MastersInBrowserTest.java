@@ -45,16 +45,21 @@ final class MastersInBrowserTest {
                     .collect(Collectors.joining(" "));
             TestMachines.ready(headquarters, first);
             machines.start(
-                    branch, "node", "join --node-name branch " + machines.value(headquarters, "join-info --role worker"));
+                    branch,
+                    "node",
+                    "join --node-name branch " + machines.value(headquarters, "join-info --role worker"));
             machines.covey(
-                    headquarters, "mail set 127.0.0.1 --security none --from covey@example.org --to " + TestMailbox.ADDRESS);
+                    headquarters,
+                    "mail set 127.0.0.1 --security none --from covey@example.org --to " + TestMailbox.ADDRESS);
             logIn(machines, headquarters, site);
 
             Map<String, String> told = Map.of(
                     "COVEY_URL", origin(headquarters),
                     "COVEY_BRANCH_URL", origin(branch),
                     "COVEY_PASSWORD",
-                            headquarters.run("cat /var/lib/covey/admin-password").strip(),
+                            headquarters
+                                    .run("cat /var/lib/covey/admin-password")
+                                    .strip(),
                     "COVEY_SITE", SITE,
                     "COVEY_SERVER_A", a.address(),
                     "COVEY_SERVER_B", b.address(),
@@ -73,7 +78,8 @@ final class MastersInBrowserTest {
     }
 
     /** The saved login names office, which the browser has replaced with branch. */
-    private static void theCommandLineFollows(TestMachines machines, LabHost headquarters, LabHost branch, LabHost laptop) {
+    private static void theCommandLineFollows(
+            TestMachines machines, LabHost headquarters, LabHost branch, LabHost laptop) {
         String swap = run(machines, laptop, "master swap office -o json 2>/dev/null");
         String id = Json.readTree(Json.utf8(swap)).path("id").asString();
         assertThat(laptop.run("cat /root/config/covey/context.json")).contains("\"server\":\"" + origin(branch));

@@ -2,12 +2,12 @@ package dev.covey.e2e.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.node.bundle.PackageBuilder;
 import dev.covey.e2e.lab.BuiltProgram;
 import dev.covey.e2e.lab.LabHost;
 import dev.covey.e2e.lab.NamespaceLab;
 import dev.covey.e2e.lab.RunningProcess;
 import dev.covey.model.json.Json;
+import dev.covey.node.bundle.PackageBuilder;
 import dev.covey.pki.join.JoinString;
 import java.io.IOException;
 import java.io.UncheckedIOException;

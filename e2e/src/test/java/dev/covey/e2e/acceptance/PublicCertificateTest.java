@@ -128,8 +128,7 @@ final class PublicCertificateTest {
                             .matches("(?s).*Pebble.*shop.example.org.*"));
             until(
                     "it says what is wrong with the other",
-                    () -> machines.covey(one, "cluster domain list shop")
-                            .contains("has no address in DNS"));
+                    () -> machines.covey(one, "cluster domain list shop").contains("has no address in DNS"));
         }
 
         /** A real name server is told, and told again when it is gone. */

@@ -3,14 +3,14 @@ package dev.covey.e2e.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.cli.client.ExitCode;
-import dev.covey.node.bundle.PackageBuilder;
 import dev.covey.e2e.lab.BuiltProgram;
 import dev.covey.e2e.lab.HostCondition;
 import dev.covey.e2e.lab.LabHost;
 import dev.covey.e2e.lab.NamespaceLab;
 import dev.covey.e2e.lab.RunningProcess;
-import dev.covey.node.fixtures.ShellRunner;
 import dev.covey.model.json.Json;
+import dev.covey.node.bundle.PackageBuilder;
+import dev.covey.node.fixtures.ShellRunner;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

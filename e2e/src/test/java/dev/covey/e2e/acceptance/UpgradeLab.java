@@ -2,9 +2,9 @@ package dev.covey.e2e.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.node.bundle.PackageBuilder;
 import dev.covey.e2e.lab.BuiltProgram;
 import dev.covey.e2e.lab.LabHost;
+import dev.covey.node.bundle.PackageBuilder;
 import dev.covey.node.fixtures.ReleaseSigner;
 import dev.covey.node.fixtures.ShellRunner;
 import java.nio.file.Path;

@@ -3,10 +3,10 @@ package dev.covey.e2e.acceptance;
 import static dev.covey.e2e.acceptance.VpnTestCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.node.bundle.PackageBuilder;
 import dev.covey.e2e.lab.BuiltProgram;
 import dev.covey.e2e.lab.LabHost;
 import dev.covey.e2e.lab.RunningProcess;
+import dev.covey.node.bundle.PackageBuilder;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.task.TaskRunner;
 import java.nio.file.Path;

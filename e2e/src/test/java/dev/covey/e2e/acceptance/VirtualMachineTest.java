@@ -186,7 +186,8 @@ final class VirtualMachineTest {
 
     private static void refusesWhatCannotWork(GuestLab lab) {
         assertThat(lab.refused("instance create bad --vm --image web")).contains("qcow2, raw or ISO");
-        assertThat(lab.refused("instance update vm --env A=b")).contains("--env cannot be set for a virtual machine. Use user data");
+        assertThat(lab.refused("instance update vm --env A=b"))
+                .contains("--env cannot be set for a virtual machine. Use user data");
         assertThat(lab.refused("instance update vm --memory 900G")).contains("free memory");
         assertThat(lab.refused("instance update vm --bridge nowhere")).contains("without the bridge nowhere");
         assertThat(lab.refused("instance create small --image tiny --memory 128M --disk 8M"))

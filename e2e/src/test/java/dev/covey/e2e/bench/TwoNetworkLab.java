@@ -1,12 +1,12 @@
 package dev.covey.e2e.bench;
 
 import dev.covey.e2e.acceptance.FirstWrite;
-import dev.covey.node.bundle.PackageBuilder;
 import dev.covey.e2e.lab.BuiltProgram;
 import dev.covey.e2e.lab.LabHost;
 import dev.covey.e2e.lab.NamespaceLab;
 import dev.covey.e2e.lab.RunningProcess;
 import dev.covey.model.json.Json;
+import dev.covey.node.bundle.PackageBuilder;
 import dev.covey.runtime.task.TaskRunner;
 import java.time.Duration;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.covey.e2e.hostile;
 
+import dev.covey.master.platform.version.FeatureLevel;
+import dev.covey.model.NodeLink;
+import dev.covey.model.NodePorts;
 import dev.covey.node.bootstrap.NodeJoiner;
 import dev.covey.node.bootstrap.NodePlan;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.fixtures.FreePorts;
-import dev.covey.master.platform.version.FeatureLevel;
-import dev.covey.model.NodeLink;
-import dev.covey.model.NodePorts;
 import dev.covey.pki.identity.IdentityDirectory;
 import dev.covey.pki.identity.TlsCredentials;
 import dev.covey.pki.join.JoinString;

@@ -1,8 +1,8 @@
 package dev.covey.e2e.hostile;
 
 import dev.covey.e2e.lab.BuiltProgram;
-import dev.covey.node.fixtures.FreePorts;
 import dev.covey.model.json.Json;
+import dev.covey.node.fixtures.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -2,14 +2,14 @@ package dev.covey.e2e.hostile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.model.HostPort;
+import dev.covey.model.NodeLink;
+import dev.covey.model.NodePorts;
 import dev.covey.node.bootstrap.NodeJoiner;
 import dev.covey.node.bootstrap.NodePlan;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.NodeFile;
 import dev.covey.node.fixtures.FreePorts;
-import dev.covey.model.HostPort;
-import dev.covey.model.NodeLink;
-import dev.covey.model.NodePorts;
 import dev.covey.pki.join.JoinString;
 import dev.covey.runtime.time.Clock;
 import java.nio.file.Path;

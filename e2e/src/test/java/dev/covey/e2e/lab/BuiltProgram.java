@@ -79,7 +79,10 @@ public final class BuiltProgram {
                     $JAVA_HOME/bin/java -XX:TieredStopAtLevel=1 '%s/tools/Lift.java' \
                         lib/picocli-*.jar lib/bc*-jdk18on-*.jar &&
                     bin/covey-warm server && ln -s server.aot cache/worker.aot
-                    """.formatted(environment(), home, Path.of(System.getProperty("covey.root", "..")).toAbsolutePath());
+                    """.formatted(
+                            environment(),
+                            home,
+                            Path.of(System.getProperty("covey.root", "..")).toAbsolutePath());
             List<String> command = List.of("sh", "-c", script);
             ShellRunner.run(BOUND, command).orThrow(command);
         }

@@ -68,8 +68,7 @@ final class RuleViolations {
     private static Exempt parse(String line) {
         String[] parts = line.split(" \\| ", 3);
         if (parts.length != 3 || parts[2].isBlank()) {
-            throw new IllegalArgumentException(
-                    "A line of exceptions.txt is not 'rule | subject | reason': " + line);
+            throw new IllegalArgumentException("A line of exceptions.txt is not 'rule | subject | reason': " + line);
         }
         return new Exempt(parts[0].strip(), parts[1].strip(), parts[2].strip());
     }

@@ -2,6 +2,7 @@ package dev.covey.master.cluster;
 
 import static dev.covey.master.platform.api.ApiEndpoint.SELF;
 
+import dev.covey.master.cluster.watch.WatchStreams;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
@@ -13,7 +14,6 @@ import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.RequestMethod;
-import dev.covey.master.cluster.watch.WatchStreams;
 import dev.covey.model.Kind;
 import java.util.Arrays;
 import java.util.List;

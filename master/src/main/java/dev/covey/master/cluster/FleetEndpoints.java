@@ -1,11 +1,11 @@
 package dev.covey.master.cluster;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.covey.master.elastic.ElasticClusterHandler;
-import dev.covey.master.elastic.ElasticClusterInput;
 import dev.covey.master.cluster.fleet.ClusterLinkHandler;
 import dev.covey.master.cluster.fleet.UnlinkCluster;
 import dev.covey.master.cluster.membership.SshConnectHandler;
+import dev.covey.master.elastic.ElasticClusterHandler;
+import dev.covey.master.elastic.ElasticClusterInput;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
@@ -181,8 +181,7 @@ public final class FleetEndpoints {
 
     private ApiResponse simulate(ApiCall call) {
         if (!isElastic(call)) {
-            throw CommandPreconditions.conflict(
-                    "not_elastic", "This cluster is not elastic.");
+            throw CommandPreconditions.conflict("not_elastic", "This cluster is not elastic.");
         }
         return elastic.simulate(call, executor.reader().local().require(Type.CLUSTER, id(call)));
     }

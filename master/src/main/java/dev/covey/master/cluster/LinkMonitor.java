@@ -124,8 +124,8 @@ final class LinkMonitor {
                     .flatMap(other -> number(master.spec(), other));
             number(master.spec(), seen)
                     .filter(own::contains)
-                    .ifPresent(
-                            link -> paths.add(new LinkPath(report.node(), master.name(), link, seen.reachable(), inUse)));
+                    .ifPresent(link ->
+                            paths.add(new LinkPath(report.node(), master.name(), link, seen.reachable(), inUse)));
         }
         return paths.stream();
     }

@@ -128,9 +128,8 @@ public final class SystemEndpoints {
                     .with("Content-Length", String.valueOf(size))
                     .with("ETag", "\"" + archive.sha256() + "\"");
         } catch (IOException e) {
-            throw new ProblemException(new Problem.Failed(
-                    "package_missing",
-                    "Cannot read the Covey package. Check this master's disk."));
+            throw new ProblemException(
+                    new Problem.Failed("package_missing", "Cannot read the Covey package. Check this master's disk."));
         }
     }
 

@@ -65,7 +65,8 @@ public record ChangeElasticCluster(
                         context.resources(),
                         secrets.after(Optional.of(was.member()), old.key().specRow(), seals),
                         Optional.of(was));
-        FieldChecks.require(cloud(asked).equals(cloud(was)), "cloud", "cannot be changed. Create another cluster instead.");
+        FieldChecks.require(
+                cloud(asked).equals(cloud(was)), "cloud", "cannot be changed. Create another cluster instead.");
         Optional<ElasticState> state = ElasticState.of(context.resources().view(), cluster);
         // A roll-back lowers the version, and the numbers up to the refused one are used up.
         int refused = state.map(ElasticState::refused).orElse(0);

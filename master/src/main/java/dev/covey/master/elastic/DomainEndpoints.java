@@ -111,7 +111,9 @@ public final class DomainEndpoints {
         FieldChecks.require(
                 agreed != brought.isPresent(),
                 "agree",
-                agreed ? "cannot be combined with a certificate of your own." : "is required to accept the ACME service's terms, unless you provide a certificate and its key.");
+                agreed
+                        ? "cannot be combined with a certificate of your own."
+                        : "is required to accept the ACME service's terms, unless you provide a certificate and its key.");
         DomainSpec domain =
                 new DomainSpec(call.variable("id"), Optional.of(acme).filter(_ -> agreed), brought);
         return executor.create(
@@ -127,14 +129,11 @@ public final class DomainEndpoints {
     private Optional<DomainSpec.Certificate> suppliedCertificate(AddDomainRequest body, String name, String id) {
         Optional<String> chain = body.certificate();
         Optional<String> key = body.key();
-        FieldChecks.require(
-                chain.isPresent() == key.isPresent(), "key", "and the certificate must be given together.");
+        FieldChecks.require(chain.isPresent() == key.isPresent(), "key", "and the certificate must be given together.");
         return chain.map(pem -> {
             var certificates = CertificateFiles.read(pem, key.orElseThrow()).chain();
             FieldChecks.require(
-                    HostNames.cover(certificates.getFirst(), name),
-                    "certificate",
-                    "is not valid for " + name + ".");
+                    HostNames.cover(certificates.getFirst(), name), "certificate", "is not valid for " + name + ".");
             return new DomainSpec.Certificate(
                     PemCodec.text(certificates), seals.seal(new Key(Kind.DOMAIN, id).specRow(), key.orElseThrow()));
         });

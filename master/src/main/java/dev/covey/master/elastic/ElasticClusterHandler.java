@@ -98,7 +98,9 @@ public final class ElasticClusterHandler {
         Resources resources = executor.reader().local();
         List<Resource<CloudSpec, NoStatus>> all = resources.list(Type.CLOUD);
         FieldChecks.require(
-                name.isPresent() || all.size() == 1, "cloud", "is required unless there is exactly one. There are " + all.size() + ".");
+                name.isPresent() || all.size() == 1,
+                "cloud",
+                "is required unless there is exactly one. There are " + all.size() + ".");
         return Optional.of(name.map(n -> resources.find(Type.CLOUD, n)).orElseGet(all::getFirst));
     }
 

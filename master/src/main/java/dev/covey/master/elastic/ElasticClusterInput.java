@@ -338,7 +338,8 @@ public record ElasticClusterInput(
             Resources resources, ElasticSecrets.SealedSecrets secrets, Optional<ElasticSpec> before) {
         Resource<CloudSpec, NoStatus> where = resources.find(Type.CLOUD, cloud);
         FieldChecks.require(command.isEmpty(), "command", "cannot be set in a cloud. Use user data instead.");
-        FieldChecks.require(secrets.environment().isEmpty(), "environment", "cannot be set in a cloud. Use user data instead.");
+        FieldChecks.require(
+                secrets.environment().isEmpty(), "environment", "cannot be set in a cloud. Use user data instead.");
         FieldChecks.require(zone.isEmpty(), "zone", "cannot be set in a cloud.");
         FieldChecks.require(capabilities.isEmpty(), "capabilities", "cannot be set in a cloud.");
         FieldChecks.require(

@@ -1,10 +1,10 @@
 package dev.covey.master.elastic;
 
 import dev.covey.master.cluster.certificates.DomainAccount;
+import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.elastic.state.ElasticState;
 import dev.covey.master.elastic.state.ObservedBalancer;
 import dev.covey.master.elastic.state.ObservedStack;
-import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.InstanceSpec;

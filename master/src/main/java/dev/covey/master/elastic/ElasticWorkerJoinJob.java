@@ -1,8 +1,8 @@
 package dev.covey.master.elastic;
 
-import dev.covey.master.elastic.state.ElasticWorkerSetup;
 import dev.covey.master.cluster.membership.ChangeNode;
 import dev.covey.master.cluster.membership.NodeInput;
+import dev.covey.master.elastic.state.ElasticWorkerSetup;
 import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.operations.JobCommandRunner;
@@ -113,8 +113,7 @@ public record ElasticWorkerJoinJob(
             pause.accept(POLL_INTERVAL);
         }
         throw new ProblemException(new Problem.Failed(
-                "not_joined",
-                "The instance did not join within ten minutes. Check 'covey instance logs'."));
+                "not_joined", "The instance did not join within ten minutes. Check 'covey instance logs'."));
     }
 
     private static boolean isReady(NodeStatus status) {

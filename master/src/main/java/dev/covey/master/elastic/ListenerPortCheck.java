@@ -65,8 +65,7 @@ public final class ListenerPortCheck {
     private static void mustDiffer(List<Integer> wanted, List<Integer> taken, String other) {
         wanted.stream().filter(taken::contains).findFirst().ifPresent(port -> {
             throw CommandPreconditions.conflict(
-                    "port_taken",
-                    "Port %d is in use by cluster '%s'. Choose another.".formatted(port, other));
+                    "port_taken", "Port %d is in use by cluster '%s'. Choose another.".formatted(port, other));
         });
     }
 }

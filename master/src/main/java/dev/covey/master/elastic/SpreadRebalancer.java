@@ -147,8 +147,8 @@ final class SpreadRebalancer {
         long before = others.crowding(source.worker());
         return !added.isEmpty()
                 && added.stream()
-                        .allMatch(m ->
-                                m.hasBeen(Presence.SILENT, timeout, now) || others.crowding(m.worker()) >= before);
+                        .allMatch(
+                                m -> m.hasBeen(Presence.SILENT, timeout, now) || others.crowding(m.worker()) >= before);
     }
 
     private SpreadCounts counts(WorkerInventory workers, Predicate<ElasticMember> which) {

@@ -47,8 +47,7 @@ public record CreateInbound(String node, InboundInput input, RealityKeys reality
         if (!on.spec().worker()) {
             throw CommandPreconditions.conflict(
                     "not_a_worker",
-                    "Node '%s' is not a worker, so it carries no traffic. Choose a worker."
-                            .formatted(on.name()));
+                    "Node '%s' is not a worker, so it carries no traffic. Choose a worker.".formatted(on.name()));
         }
         PortPlan ports = new PortPlan(context.resources(), on, "");
         int port = input.port().map(ports::free).orElseGet(ports::next);

@@ -33,7 +33,8 @@ public record InboundKind(StoreSealer seals, IdGenerator ids, SiteProbe probe) {
                 .write("create", "Creates an inbound on a worker.", CreateInboundRequest.class, this::create, FORCE)
                 .write("update", "Updates an inbound.", UpdateInboundRequest.class, this::update, FORCE)
                 .write("delete", "Deletes an inbound.", write -> new DeleteInbound(write.target()))
-                .deletionPlan((inbound, views) -> new DeletionPlanner(views.resources(), views.live()).inbound(inbound));
+                .deletionPlan(
+                        (inbound, views) -> new DeletionPlanner(views.resources(), views.live()).inbound(inbound));
     }
 
     private Command create(WriteRequest write) {
@@ -60,8 +61,7 @@ public record InboundKind(StoreSealer seals, IdGenerator ids, SiteProbe probe) {
             case NO_TLS_1_3 ->
                 throw CommandPreconditions.conflict(
                         "masquerade_no_tls13",
-                        "Site '%s' does not support TLS 1.3.".formatted(site)
-                                + " Choose another site, or use force.");
+                        "Site '%s' does not support TLS 1.3.".formatted(site) + " Choose another site, or use force.");
             case UNREACHABLE ->
                 throw CommandPreconditions.conflict(
                         "masquerade_unreachable",

@@ -50,8 +50,7 @@ public final class PortPlan {
         if (by != null) {
             throw CommandPreconditions.conflict(
                     "port_taken",
-                    "Port %d of node '%s' is in use by %s. Choose another."
-                            .formatted(port, node.name(), by));
+                    "Port %d of node '%s' is in use by %s. Choose another.".formatted(port, node.name(), by));
         }
         return port;
     }

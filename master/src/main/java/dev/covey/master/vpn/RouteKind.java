@@ -46,7 +46,10 @@ public final class RouteKind {
 
     /** A route as the API returns it. */
     public record RouteView(
-            @JsonUnwrapped ResourceHeader header, @JsonUnwrapped RouteSpec spec, List<String> inbounds, RouteStatus status) {
+            @JsonUnwrapped ResourceHeader header,
+            @JsonUnwrapped RouteSpec spec,
+            List<String> inbounds,
+            RouteStatus status) {
 
         /** Builds the view of a stored resource. */
         public static RouteView of(Resource<?, ?> resource, RouteSpec spec, ViewContext context) {
@@ -59,7 +62,8 @@ public final class RouteKind {
                     ResourceHeader.of(resource),
                     spec,
                     inbounds.stream().map(Resource::id).toList(),
-                    resource.status().map(RouteStatus.class::cast).orElse(new RouteStatus(inbounds.size(), (int) active)));
+                    resource.status().map(RouteStatus.class::cast).orElse(new RouteStatus(inbounds.size(), (int)
+                            active)));
         }
     }
 
@@ -73,14 +77,21 @@ public final class RouteKind {
     private static CommandPlan delete(Resource<RouteSpec, RouteStatus> route, ResourceChange change) {
         CommandPreconditions.unlocked(change.resources());
         for (var cluster : change.resources().list(Type.CLUSTER)) {
-            if (cluster.spec().elastic().flatMap(ElasticSpec::vpn).filter(vpn -> vpn.route().equals(route.id())).isPresent()) {
+            if (cluster.spec()
+                    .elastic()
+                    .flatMap(ElasticSpec::vpn)
+                    .filter(vpn -> vpn.route().equals(route.id()))
+                    .isPresent()) {
                 throw CommandPreconditions.conflict(
                         "in_use",
-                        "Route '%s' is served by cluster '%s'. Delete that first.".formatted(route.name(), cluster.name()));
+                        "Route '%s' is served by cluster '%s'. Delete that first."
+                                .formatted(route.name(), cluster.name()));
             }
         }
         var members = members(change.resources(), route);
-        members.stream().limit(MAX_AT_ONCE).forEach(each -> change.builder().update(each, each.spec().inRoute("")));
+        members.stream()
+                .limit(MAX_AT_ONCE)
+                .forEach(each -> change.builder().update(each, each.spec().inRoute("")));
         CommandPlan plan = change.plan("name " + route.name() + ", inbounds " + members.size());
         if (members.size() > MAX_AT_ONCE) {
             return plan.partial();

@@ -50,7 +50,12 @@ public final class UserKind {
                 .afterCreation(LINK_HINT)
                 .delete("Deletes a user and closes their connections.", UserKind::delete)
                 .action(
-                        new Verb("reset", "Resets a user's traffic usage to zero.", "had their data usage reset", "", false),
+                        new Verb(
+                                "reset",
+                                "Resets a user's traffic usage to zero.",
+                                "had their data usage reset",
+                                "",
+                                false),
                         UserKind::reset)
                 .action(
                         new Verb("revoke", "Replaces a user's link and credential.", "has a new link", LINK_HINT, true),
@@ -59,7 +64,8 @@ public final class UserKind {
                         "Manages VPN users and their subscription links.",
                         Column.of("State", "status.state"),
                         Column.of("Used", "usedBytes", ValueFormat.TRAFFIC),
-                        Column.of("Limit", "dataLimitBytes", ValueFormat.TRAFFIC).orElse("none"),
+                        Column.of("Limit", "dataLimitBytes", ValueFormat.TRAFFIC)
+                                .orElse("none"),
                         Column.of("Expires", "expiresAt", ValueFormat.DATE).orElse("never"),
                         Column.of("Online", "online"),
                         Column.of("Routes", "routeNames").orElse("all").detail(),
@@ -89,9 +95,13 @@ public final class UserKind {
                     counter.used(spec.usedOffsetBytes()),
                     counter.up(),
                     counter.down(),
-                    spec.settings().routes().stream().map(route -> context.name(Type.ROUTE, route)).toList(),
+                    spec.settings().routes().stream()
+                            .map(route -> context.name(Type.ROUTE, route))
+                            .toList(),
                     context.onlineUsers().contains(spec.number()) ? 1 : 0,
-                    resource.status().map(UserStatus.class::cast).orElse(new UserStatus(initial, resource.meta().createdAt())));
+                    resource.status()
+                            .map(UserStatus.class::cast)
+                            .orElse(new UserStatus(initial, resource.meta().createdAt())));
         }
     }
 
@@ -104,13 +114,15 @@ public final class UserKind {
     }
 
     private static long number(Optional<StoreRow> row) {
-        return row.map(last -> Long.parseLong(new String(last.value(), StandardCharsets.UTF_8))).orElse(0L);
+        return row.map(last -> Long.parseLong(new String(last.value(), StandardCharsets.UTF_8)))
+                .orElse(0L);
     }
 
     private static UserSpec create(UserSettings settings, ResourceChange change, StoreSealer seals) {
         Optional<StoreRow> last = change.resources().view().get(LAST_NUMBER);
         long number = number(last) + 1;
-        UserSecrets secrets = UserSecrets.make(change.key(), seals, change.context().ids());
+        UserSecrets secrets =
+                UserSecrets.make(change.key(), seals, change.context().ids());
         change.builder()
                 .expect(LAST_NUMBER, last.map(StoreRow::modRevision).orElse(0L))
                 .put(LAST_NUMBER, Json.utf8(Long.toString(number)))
@@ -119,12 +131,15 @@ public final class UserKind {
     }
 
     private static CommandPlan delete(Resource<UserSpec, UserStatus> user, ResourceChange change) {
-        change.builder().delete(user).delete(SecretIndex.SUBSCRIPTION.row(user.spec().subscriptionHash()));
+        change.builder()
+                .delete(user)
+                .delete(SecretIndex.SUBSCRIPTION.row(user.spec().subscriptionHash()));
         return change.plan("name " + user.name());
     }
 
     private static CommandPlan reset(Resource<UserSpec, UserStatus> user, ResourceChange change) {
-        long counted = UsageCounter.of(change.resources().view(), user.spec().number()).weighted();
+        long counted =
+                UsageCounter.of(change.resources().view(), user.spec().number()).weighted();
         if (counted != user.spec().usedOffsetBytes()) {
             change.builder().update(user, user.spec().withUsageOffset(counted));
         }
@@ -132,7 +147,8 @@ public final class UserKind {
     }
 
     private static CommandPlan revoke(Resource<UserSpec, UserStatus> user, ResourceChange change, StoreSealer seals) {
-        UserSecrets secrets = UserSecrets.make(user.key(), seals, change.context().ids());
+        UserSecrets secrets =
+                UserSecrets.make(user.key(), seals, change.context().ids());
         change.builder()
                 .update(user, user.spec().withSecrets(secrets.credential(), secrets.token(), secrets.hash()))
                 .delete(SecretIndex.SUBSCRIPTION.row(user.spec().subscriptionHash()))

@@ -31,12 +31,13 @@ public record UserLinkEndpoints(CommandExecutor executor, SubscriptionService su
 
     /** Returns the endpoints. */
     public List<ApiEndpoint> endpoints() {
-        return List.of(ApiEndpoint.live(
+        return List.of(
+                ApiEndpoint.live(
                         ONE + "/link",
                         AccessLevel.ADMIN,
                         EndpointDoc.reads(TAG, "Returns a user's links. Treat them as secrets.", UserLinks.class),
                         this::link),
-ApiEndpoint.live(
+                ApiEndpoint.live(
                         ONE + "/qr",
                         AccessLevel.ADMIN,
                         EndpointDoc.reads(
@@ -72,7 +73,6 @@ ApiEndpoint.live(
 
     private static RuntimeException noLink() {
         return CommandPreconditions.conflict(
-                "no_link",
-                "This user has no route with a healthy inbound. Add one, or check the inbounds.");
+                "no_link", "This user has no route with a healthy inbound. Add one, or check the inbounds.");
     }
 }

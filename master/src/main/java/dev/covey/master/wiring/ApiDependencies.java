@@ -1,10 +1,10 @@
 package dev.covey.master.wiring;
 
-import dev.covey.master.cluster.addresses.HostAddresses;
 import dev.covey.master.cluster.PackageSource;
-import dev.covey.master.guests.instances.NodeRequestBroker;
+import dev.covey.master.cluster.addresses.HostAddresses;
 import dev.covey.master.cluster.membership.ServerProvisioner;
 import dev.covey.master.cluster.membership.connectivity.MemberProber;
+import dev.covey.master.guests.instances.NodeRequestBroker;
 import dev.covey.master.platform.api.ActiveMasterForwarder;
 import dev.covey.master.platform.api.StoreReader;
 import dev.covey.master.platform.auth.LocalRoot;

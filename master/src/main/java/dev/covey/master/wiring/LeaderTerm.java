@@ -1,5 +1,8 @@
 package dev.covey.master.wiring;
 
+import dev.covey.master.cluster.ClusterController;
+import dev.covey.master.cluster.LeaderHealth;
+import dev.covey.master.cluster.PruningController;
 import dev.covey.master.cluster.addresses.DnsNameController;
 import dev.covey.master.cluster.addresses.DnsPublishEffect;
 import dev.covey.master.cluster.addresses.DnsPublisher;
@@ -10,38 +13,35 @@ import dev.covey.master.cluster.backups.ScheduledBackups;
 import dev.covey.master.cluster.certificates.CertificatesController;
 import dev.covey.master.cluster.certificates.DomainCertificateOrders;
 import dev.covey.master.cluster.certificates.PublicCertificateOrders;
-import dev.covey.master.cluster.ClusterController;
-import dev.covey.master.cluster.LeaderHealth;
-import dev.covey.master.cluster.PruningController;
 import dev.covey.master.cluster.dispatch.AgentDispatcher;
-import dev.covey.master.elastic.ElasticController;
-import dev.covey.master.elastic.ElasticWorkerController;
 import dev.covey.master.cluster.firewall.FirewallExpiryController;
-import dev.covey.master.guests.instances.FailureHistoryController;
-import dev.covey.master.guests.instances.InstancesController;
-import dev.covey.master.guests.instances.NetworkController;
 import dev.covey.master.cluster.membership.MembershipController;
 import dev.covey.master.cluster.membership.StandInController;
 import dev.covey.master.cluster.membership.quorum.QuorumChangeEffect;
 import dev.covey.master.cluster.membership.quorum.QuorumController;
-import dev.covey.master.guests.migration.DrainMigrationController;
 import dev.covey.master.cluster.notifications.EmailSender;
 import dev.covey.master.cluster.notifications.MailEffect;
 import dev.covey.master.cluster.notifications.NotificationController;
 import dev.covey.master.cluster.notifications.WebhookEffect;
 import dev.covey.master.cluster.notifications.WebhookSender;
+import dev.covey.master.cluster.operations.OperationsController;
+import dev.covey.master.elastic.ElasticController;
+import dev.covey.master.elastic.ElasticWorkerController;
 import dev.covey.master.elastic.openstack.CloudConnectionMetrics;
 import dev.covey.master.elastic.openstack.ServerCpuMonitor;
 import dev.covey.master.elastic.openstack.StackController;
 import dev.covey.master.elastic.openstack.StackEffect;
 import dev.covey.master.elastic.openstack.StackEffectHandler;
 import dev.covey.master.elastic.openstack.StackReconciler;
-import dev.covey.master.cluster.operations.OperationsController;
+import dev.covey.master.guests.backups.ScheduledRepositoryJobs;
+import dev.covey.master.guests.instances.FailureHistoryController;
+import dev.covey.master.guests.instances.InstancesController;
+import dev.covey.master.guests.instances.NetworkController;
+import dev.covey.master.guests.migration.DrainMigrationController;
 import dev.covey.master.platform.metrics.NodeLiveness;
 import dev.covey.master.platform.metrics.NodeMetrics;
 import dev.covey.master.platform.operations.OperationEffect;
 import dev.covey.master.platform.operations.OperationScheduler;
-import dev.covey.master.guests.backups.ScheduledRepositoryJobs;
 import dev.covey.master.vpn.InboundStatusController;
 import dev.covey.master.vpn.RoutesController;
 import dev.covey.master.vpn.limits.UserLimitController;
@@ -98,7 +98,8 @@ final class LeaderTerm {
                 this::heardAfterSilence);
         ControllerEngine.Dependencies dependencies = new ControllerEngine.Dependencies(
                 context.store().store(), context.store().cache(), context.time().cluster(), context.ids(), effector());
-        this.engine = new ControllerEngine(epoch, new ControllerRegistry(controllers()), dependencies, controllers, journal);
+        this.engine =
+                new ControllerEngine(epoch, new ControllerRegistry(controllers()), dependencies, controllers, journal);
         running.add(controllers);
         running.add(sessions);
     }

@@ -1,36 +1,25 @@
 package dev.covey.master.wiring;
 
-import dev.covey.master.cluster.addresses.AddressEndpoints;
-import dev.covey.master.cluster.addresses.DnsPublisher;
-import dev.covey.master.cluster.administrators.AccountEndpoints;
-import dev.covey.master.cluster.administrators.LoginService;
-import dev.covey.master.cluster.administrators.SessionEndpoints;
-import dev.covey.master.guests.archives.ArchiveEndpoints;
-import dev.covey.master.cluster.backups.BackupEndpoints;
-import dev.covey.master.cluster.backups.BackupLister;
-import dev.covey.master.cluster.backups.BackupTargetResolver;
-import dev.covey.master.cluster.certificates.CertificateEndpoints;
 import dev.covey.master.cluster.ClusterEndpoints;
 import dev.covey.master.cluster.FleetEndpoints;
 import dev.covey.master.cluster.MasterMetricsExporter;
 import dev.covey.master.cluster.OverviewEndpoints;
 import dev.covey.master.cluster.StatusEndpoint;
 import dev.covey.master.cluster.SystemEndpoints;
+import dev.covey.master.cluster.addresses.AddressEndpoints;
+import dev.covey.master.cluster.addresses.DnsPublisher;
+import dev.covey.master.cluster.administrators.AccountEndpoints;
+import dev.covey.master.cluster.administrators.LoginService;
+import dev.covey.master.cluster.administrators.SessionEndpoints;
+import dev.covey.master.cluster.backups.BackupEndpoints;
+import dev.covey.master.cluster.backups.BackupLister;
+import dev.covey.master.cluster.backups.BackupTargetResolver;
+import dev.covey.master.cluster.certificates.CertificateEndpoints;
 import dev.covey.master.cluster.deletion.ClusterDeletionEndpoints;
-import dev.covey.master.elastic.DomainEndpoints;
-import dev.covey.master.elastic.ElasticClusterHandler;
-import dev.covey.master.elastic.LoadBalancerView;
 import dev.covey.master.cluster.files.ConfigEndpoints;
 import dev.covey.master.cluster.firewall.FirewallEndpoints;
 import dev.covey.master.cluster.firewall.FirewallInspector;
 import dev.covey.master.cluster.fleet.DiscoveryEndpoints;
-import dev.covey.master.guests.instances.FlavorKind;
-import dev.covey.master.guests.instances.ImageEndpoints;
-import dev.covey.master.guests.instances.InstanceConsoleEndpoints;
-import dev.covey.master.guests.instances.InstanceKind;
-import dev.covey.master.guests.instances.KeypairKind;
-import dev.covey.master.guests.instances.NetworkKind;
-import dev.covey.master.guests.instances.NodeRequestBroker;
 import dev.covey.master.cluster.membership.JoinCommandFormatter;
 import dev.covey.master.cluster.membership.JoinEndpoint;
 import dev.covey.master.cluster.membership.JoinStringEndpoints;
@@ -43,16 +32,36 @@ import dev.covey.master.cluster.membership.NodeEndpoints;
 import dev.covey.master.cluster.membership.SshConnectHandler;
 import dev.covey.master.cluster.membership.connectivity.DialBackProber;
 import dev.covey.master.cluster.membership.connectivity.MemberProber;
-import dev.covey.master.guests.migration.MigrationEndpoints;
 import dev.covey.master.cluster.notifications.EmailSender;
 import dev.covey.master.cluster.notifications.MailEndpoints;
 import dev.covey.master.cluster.notifications.WebhookEndpoints;
 import dev.covey.master.cluster.notifications.WebhookSender;
+import dev.covey.master.cluster.operations.ConfirmationEndpoints;
+import dev.covey.master.cluster.operations.OperationEndpoints;
+import dev.covey.master.cluster.recovery.EpochEndpoint;
+import dev.covey.master.cluster.time.TimeEndpoints;
+import dev.covey.master.cluster.upgrade.NodeUpgradeClient;
+import dev.covey.master.cluster.upgrade.UpgradeEndpoints;
+import dev.covey.master.cluster.watch.WatchStreams;
+import dev.covey.master.elastic.DomainEndpoints;
+import dev.covey.master.elastic.ElasticClusterHandler;
+import dev.covey.master.elastic.LoadBalancerView;
 import dev.covey.master.elastic.openstack.CloudEndpoints;
 import dev.covey.master.elastic.openstack.StackEffectHandler;
 import dev.covey.master.elastic.openstack.StackReconciler;
-import dev.covey.master.cluster.operations.ConfirmationEndpoints;
-import dev.covey.master.cluster.operations.OperationEndpoints;
+import dev.covey.master.guests.archives.ArchiveEndpoints;
+import dev.covey.master.guests.backups.InstanceBackupEndpoints;
+import dev.covey.master.guests.backups.RepositoryEndpoints;
+import dev.covey.master.guests.instances.FlavorKind;
+import dev.covey.master.guests.instances.ImageEndpoints;
+import dev.covey.master.guests.instances.InstanceConsoleEndpoints;
+import dev.covey.master.guests.instances.InstanceKind;
+import dev.covey.master.guests.instances.KeypairKind;
+import dev.covey.master.guests.instances.NetworkKind;
+import dev.covey.master.guests.instances.NodeRequestBroker;
+import dev.covey.master.guests.migration.MigrationEndpoints;
+import dev.covey.master.guests.volumes.PoolEndpoints;
+import dev.covey.master.guests.volumes.VolumeEndpoints;
 import dev.covey.master.platform.api.ActiveMasterForwarder;
 import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.ApiRouter;
@@ -74,14 +83,6 @@ import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.kinds.KindEndpoints;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.server.EmbeddedHttpServer;
-import dev.covey.master.cluster.recovery.EpochEndpoint;
-import dev.covey.master.guests.backups.InstanceBackupEndpoints;
-import dev.covey.master.guests.backups.RepositoryEndpoints;
-import dev.covey.master.cluster.time.TimeEndpoints;
-import dev.covey.master.cluster.upgrade.NodeUpgradeClient;
-import dev.covey.master.cluster.upgrade.UpgradeEndpoints;
-import dev.covey.master.guests.volumes.PoolEndpoints;
-import dev.covey.master.guests.volumes.VolumeEndpoints;
 import dev.covey.master.vpn.InboundKind;
 import dev.covey.master.vpn.RouteKind;
 import dev.covey.master.vpn.UserKind;
@@ -90,7 +91,6 @@ import dev.covey.master.vpn.subscription.SubscriptionEndpoint;
 import dev.covey.master.vpn.subscription.SubscriptionService;
 import dev.covey.master.vpn.subscription.choice.RoutingSnapshotCache;
 import dev.covey.master.vpn.subscription.relay.SubscriptionRelayEndpoints;
-import dev.covey.master.cluster.watch.WatchStreams;
 import dev.covey.model.Type;
 import dev.covey.pki.token.BearerTokens;
 import dev.covey.pki.x509.X509Fingerprint;
@@ -134,7 +134,8 @@ public final class MasterApi implements AutoCloseable {
             return response;
         };
         TaskRunner tasks = dependencies.machine().tasks();
-        server = EmbeddedHttpServer.start(listen, handler, dependencies.machine().clock(), tasks);
+        server =
+                EmbeddedHttpServer.start(listen, handler, dependencies.machine().clock(), tasks);
         local = socket.flatMap(path -> listenLocally(path, handler, dependencies.machine()));
         backgroundTasks = List.of(
                 wiring.mirror().start(tasks),
@@ -209,11 +210,12 @@ public final class MasterApi implements AutoCloseable {
                     state.quorum(),
                     state.store().leadership(),
                     new ResourceViews(linkedClusters.cache()),
-                    () -> X509Fingerprint.of(dependencies.trust().authorities().get().current()));
+                    () -> X509Fingerprint.of(
+                            dependencies.trust().authorities().get().current()));
             this.commands = new CommandRunner(state.store(), machine.time(), machine.ids(), cache);
             this.executor = new CommandExecutor(reader, live, commands);
-            this.authenticator =
-                    new RequestAuthenticator(machine.time(), dependencies.trust().root());
+            this.authenticator = new RequestAuthenticator(
+                    machine.time(), dependencies.trust().root());
             this.lists = new ListHandler(
                     executor,
                     new WatchStreams(state.store(), reader, live, linkedClusters.cache(), machine.clock()),
@@ -249,9 +251,13 @@ public final class MasterApi implements AutoCloseable {
             List<ApiEndpoint> all = new ArrayList<>();
             all.addAll(new ClusterEndpoints(executor, lists).endpoints());
             StackEffectHandler clouds = new StackEffectHandler(
-                    new StackReconciler(dependencies.machine().clock()), dependencies.trust().seals()::open);
+                    new StackReconciler(dependencies.machine().clock()),
+                    dependencies.trust().seals()::open);
             ElasticClusterHandler elastic = new ElasticClusterHandler(
-                    executor, dependencies.trust().seals(), clouds, dependencies.machine().ids());
+                    executor,
+                    dependencies.trust().seals(),
+                    clouds,
+                    dependencies.machine().ids());
             all.addAll(new FleetEndpoints(
                             executor,
                             linkedClusters.linking(executor),
@@ -270,13 +276,19 @@ public final class MasterApi implements AutoCloseable {
             all.addAll(fleet());
             all.addAll(vpn());
             var deletion = new ClusterDeletionEndpoints(
-                    executor, dependencies.trust().seals(), dependencies.machine().ids());
+                    executor,
+                    dependencies.trust().seals(),
+                    dependencies.machine().ids());
             all.addAll(configFiles(deletion).endpoints());
             all.addAll(instances(clouds));
             all.addAll(guests());
             all.addAll(accounts());
             all.addAll(new SystemEndpoints(
-                            reader, live, exporter, dependencies.outside().packages(), () -> formatter.here(reader.local()))
+                            reader,
+                            live,
+                            exporter,
+                            dependencies.outside().packages(),
+                            () -> formatter.here(reader.local()))
                     .endpoints());
             all.addAll(new EpochEndpoint(dependencies.self(), reader, live).endpoints());
             all.addAll(deletion.endpoints());
@@ -286,7 +298,9 @@ public final class MasterApi implements AutoCloseable {
 
         private SshConnectHandler connecting() {
             return new SshConnectHandler(
-                    executor, dependencies.outside().provisioner(), dependencies.machine().ids());
+                    executor,
+                    dependencies.outside().provisioner(),
+                    dependencies.machine().ids());
         }
 
         private TimeEndpoints time() {
@@ -370,9 +384,11 @@ public final class MasterApi implements AutoCloseable {
             all.addAll(new OperationEndpoints(executor, lists, external.provisioner()).endpoints());
             all.addAll(new ConfirmationEndpoints(executor, dependencies.trust().seals()).endpoints());
             BackupLister files = new BackupLister(
-                    new BackupTargetResolver(machine.clock()), dependencies.trust().seals());
+                    new BackupTargetResolver(machine.clock()),
+                    dependencies.trust().seals());
             all.addAll(new BackupEndpoints(executor, files, dependencies.trust().seals(), machine.ids()).endpoints());
-            all.addAll(new CertificateEndpoints(executor, dependencies.trust().authorities(), machine.time(), machine.ids())
+            all.addAll(new CertificateEndpoints(
+                            executor, dependencies.trust().authorities(), machine.time(), machine.ids())
                     .endpoints());
             all.addAll(new OverviewEndpoints(executor).endpoints());
             all.addAll(new UpgradeEndpoints(
@@ -393,7 +409,9 @@ public final class MasterApi implements AutoCloseable {
                     machine.time(),
                     new RoutingSnapshotCache(live.metrics(), machine.clock(), dependencies.self()));
             List<ApiEndpoint> all = new ArrayList<>();
-            all.addAll(kinds.of(new InboundKind(trust.seals(), machine.ids(), dependencies.outside().probe()).declare()));
+            all.addAll(kinds.of(new InboundKind(
+                            trust.seals(), machine.ids(), dependencies.outside().probe())
+                    .declare()));
             all.addAll(kinds.of(RouteKind.declare()));
             all.addAll(kinds.of(UserKind.declare(trust.seals())));
             all.addAll(new UserLinkEndpoints(executor, subscriptions).endpoints());
@@ -406,7 +424,9 @@ public final class MasterApi implements AutoCloseable {
 
         private List<ApiEndpoint> instances(StackEffectHandler clouds) {
             List<ApiEndpoint> all = new ArrayList<>();
-            all.addAll(new ImageEndpoints(executor, kinds,
+            all.addAll(new ImageEndpoints(
+                            executor,
+                            kinds,
                             dependencies.machine().images(),
                             dependencies.outside().provisioner(),
                             dependencies.machine().ids())
@@ -420,7 +440,9 @@ public final class MasterApi implements AutoCloseable {
                             dependencies.machine().time(),
                             dependencies.machine().ids())
                     .endpoints());
-            all.addAll(new CloudEndpoints(executor, kinds,
+            all.addAll(new CloudEndpoints(
+                            executor,
+                            kinds,
                             dependencies.trust().seals(),
                             clouds,
                             dependencies.machine().ids())
@@ -428,7 +450,9 @@ public final class MasterApi implements AutoCloseable {
             all.addAll(kinds.of(ResourceKind.of(Type.LOAD_BALANCER, LoadBalancerView.class)));
             all.addAll(kinds.of(InstanceKind.declare(dependencies.trust().seals()), InstanceKind.failures(executor)));
             all.addAll(new InstanceConsoleEndpoints(
-                            executor, dependencies.outside().broker(), dependencies.machine().ids())
+                            executor,
+                            dependencies.outside().broker(),
+                            dependencies.machine().ids())
                     .endpoints());
             return all;
         }

@@ -1,12 +1,12 @@
 package dev.covey.master.elastic;
 
+import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.elastic.state.ElasticState;
 import dev.covey.master.elastic.state.ObservedBalancer;
 import dev.covey.master.elastic.state.ObservedBalancer.Health;
 import dev.covey.master.guests.instances.FailureHistoryController;
 import dev.covey.master.guests.instances.InstancesController;
 import dev.covey.master.guests.instances.ObservedInstance;
-import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.platform.metrics.NodeLiveness;
 import dev.covey.model.BalancerDrain.Phase;
 import dev.covey.model.ClientPolicy;

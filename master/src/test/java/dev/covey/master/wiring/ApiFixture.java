@@ -1,11 +1,12 @@
 package dev.covey.master.wiring;
 
-import dev.covey.master.cluster.addresses.HostAddresses;
 import dev.covey.master.cluster.PackageSource;
-import dev.covey.master.guests.instances.NodeRequestBroker;
+import dev.covey.master.cluster.addresses.HostAddresses;
 import dev.covey.master.cluster.membership.ServerProvisioner;
 import dev.covey.master.cluster.membership.ssh.PendingSshCredentials;
 import dev.covey.master.cluster.membership.ssh.SshCredentials;
+import dev.covey.master.cluster.upgrade.ReleaseRepository;
+import dev.covey.master.guests.instances.NodeRequestBroker;
 import dev.covey.master.platform.api.ActiveMasterForwarder;
 import dev.covey.master.platform.api.StoreReader;
 import dev.covey.master.platform.auth.LocalRoot;
@@ -14,7 +15,6 @@ import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.server.EmbeddedHttpServer;
 import dev.covey.master.platform.server.HttpLimits;
 import dev.covey.master.platform.version.FeatureLevel;
-import dev.covey.master.cluster.upgrade.ReleaseRepository;
 import dev.covey.master.vpn.SiteProbe;
 import dev.covey.model.AccessRole;
 import dev.covey.model.AdminSpec;
@@ -169,8 +169,8 @@ public final class ApiFixture implements AutoCloseable {
 
     /** Serves on a free port. */
     public int start(Optional<SSLContext> tls, HttpLimits limits) {
-        MasterApi started =
-                new MasterApi(dependencies(), new EmbeddedHttpServer.Listen("127.0.0.1", 0, tls, limits), Optional.empty());
+        MasterApi started = new MasterApi(
+                dependencies(), new EmbeddedHttpServer.Listen("127.0.0.1", 0, tls, limits), Optional.empty());
         api = started;
         return started.port();
     }

@@ -113,7 +113,7 @@ final class ApplyCommandTest {
             seed.status(Kind.NODE, ApiFixture.NODE, ready);
             fixture.worker.says = _ -> List.of(NodeReply.newBuilder().setExitCode(0));
             var listen = new EmbeddedHttpServer.Listen("127.0.0.1", 0, Optional.empty(), HttpLimits.PUBLIC);
-            api = new MasterApi(fixture.ports(), listen, Optional.of(run.resolve("api.sock")));
+            api = new MasterApi(fixture.dependencies(), listen, Optional.of(run.resolve("api.sock")));
         }
 
         Ended covey(String... words) {
@@ -209,7 +209,9 @@ final class ApplyCommandTest {
                 .contains("passphrase: (hidden)", "Plan: 15 to create, 2 to update")
                 .doesNotContain(SECRET);
         assertThat(withoutWrite(EVERYTHING, "--plan", "-o", "json").succeeded()).doesNotContain(SECRET);
-        assertThat(apply(EVERYTHING).succeeded()).contains("15 created, 2 updated").doesNotContain(SECRET);
+        assertThat(apply(EVERYTHING).succeeded())
+                .contains("15 created, 2 updated")
+                .doesNotContain(SECRET);
         assertThat(withoutWrite(EVERYTHING).succeeded()).contains("0 created, 0 updated, 0 deleted, 17 unchanged.");
         assertThat(cluster.get("instances/blog").at("/guest/memoryBytes").asLong())
                 .isEqualTo(2L << 30);
@@ -252,7 +254,8 @@ final class ApplyCommandTest {
         assertThat(cluster.get("users/no").path("routes")).hasSize(2);
         assertThat(cluster.get("instances/blog").path("environment")).hasToString("[\"OTHER\"]");
         long before = cluster.revision();
-        apply("{kind: instance, name: blog, environment: {OTHER: y}}", "--resend").succeeded();
+        apply("{kind: instance, name: blog, environment: {OTHER: y}}", "--resend")
+                .succeeded();
         assertThat(cluster.revision()).isGreaterThan(before);
         cluster.client().delete("/v1/clusters/self/instances/blog");
         withoutWrite("{kind: repository, name: vault, instances: [blog]}").succeeded();
@@ -389,7 +392,10 @@ final class ApplyCommandTest {
                 var done = new OperationStatus(OperationStatus.State.SUCCEEDED, 1, List.of(), List.of(), "");
                 cluster.seed
                         .create("fast", new PoolSpec(PoolSpec.Driver.DIRECTORY, "/srv/fast", List.of(ApiFixture.NODE)))
-                        .status(Kind.OPERATION, resources.list(Type.OPERATION).getFirst().id(), done);
+                        .status(
+                                Kind.OPERATION,
+                                resources.list(Type.OPERATION).getFirst().id(),
+                                done);
             }
             return cluster.fixture.time.instant();
         };

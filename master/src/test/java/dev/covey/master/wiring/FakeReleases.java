@@ -1,7 +1,7 @@
 package dev.covey.master.wiring;
 
-import dev.covey.master.platform.version.ReleaseVersion;
 import dev.covey.master.cluster.upgrade.ReleaseRepository;
+import dev.covey.master.platform.version.ReleaseVersion;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.blob.BlobStore;

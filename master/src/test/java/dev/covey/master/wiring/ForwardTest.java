@@ -140,7 +140,8 @@ final class ForwardTest {
         TestApiClient root = start();
         for (String name : HostileNamesTest.NAMES) {
             String tokenRequest = HostileNamesTest.body(name, ",\"role\":\"admin\"");
-            String token = root.post("/v1/tokens", tokenRequest).json().path("token").asString();
+            String token =
+                    root.post("/v1/tokens", tokenRequest).json().path("token").asString();
             TestApiClient caller = root.with("Authorization", "Bearer " + token);
             caller.post(USERS, HostileNamesTest.body(name, ""));
 

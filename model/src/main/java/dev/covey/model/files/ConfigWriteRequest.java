@@ -89,8 +89,7 @@ public record ConfigWriteRequest(
     /** Returns the content, or throws if it exceeds the limit for one file. */
     public static byte[] checkSize(byte[] content) {
         if (content.length > ConfigEntry.MAX_FILE_BYTES) {
-            throw new ProblemException(new Problem.Malformed(
-                    "too_large", "The file is larger than 1 MiB. Split it."));
+            throw new ProblemException(new Problem.Malformed("too_large", "The file is larger than 1 MiB. Split it."));
         }
         return content;
     }

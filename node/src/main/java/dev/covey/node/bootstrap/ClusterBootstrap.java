@@ -1,9 +1,9 @@
 package dev.covey.node.bootstrap;
 
+import dev.covey.model.NodeRole;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.DirectoryLock;
 import dev.covey.node.directory.NodeFile;
-import dev.covey.model.NodeRole;
 import dev.covey.pki.ca.CertificateTemplate;
 import dev.covey.pki.identity.IdentityDirectory;
 import dev.covey.pki.identity.MasterKeyFiles;

@@ -74,8 +74,7 @@ final class JoinClient {
         List<String> why = masters.stream()
                 .map(master -> master + ": " + failed.getOrDefault(master, "no answer"))
                 .toList();
-        faults.add("No master of the join string answers. %s. Open the port"
-                        .formatted(String.join("; ", why))
+        faults.add("No master of the join string answers. %s. Open the port".formatted(String.join("; ", why))
                 + " there, or create a new join string."
                 + (masters.stream().map(HostPort::host).allMatch(HostLiterals::isPrivate)
                         ? " It names only private addresses: if the masters are behind NAT,"

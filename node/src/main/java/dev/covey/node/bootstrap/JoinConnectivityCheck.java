@@ -1,14 +1,14 @@
 package dev.covey.node.bootstrap;
 
 import dev.covey.agent.platform.host.LocalAddresses;
-import dev.covey.node.bootstrap.ParallelCalls.Call;
-import dev.covey.node.preflight.AddressDetector;
 import dev.covey.model.HostLiterals;
 import dev.covey.model.HostPort;
 import dev.covey.model.NodeLink;
 import dev.covey.model.NodePorts;
 import dev.covey.model.ProblemException;
 import dev.covey.model.ShellWords;
+import dev.covey.node.bootstrap.ParallelCalls.Call;
+import dev.covey.node.preflight.AddressDetector;
 import dev.covey.pki.join.DialProof;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.task.TaskRunner;
@@ -290,9 +290,7 @@ final class JoinConnectivityCheck {
 
     private static CheckMessage unasked(AdvertisedMember master, String why) {
         return new CheckMessage(
-                "Master '%s' did not connect back to this machine: %s"
-                        .formatted(master.name(), why),
-                true);
+                "Master '%s' did not connect back to this machine: %s".formatted(master.name(), why), true);
     }
 
     private static CheckMessage unreachable(AdvertisedMember master, NodePlan plan, JsonNode found) {

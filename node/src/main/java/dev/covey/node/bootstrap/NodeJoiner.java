@@ -1,8 +1,5 @@
 package dev.covey.node.bootstrap;
 
-import dev.covey.node.directory.DataDirectory;
-import dev.covey.node.directory.DirectoryLock;
-import dev.covey.node.directory.NodeFile;
 import dev.covey.model.HostPort;
 import dev.covey.model.NodeLink;
 import dev.covey.model.NodeRole;
@@ -10,6 +7,9 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.ShellWords;
 import dev.covey.model.json.Json;
+import dev.covey.node.directory.DataDirectory;
+import dev.covey.node.directory.DirectoryLock;
+import dev.covey.node.directory.NodeFile;
 import dev.covey.pki.ca.SigningRequest;
 import dev.covey.pki.identity.IdentityDirectory;
 import dev.covey.pki.identity.MasterKeyFiles;

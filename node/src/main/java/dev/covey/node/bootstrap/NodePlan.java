@@ -1,14 +1,14 @@
 package dev.covey.node.bootstrap;
 
-import dev.covey.node.preflight.AddressDetector;
-import dev.covey.node.preflight.PreflightChecks;
-import dev.covey.node.preflight.ProvidedCertificate;
 import dev.covey.model.HostLiterals;
 import dev.covey.model.NodeLink;
 import dev.covey.model.NodePorts;
 import dev.covey.model.NodeRole;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.node.preflight.AddressDetector;
+import dev.covey.node.preflight.PreflightChecks;
+import dev.covey.node.preflight.ProvidedCertificate;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;

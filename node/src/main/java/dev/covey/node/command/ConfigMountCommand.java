@@ -4,10 +4,10 @@ import dev.covey.agent.cluster.files.ConfigMount;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.command.GlobalOptions;
-import dev.covey.node.directory.DataDirectory;
-import dev.covey.node.program.InstallDirectory;
 import dev.covey.model.files.ConfigPaths;
 import dev.covey.model.json.Json;
+import dev.covey.node.directory.DataDirectory;
+import dev.covey.node.program.InstallDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,8 +38,7 @@ final class ConfigMountCommand implements Callable<Integer> {
         NodeRunner.requireNode(directory);
         if (!directory.isHeld()) {
             throw new CliException(
-                    ExitCode.UNAVAILABLE,
-                    "The node in %s is not running. Start it first.".formatted(directory.root()));
+                    ExitCode.UNAVAILABLE, "The node in %s is not running. Start it first.".formatted(directory.root()));
         }
         try (var mount = new ConfigMount(
                 List.of(
@@ -53,8 +52,7 @@ final class ConfigMountCommand implements Callable<Integer> {
                             "Mounted at %s. Press Ctrl-C to unmount.".formatted(mountPoint));
             return (mount.await() == 0 ? ExitCode.DONE : ExitCode.FAILED).number();
         } catch (IOException e) {
-            throw new CliException(
-                    ExitCode.FAILED, "Cannot mount at %s: %s.".formatted(mountPoint, e.getMessage()));
+            throw new CliException(ExitCode.FAILED, "Cannot mount at %s: %s.".formatted(mountPoint, e.getMessage()));
         }
     }
 }

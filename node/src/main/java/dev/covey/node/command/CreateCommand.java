@@ -1,10 +1,10 @@
 package dev.covey.node.command;
 
 import dev.covey.cli.command.GlobalOptions;
+import dev.covey.model.NodeRole;
 import dev.covey.node.bootstrap.ClusterBootstrap;
 import dev.covey.node.bootstrap.NodePlan;
 import dev.covey.node.directory.DataDirectory;
-import dev.covey.model.NodeRole;
 import dev.covey.pki.password.PasswordPolicy;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.time.Clock;

@@ -2,11 +2,11 @@ package dev.covey.node.command;
 
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.CliException;
-import dev.covey.node.preflight.PreflightChecks;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.HostPort;
 import dev.covey.model.NodePorts;
 import dev.covey.model.json.Json;
+import dev.covey.node.preflight.PreflightChecks;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

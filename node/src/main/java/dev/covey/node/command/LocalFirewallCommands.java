@@ -2,8 +2,8 @@ package dev.covey.node.command;
 
 import dev.covey.agent.cluster.firewall.HostFirewall;
 import dev.covey.cli.command.GlobalOptions;
-import dev.covey.node.directory.DataDirectory;
 import dev.covey.model.json.Json;
+import dev.covey.node.directory.DataDirectory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -2,13 +2,6 @@ package dev.covey.node.command;
 
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.command.LinkOptions;
-import dev.covey.node.bootstrap.NodePlan;
-import dev.covey.node.bootstrap.NodePlan.Setting;
-import dev.covey.node.directory.DataDirectory;
-import dev.covey.node.directory.NodeFile;
-import dev.covey.node.preflight.AddressDetector;
-import dev.covey.node.preflight.KernelHostName;
-import dev.covey.node.preflight.PreflightChecks;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.HostLiterals;
 import dev.covey.model.NodeLink;
@@ -17,6 +10,13 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.ShellWords;
 import dev.covey.model.json.Json;
+import dev.covey.node.bootstrap.NodePlan;
+import dev.covey.node.bootstrap.NodePlan.Setting;
+import dev.covey.node.directory.DataDirectory;
+import dev.covey.node.directory.NodeFile;
+import dev.covey.node.preflight.AddressDetector;
+import dev.covey.node.preflight.KernelHostName;
+import dev.covey.node.preflight.PreflightChecks;
 import dev.covey.runtime.time.Clock;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -157,7 +157,9 @@ final class NodeOptions {
     /** Returns the plan for a replacement machine. Keeps the former public address if it is a host name. */
     NodePlan plan(String formerAddress) {
         NodePlan plan = plan();
-        return publicAddress != null || HostLiterals.isAddress(formerAddress) ? plan : plan.withPublicAddress(formerAddress);
+        return publicAddress != null || HostLiterals.isAddress(formerAddress)
+                ? plan
+                : plan.withPublicAddress(formerAddress);
     }
 
     private static <T> T or(@Nullable T asked, T there) {
@@ -214,17 +216,17 @@ final class NodeOptions {
     private void refuseOnWorker(
             List<String> refusals, String option, @Nullable String asked, String there, String remedy) {
         if (asked != null && !DisplayNames.normalized(asked).equals(there)) {
-            refusals.add("Cannot set %s '%s' here: this worker joined with '%s'. Run 'covey node %s' on a master instead."
-                    .formatted(option, asked, there, remedy.formatted("NODE", ShellWords.quote(asked))));
+            refusals.add(
+                    "Cannot set %s '%s' here: this worker joined with '%s'. Run 'covey node %s' on a master instead."
+                            .formatted(option, asked, there, remedy.formatted("NODE", ShellWords.quote(asked))));
         }
     }
 
     private static List<String> faults(NodeFile node, NodeFile wanted) {
         List<String> faults = new ArrayList<>();
         if (!wanted.listen().equals(node.listen()) && !PreflightChecks.free(wanted.listen(), 0)) {
-            faults.add(
-                    "--listen %s is not an address of this machine. Give one of its addresses, or 0.0.0.0 for all."
-                            .formatted(wanted.listen()));
+            faults.add("--listen %s is not an address of this machine. Give one of its addresses, or 0.0.0.0 for all."
+                    .formatted(wanted.listen()));
         }
         // An expired current certificate must not block unrelated changes.
         if (!wanted.certificate().equals(node.certificate())

@@ -1,10 +1,10 @@
 package dev.covey.node.command;
 
-import dev.covey.node.directory.DataDirectory;
-import dev.covey.node.directory.NodeFile;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.node.directory.DataDirectory;
+import dev.covey.node.directory.NodeFile;
 import dev.covey.pki.identity.IdentityDirectory;
 import dev.covey.pki.join.JoinString;
 import dev.covey.pki.secretfile.SecretFile;

@@ -6,17 +6,17 @@ import dev.covey.cli.command.BucketOptions;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.cli.command.PassphraseOption;
 import dev.covey.cli.output.OutputPrinter;
+import dev.covey.master.cluster.backups.BackupArchive;
+import dev.covey.master.cluster.backups.S3Credentials;
+import dev.covey.master.cluster.firewall.StoredFirewall;
+import dev.covey.model.BackupSchedule;
+import dev.covey.model.NodeRole;
 import dev.covey.node.bootstrap.NodePlan;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.NodeFile;
 import dev.covey.node.recovery.BackupRestorer;
 import dev.covey.node.recovery.CopiedDirectory;
 import dev.covey.node.recovery.FetchedBackup;
-import dev.covey.master.cluster.backups.BackupArchive;
-import dev.covey.master.cluster.backups.S3Credentials;
-import dev.covey.master.cluster.firewall.StoredFirewall;
-import dev.covey.model.BackupSchedule;
-import dev.covey.model.NodeRole;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.store.KeySpaceView;
 import dev.covey.runtime.time.Clock;
@@ -137,7 +137,6 @@ final class RestoreCommand implements Runnable {
     }
 
     private static CliException missing(String variable) {
-        return new CliException(
-                ExitCode.USAGE, "The bucket requires an access key. Set " + variable + ".");
+        return new CliException(ExitCode.USAGE, "The bucket requires an access key. Set " + variable + ".");
     }
 }

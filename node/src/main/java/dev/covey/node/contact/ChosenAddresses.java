@@ -1,10 +1,10 @@
 package dev.covey.node.contact;
 
 import dev.covey.agent.platform.host.LocalAddresses;
-import dev.covey.node.directory.DataDirectory;
 import dev.covey.model.NodeLink;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
+import dev.covey.node.directory.DataDirectory;
 import dev.covey.pki.secretfile.SecretFile;
 import java.nio.file.Path;
 import java.util.List;

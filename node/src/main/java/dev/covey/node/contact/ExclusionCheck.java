@@ -1,9 +1,9 @@
 package dev.covey.node.contact;
 
-import dev.covey.node.contact.EpochClient.EpochReply;
-import dev.covey.node.directory.DataDirectory;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.node.contact.EpochClient.EpochReply;
+import dev.covey.node.directory.DataDirectory;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.covey.node.contact;
 
-import dev.covey.node.directory.DataDirectory;
 import dev.covey.model.HostPort;
 import dev.covey.model.NodePorts;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.node.directory.DataDirectory;
 import dev.covey.pki.identity.IdentityDirectory;
 import dev.covey.pki.identity.NodeIdentity;
 import dev.covey.pki.secretfile.SecretFile;
@@ -99,8 +99,8 @@ public final class KnownMasters {
     }
 
     private static ProblemException missing(Path file) {
-        return new ProblemException(new Problem.Failed(
-                "masters_missing", "%s is missing. Join this machine again.".formatted(file)));
+        return new ProblemException(
+                new Problem.Failed("masters_missing", "%s is missing. Join this machine again.".formatted(file)));
     }
 
     /** Loads this node's key and certificates from disk. */

@@ -1,9 +1,9 @@
 package dev.covey.node.contact;
 
-import dev.covey.node.directory.DataDirectory;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.NodeLink;
 import dev.covey.model.json.Json;
+import dev.covey.node.directory.DataDirectory;
 import dev.covey.pki.secretfile.SecretFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,9 +1,9 @@
 package dev.covey.node.directory;
 
-import dev.covey.agent.vpn.xray.XrayDriver;
 import dev.covey.agent.cluster.firewall.HostFirewall;
 import dev.covey.agent.guests.network.HostPrograms;
 import dev.covey.agent.platform.process.ManagedDaemon;
+import dev.covey.agent.vpn.xray.XrayDriver;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.disk.DurableFiles;
@@ -517,8 +517,7 @@ public final class DataDirectory {
             return work.get();
         } catch (IOException e) {
             throw new ProblemException(new Problem.Failed(
-                    "data_directory",
-                    "Cannot %s in %s: %s. %s".formatted(what, root, reason(e), remedy(e))));
+                    "data_directory", "Cannot %s in %s: %s. %s".formatted(what, root, reason(e), remedy(e))));
         }
     }
 

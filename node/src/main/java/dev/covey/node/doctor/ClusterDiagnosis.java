@@ -1,9 +1,9 @@
 package dev.covey.node.doctor;
 
 import dev.covey.cli.command.StatusReport;
-import dev.covey.node.directory.NodeFile;
 import dev.covey.model.json.EnumNames;
 import dev.covey.model.json.Json;
+import dev.covey.node.directory.NodeFile;
 import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.JsonNode;

@@ -1,12 +1,12 @@
 package dev.covey.node.doctor;
 
+import dev.covey.master.cluster.membership.connectivity.PortProbe;
+import dev.covey.master.cluster.membership.connectivity.ProbeRound;
+import dev.covey.model.HostPort;
 import dev.covey.node.contact.KnownMasters;
 import dev.covey.node.contact.KnownMasters.Known;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.NodeFile;
-import dev.covey.master.cluster.membership.connectivity.PortProbe;
-import dev.covey.master.cluster.membership.connectivity.ProbeRound;
-import dev.covey.model.HostPort;
 import dev.covey.pki.identity.NodeIdentity;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;

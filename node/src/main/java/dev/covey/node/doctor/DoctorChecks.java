@@ -2,14 +2,14 @@ package dev.covey.node.doctor;
 
 import static java.time.temporal.ChronoUnit.SECONDS;
 
+import dev.covey.model.Epoch;
+import dev.covey.model.HostAlert;
 import dev.covey.node.contact.EpochClient;
 import dev.covey.node.contact.KnownMasters;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.NodeFile;
 import dev.covey.node.health.NodeHealth;
 import dev.covey.node.program.XrayLocator;
-import dev.covey.model.Epoch;
-import dev.covey.model.HostAlert;
 import dev.covey.runtime.time.Clock;
 import java.security.cert.X509Certificate;
 import java.time.Duration;

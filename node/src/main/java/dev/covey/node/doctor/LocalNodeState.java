@@ -2,11 +2,11 @@ package dev.covey.node.doctor;
 
 import dev.covey.agent.platform.health.DiskSpace;
 import dev.covey.agent.platform.host.LocalAddresses;
+import dev.covey.model.NodeLink;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.NodeFile;
 import dev.covey.node.health.NodeHealth;
 import dev.covey.node.preflight.AddressDetector;
-import dev.covey.model.NodeLink;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Optional;

@@ -2,15 +2,15 @@ package dev.covey.node.doctor;
 
 import dev.covey.agent.platform.health.DiskSpace;
 import dev.covey.agent.platform.session.MasterConnector;
-import dev.covey.node.directory.NodeFile;
-import dev.covey.node.health.NodeHealth;
-import dev.covey.node.preflight.AddressDetector;
 import dev.covey.master.cluster.membership.connectivity.PortProbe;
 import dev.covey.model.HostAlert;
 import dev.covey.model.HostLiterals;
 import dev.covey.model.NodeLink;
 import dev.covey.model.ShellWords;
 import dev.covey.model.json.Json;
+import dev.covey.node.directory.NodeFile;
+import dev.covey.node.health.NodeHealth;
+import dev.covey.node.preflight.AddressDetector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

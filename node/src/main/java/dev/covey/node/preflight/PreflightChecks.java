@@ -72,9 +72,8 @@ public final class PreflightChecks {
             existing = java.util.Objects.requireNonNull(existing.getParent());
         }
         if (!Files.isDirectory(existing) || !Files.isWritable(existing)) {
-            return List.of(
-                    "This user may not write to %s. Run as root or choose another".formatted(existing)
-                            + " --data-dir.");
+            return List.of("This user may not write to %s. Run as root or choose another".formatted(existing)
+                    + " --data-dir.");
         }
         return freeSpace(existing, MIN_FREE_BYTES);
     }

@@ -31,9 +31,8 @@ public final class ProvidedCertificate {
         Instant from = held.getNotBefore().toInstant();
         Instant until = held.getNotAfter().toInstant();
         if (now.isBefore(from) || now.isAfter(until)) {
-            faults.add(
-                    "%s is not valid now, only from %s to %s. Renew it, or set this machine's clock."
-                            .formatted(certificate, from, until));
+            faults.add("%s is not valid now, only from %s to %s. Renew it, or set this machine's clock."
+                    .formatted(certificate, from, until));
         }
         if (!HostNames.cover(held, address)) {
             List<String> names = HostNames.of(held);

@@ -1,6 +1,5 @@
 package dev.covey.node.process;
 
-import dev.covey.node.preflight.PreflightChecks;
 import dev.covey.master.cluster.certificates.ChallengeAnswers;
 import dev.covey.master.platform.api.StoreReader;
 import dev.covey.master.platform.http.ApiRequest;
@@ -9,6 +8,7 @@ import dev.covey.master.platform.server.EmbeddedHttpServer;
 import dev.covey.master.platform.server.HttpLimits;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
+import dev.covey.node.preflight.PreflightChecks;
 import dev.covey.runtime.resource.Resources;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

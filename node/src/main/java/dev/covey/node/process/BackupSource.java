@@ -1,11 +1,11 @@
 package dev.covey.node.process;
 
-import dev.covey.node.directory.NodeFile;
-import dev.covey.node.program.BuildVersion;
 import dev.covey.master.cluster.backups.BackupArchive;
 import dev.covey.master.cluster.backups.BackupJob;
 import dev.covey.master.cluster.backups.BackupTargetResolver;
 import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.node.directory.NodeFile;
+import dev.covey.node.program.BuildVersion;
 import dev.covey.runtime.store.StoreView;
 import dev.covey.store.EtcdStore;
 import java.time.InstantSource;

@@ -1,18 +1,18 @@
 package dev.covey.node.process;
 
-import dev.covey.agent.platform.desired.DesiredState;
-import dev.covey.agent.vpn.driver.VpnDriver;
-import dev.covey.agent.vpn.xray.XrayDriver;
-import dev.covey.agent.vpn.xray.XraySettings;
 import dev.covey.agent.cluster.firewall.FirewallReconciler;
 import dev.covey.agent.guests.network.wireguard.WireGuardDriver;
-import dev.covey.agent.vpn.probe.InboundProber;
+import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.agent.platform.time.ClusterTimeEstimate;
+import dev.covey.agent.vpn.driver.VpnDriver;
+import dev.covey.agent.vpn.probe.InboundProber;
+import dev.covey.agent.vpn.xray.XrayDriver;
+import dev.covey.agent.vpn.xray.XraySettings;
+import dev.covey.model.NodePorts;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.NodeFile;
 import dev.covey.node.program.XrayLocator;
-import dev.covey.model.NodePorts;
 import dev.covey.runtime.ids.IdGenerator;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,12 +1,12 @@
 package dev.covey.node.process;
 
-import dev.covey.node.contact.ExclusionCheck;
-import dev.covey.node.contact.KnownMasters;
-import dev.covey.node.contact.ReplicaPosition;
 import dev.covey.model.Epoch;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Type;
+import dev.covey.node.contact.ExclusionCheck;
+import dev.covey.node.contact.KnownMasters;
+import dev.covey.node.contact.ReplicaPosition;
 import dev.covey.runtime.quorum.QuorumView;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.store.EtcdStore;
@@ -64,8 +64,8 @@ final class EpochWatch implements Runnable {
 
     private static String words(ReplicaPosition.ForcedRecovery recovery, String survivor) {
         return ("This master is no longer a member of the cluster: a recovery on master %s began epoch %s at %s"
-                + " without it. Nothing here was changed. 'covey quorum diverged' lists the changes that only this"
-                + " master has; then run 'covey leave --yes' and join again.")
+                        + " without it. Nothing here was changed. 'covey quorum diverged' lists the changes that only this"
+                        + " master has; then run 'covey leave --yes' and join again.")
                 .formatted(
                         survivor,
                         Epoch.name(recovery.incarnation()),

@@ -1,12 +1,12 @@
 package dev.covey.node.process;
 
-import dev.covey.agent.guests.instances.LogArchive;
 import dev.covey.agent.guests.docker.DockerEngine;
+import dev.covey.agent.guests.instances.LogArchive;
+import dev.covey.agent.guests.network.HostPrograms;
+import dev.covey.agent.guests.network.HostsFiles;
 import dev.covey.agent.guests.qemu.MachineSnapshots;
 import dev.covey.agent.guests.qemu.QemuEngine;
 import dev.covey.agent.guests.qemu.QemuHost;
-import dev.covey.agent.guests.network.HostPrograms;
-import dev.covey.agent.guests.network.HostsFiles;
 import dev.covey.agent.guests.volumes.VolumeMounts;
 import dev.covey.agent.guests.volumes.VolumeStore;
 import dev.covey.node.directory.DataDirectory;

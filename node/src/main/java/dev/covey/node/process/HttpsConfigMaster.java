@@ -1,14 +1,14 @@
 package dev.covey.node.process;
 
 import dev.covey.agent.cluster.files.ConfigMaster;
-import dev.covey.node.contact.KnownMasters;
-import dev.covey.node.directory.NodeFile;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.model.HostPort;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.files.ConfigProtocol;
 import dev.covey.model.json.Json;
+import dev.covey.node.contact.KnownMasters;
+import dev.covey.node.directory.NodeFile;
 import dev.covey.pki.tls.MasterTrustManager;
 import dev.covey.pki.tls.ReloadingKeyManager;
 import dev.covey.pki.tls.TlsContexts;

@@ -1,7 +1,7 @@
 package dev.covey.node.process;
 
-import dev.covey.node.contact.KnownMasters;
 import dev.covey.master.vpn.subscription.relay.MasterChannel;
+import dev.covey.node.contact.KnownMasters;
 import dev.covey.pki.tls.MasterTrustManager;
 import dev.covey.pki.tls.ReloadingKeyManager;
 import dev.covey.pki.tls.TlsContexts;

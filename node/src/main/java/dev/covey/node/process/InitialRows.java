@@ -1,6 +1,5 @@
 package dev.covey.node.process;
 
-import dev.covey.node.directory.NodeFile;
 import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.model.AccessRole;
 import dev.covey.model.AdminSpec;
@@ -10,6 +9,7 @@ import dev.covey.model.Kind;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.ResourceMeta;
+import dev.covey.node.directory.NodeFile;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.TimeOrderedIds;
 import dev.covey.runtime.resource.TransactionBuilder;

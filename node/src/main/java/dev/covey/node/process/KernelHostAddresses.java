@@ -107,8 +107,7 @@ record KernelHostAddresses(String listen) implements HostAddresses {
     private static Problem nowhere(VirtualIp ip) {
         return ip.networkInterface().isEmpty()
                 ? new Problem.Invalid(
-                        "address",
-                        "is in none of the active master's networks. Choose another, or name an interface.")
+                        "address", "is in none of the active master's networks. Choose another, or name an interface.")
                 : new Problem.Invalid("interface", "a network interface of the active master", ip.networkInterface());
     }
 

@@ -1,8 +1,8 @@
 package dev.covey.node.process;
 
 import dev.covey.agent.platform.host.LocalAddresses;
-import dev.covey.node.contact.ChosenAddresses;
 import dev.covey.model.NodeLink;
+import dev.covey.node.contact.ChosenAddresses;
 import dev.covey.pki.tls.TlsContexts;
 import java.io.IOException;
 import java.net.InetSocketAddress;

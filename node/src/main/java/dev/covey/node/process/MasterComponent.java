@@ -1,11 +1,6 @@
 package dev.covey.node.process;
 
-import dev.covey.node.bundle.PackageBuilder;
-import dev.covey.node.contact.PendingAddresses;
-import dev.covey.node.directory.NodeFile;
-import dev.covey.node.upgrade.SignedReleases;
 import dev.covey.master.cluster.addresses.ZoneServer;
-import dev.covey.master.guests.archives.InstanceCopyJob;
 import dev.covey.master.cluster.backups.BackupJob;
 import dev.covey.master.cluster.certificates.AuthorityRotation;
 import dev.covey.master.cluster.certificates.DomainCertificateJob;
@@ -16,21 +11,28 @@ import dev.covey.master.cluster.certificates.RotationDependencies;
 import dev.covey.master.cluster.certificates.SuccessorCaFactory;
 import dev.covey.master.cluster.deletion.ClusterDeletionJob;
 import dev.covey.master.cluster.dispatch.MasterListBuilder;
+import dev.covey.master.cluster.fleet.LinkCheckJob;
+import dev.covey.master.cluster.fleet.RemoteClient;
+import dev.covey.master.cluster.membership.JoinCommandFormatter;
+import dev.covey.master.cluster.membership.SwapJob;
+import dev.covey.master.cluster.membership.ssh.RemoteBootstrapJob;
+import dev.covey.master.cluster.upgrade.NodeUpgradeClient;
+import dev.covey.master.cluster.upgrade.UpgradeJob;
 import dev.covey.master.elastic.ElasticWorkerJoinJob;
 import dev.covey.master.elastic.ElasticWorkerLeaveJob;
 import dev.covey.master.elastic.RolloutJob;
-import dev.covey.master.cluster.fleet.LinkCheckJob;
-import dev.covey.master.cluster.fleet.RemoteClient;
+import dev.covey.master.elastic.openstack.ServerSnapshotJob;
+import dev.covey.master.guests.archives.InstanceCopyJob;
+import dev.covey.master.guests.backups.RepositoryJob;
 import dev.covey.master.guests.instances.ImageDownloadJob;
 import dev.covey.master.guests.instances.ImagePullJob;
 import dev.covey.master.guests.instances.ImageReceiver;
 import dev.covey.master.guests.instances.NodeRequestBroker;
 import dev.covey.master.guests.instances.SnapshotJob;
-import dev.covey.master.cluster.membership.JoinCommandFormatter;
-import dev.covey.master.cluster.membership.SwapJob;
-import dev.covey.master.cluster.membership.ssh.RemoteBootstrapJob;
 import dev.covey.master.guests.migration.MigrationJob;
-import dev.covey.master.elastic.openstack.ServerSnapshotJob;
+import dev.covey.master.guests.volumes.PoolJob;
+import dev.covey.master.guests.volumes.VolumeAction;
+import dev.covey.master.guests.volumes.VolumeJob;
 import dev.covey.master.platform.api.StoreReader;
 import dev.covey.master.platform.auth.LocalRoot;
 import dev.covey.master.platform.command.CommandRunner;
@@ -41,12 +43,6 @@ import dev.covey.master.platform.operations.JobRegistry;
 import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.master.platform.server.EmbeddedHttpServer;
 import dev.covey.master.platform.server.HttpLimits;
-import dev.covey.master.guests.backups.RepositoryJob;
-import dev.covey.master.cluster.upgrade.NodeUpgradeClient;
-import dev.covey.master.cluster.upgrade.UpgradeJob;
-import dev.covey.master.guests.volumes.PoolJob;
-import dev.covey.master.guests.volumes.VolumeAction;
-import dev.covey.master.guests.volumes.VolumeJob;
 import dev.covey.master.vpn.TlsProbe;
 import dev.covey.master.wiring.ApiDependencies;
 import dev.covey.master.wiring.ControlPlane;
@@ -57,6 +53,10 @@ import dev.covey.model.HostLiterals;
 import dev.covey.model.JoinStringSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.node.bundle.PackageBuilder;
+import dev.covey.node.contact.PendingAddresses;
+import dev.covey.node.directory.NodeFile;
+import dev.covey.node.upgrade.SignedReleases;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.pki.password.PasswordHasher;
 import dev.covey.pki.secretfile.SecretFile;
@@ -134,8 +134,8 @@ final class MasterComponent implements MemberComponent {
             stack.keep();
             return part;
         } catch (IOException e) {
-            throw new ProblemException(new Problem.Failed(
-                    "master_start", "Cannot start the master: %s.".formatted(e.getMessage())));
+            throw new ProblemException(
+                    new Problem.Failed("master_start", "Cannot start the master: %s.".formatted(e.getMessage())));
         }
     }
 

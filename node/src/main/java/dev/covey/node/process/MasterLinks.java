@@ -1,13 +1,13 @@
 package dev.covey.node.process;
 
-import dev.covey.node.contact.ChosenAddresses;
-import dev.covey.node.contact.PendingAddresses;
-import dev.covey.node.directory.NodeFile;
 import dev.covey.model.HostPort;
 import dev.covey.model.NodeLink;
 import dev.covey.model.NodePorts;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.Type;
+import dev.covey.node.contact.ChosenAddresses;
+import dev.covey.node.contact.PendingAddresses;
+import dev.covey.node.directory.NodeFile;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.pki.tls.ExpectedPeer;
 import dev.covey.pki.tls.MemberPolicy;

@@ -2,13 +2,13 @@ package dev.covey.node.process;
 
 import dev.covey.agent.guests.instances.ImageFetcher;
 import dev.covey.agent.guests.instances.InstanceException;
-import dev.covey.node.contact.BlobDownloader;
-import dev.covey.node.contact.KnownMasters;
-import dev.covey.node.directory.DataDirectory;
 import dev.covey.model.ImageSpec;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
+import dev.covey.node.contact.BlobDownloader;
+import dev.covey.node.contact.KnownMasters;
+import dev.covey.node.directory.DataDirectory;
 import dev.covey.runtime.blob.BlobStore;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.task.TaskRunner;

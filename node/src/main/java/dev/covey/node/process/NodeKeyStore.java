@@ -1,10 +1,10 @@
 package dev.covey.node.process;
 
-import dev.covey.node.directory.DataDirectory;
-import dev.covey.node.directory.NodeFile;
 import dev.covey.model.HostLiterals;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.node.directory.DataDirectory;
+import dev.covey.node.directory.NodeFile;
 import dev.covey.pki.ca.CertificateAuthority;
 import dev.covey.pki.ca.CertificateTemplate;
 import dev.covey.pki.identity.IdentityDirectory;

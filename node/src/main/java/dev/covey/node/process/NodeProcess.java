@@ -1,13 +1,13 @@
 package dev.covey.node.process;
 
 import dev.covey.agent.platform.time.ClusterTimeEstimate;
-import dev.covey.node.directory.DataDirectory;
-import dev.covey.node.directory.NodeFile;
-import dev.covey.node.directory.RetirementReason;
 import dev.covey.master.cluster.deletion.DeletionRecord;
 import dev.covey.model.ClusterTombstone;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.node.directory.DataDirectory;
+import dev.covey.node.directory.NodeFile;
+import dev.covey.node.directory.RetirementReason;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.store.LeadershipState;

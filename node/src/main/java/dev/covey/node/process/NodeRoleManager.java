@@ -1,10 +1,10 @@
 package dev.covey.node.process;
 
-import dev.covey.node.directory.NodeFile;
-import dev.covey.node.preflight.PreflightChecks;
 import dev.covey.model.NodeRole;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.node.directory.NodeFile;
+import dev.covey.node.preflight.PreflightChecks;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.store.EtcdStore;
 import java.nio.file.Path;
@@ -143,7 +143,8 @@ final class NodeRoleManager implements AutoCloseable {
             warningListener.accept(List.of());
         } catch (ProblemException e) {
             LOG.error("this node cannot become a master: {}", e.problem().message());
-            warningListener.accept(List.of("It cannot become a master. " + e.problem().message()));
+            warningListener.accept(
+                    List.of("It cannot become a master. " + e.problem().message()));
             notBefore = context.clock().nanos() + AGAIN.toNanos();
             become(before);
             openWorkerPort();

@@ -1,11 +1,11 @@
 package dev.covey.node.process;
 
 import dev.covey.cli.client.CliException;
-import dev.covey.node.contact.PendingAddresses;
-import dev.covey.node.contact.PendingAddresses.Change;
 import dev.covey.model.NodeLink;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
+import dev.covey.node.contact.PendingAddresses;
+import dev.covey.node.contact.PendingAddresses.Change;
 import dev.covey.runtime.resource.Resources;
 import java.util.Collection;
 import java.util.List;

@@ -1,8 +1,5 @@
 package dev.covey.node.process;
 
-import dev.covey.node.bundle.PackageBuilder;
-import dev.covey.node.bundle.PackageTarball;
-import dev.covey.node.program.BuildVersion;
 import dev.covey.master.cluster.PackageSource;
 import dev.covey.master.cluster.membership.ServerProvisioner;
 import dev.covey.master.cluster.membership.ssh.ConnectJob;
@@ -18,6 +15,9 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
+import dev.covey.node.bundle.PackageBuilder;
+import dev.covey.node.bundle.PackageTarball;
+import dev.covey.node.program.BuildVersion;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.Store;
 import dev.covey.runtime.task.TaskRunner;

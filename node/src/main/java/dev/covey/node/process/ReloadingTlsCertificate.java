@@ -1,7 +1,7 @@
 package dev.covey.node.process;
 
-import dev.covey.node.directory.NodeFile;
 import dev.covey.model.ProblemException;
+import dev.covey.node.directory.NodeFile;
 import dev.covey.pki.identity.CertificateFiles;
 import dev.covey.pki.tls.ReloadableCredentials;
 import java.io.IOException;

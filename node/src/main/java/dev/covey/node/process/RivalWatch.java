@@ -1,10 +1,10 @@
 package dev.covey.node.process;
 
-import dev.covey.node.contact.EpochClient;
 import dev.covey.master.cluster.membership.RivalIncarnation;
 import dev.covey.master.cluster.recovery.FormerMasters;
 import dev.covey.model.Epoch;
 import dev.covey.model.HostPort;
+import dev.covey.node.contact.EpochClient;
 import dev.covey.runtime.store.Store;
 import dev.covey.runtime.store.StoreTransaction;
 import java.time.Duration;

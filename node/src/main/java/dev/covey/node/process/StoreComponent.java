@@ -1,12 +1,12 @@
 package dev.covey.node.process;
 
-import dev.covey.node.directory.NodeFile;
-import dev.covey.node.program.InstallDirectory;
 import dev.covey.model.HostPort;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
+import dev.covey.node.directory.NodeFile;
+import dev.covey.node.program.InstallDirectory;
 import dev.covey.pki.tls.ExpectedPeer;
 import dev.covey.pki.tls.MemberPolicy;
 import dev.covey.pki.tls.MemberTrustManager;

@@ -1,8 +1,8 @@
 package dev.covey.node.process;
 
-import dev.covey.node.directory.DataDirectory;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.node.directory.DataDirectory;
 import dev.covey.pki.password.PasswordHasher;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.store.CommitOutcome;
@@ -38,8 +38,7 @@ final class StoreInitializer {
             if (context.clock().since(since).compareTo(TIMEOUT) > 0) {
                 throw new ProblemException(new Problem.Failed(
                         "founding",
-                        "The database did not accept its initial rows within %d s."
-                                        .formatted(TIMEOUT.toSeconds())
+                        "The database did not accept its initial rows within %d s.".formatted(TIMEOUT.toSeconds())
                                 + " Is the disk slow or full?"));
             }
             if (store.leadership().leadershipState().isActive()) {

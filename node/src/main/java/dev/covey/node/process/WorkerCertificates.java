@@ -1,6 +1,5 @@
 package dev.covey.node.process;
 
-import dev.covey.node.directory.NodeFile;
 import dev.covey.master.cluster.certificates.PublicCertificate;
 import dev.covey.master.vpn.subscription.relay.MasterChannel;
 import dev.covey.master.vpn.subscription.relay.RelayCertificateOrder;
@@ -8,6 +7,7 @@ import dev.covey.master.vpn.subscription.relay.RelayProtocol;
 import dev.covey.master.vpn.subscription.relay.RelayProtocol.CertificateReply;
 import dev.covey.master.vpn.subscription.relay.RelayProtocol.CertificateRequest;
 import dev.covey.model.ProblemException;
+import dev.covey.node.directory.NodeFile;
 import dev.covey.pki.ca.CertificateTemplate;
 import dev.covey.pki.identity.MasterKeys;
 import dev.covey.pki.identity.TlsCredentials;

@@ -75,8 +75,7 @@ final class WorkerHttpsPort implements AutoCloseable {
             return true;
         } catch (UncheckedIOException e) {
             LOG.warn(
-                    "Cannot serve subscriptions and /healthz on {}:{}: {}. Free the port and restart the"
-                            + " node.",
+                    "Cannot serve subscriptions and /healthz on {}:{}: {}. Free the port and restart the" + " node.",
                     host,
                     port(),
                     e.getMessage());

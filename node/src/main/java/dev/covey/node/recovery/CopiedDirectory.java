@@ -1,12 +1,12 @@
 package dev.covey.node.recovery;
 
+import dev.covey.master.cluster.backups.BackupArchive;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.DirectoryLock;
 import dev.covey.node.directory.NodeFile;
 import dev.covey.node.program.InstallDirectory;
-import dev.covey.master.cluster.backups.BackupArchive;
-import dev.covey.model.Problem;
-import dev.covey.model.ProblemException;
 import dev.covey.pki.identity.IdentityDirectory;
 import dev.covey.pki.identity.MasterKeyFiles;
 import dev.covey.pki.identity.MasterKeys;

@@ -1,13 +1,13 @@
 package dev.covey.node.recovery;
 
+import dev.covey.master.cluster.membership.RecoveryRecord;
+import dev.covey.master.cluster.recovery.LostChange;
 import dev.covey.node.program.InstallDirectory;
 import dev.covey.runtime.keyspace.KeyEvent;
 import dev.covey.runtime.keyspace.KeyRange;
 import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.runtime.keyspace.KeySpaceCommit;
 import dev.covey.runtime.keyspace.KeyValue;
-import dev.covey.master.cluster.membership.RecoveryRecord;
-import dev.covey.master.cluster.recovery.LostChange;
 import dev.covey.store.OfflineStore;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,7 +1,6 @@
 package dev.covey.node.recovery;
 
 import dev.covey.agent.platform.host.LocalAddresses;
-import dev.covey.node.contact.EpochClient.MasterAddress;
 import dev.covey.master.cluster.membership.DeleteNode;
 import dev.covey.model.HostPort;
 import dev.covey.model.NodeLink;
@@ -10,6 +9,7 @@ import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
+import dev.covey.node.contact.EpochClient.MasterAddress;
 import dev.covey.runtime.resource.Resources;
 import java.util.HashMap;
 import java.util.List;

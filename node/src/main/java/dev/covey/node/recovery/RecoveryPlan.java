@@ -1,10 +1,10 @@
 package dev.covey.node.recovery;
 
+import dev.covey.model.Epoch;
+import dev.covey.model.Problem;
 import dev.covey.node.contact.EpochClient.EpochReply;
 import dev.covey.node.contact.ReplicaPosition;
 import dev.covey.node.directory.NodeFile;
-import dev.covey.model.Epoch;
-import dev.covey.model.Problem;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
@@ -51,8 +51,8 @@ public record RecoveryPlan(NodeFile node, LocalReplica own, List<Other> others) 
                 .map(other -> conflict(
                         "recovered_elsewhere",
                         ("A recovery has excluded '%s': master '%s' is in epoch %s already%s. 'covey quorum"
-                                + " diverged' lists the changes that only this master has; then run 'covey leave"
-                                + " --yes' here and join again.")
+                                        + " diverged' lists the changes that only this master has; then run 'covey leave"
+                                        + " --yes' here and join again.")
                                 .formatted(
                                         node.name(),
                                         other.candidate().name(),
@@ -83,7 +83,7 @@ public record RecoveryPlan(NodeFile node, LocalReplica own, List<Other> others) 
                 .map(other -> conflict(
                         "quorum_present",
                         ("Master '%s' still has quorum. Start this master ('systemctl start covey') and"
-                                + " check that port %d is open between them; it then catches up automatically.")
+                                        + " check that port %d is open between them; it then catches up automatically.")
                                 .formatted(
                                         other.candidate().name(), node.ports().raft())));
     }
@@ -116,7 +116,7 @@ public record RecoveryPlan(NodeFile node, LocalReplica own, List<Other> others) 
                 .map(other -> conflict(
                         "survivor_behind",
                         ("'%s' is not the most up-to-date reachable master: it ends with %s and '%s' with"
-                                + " %s. Recover on that master, or discard its extra changes with %s.")
+                                        + " %s. Recover on that master, or discard its extra changes with %s.")
                                 .formatted(
                                         node.name(),
                                         "revision " + own.revision(),

@@ -2,15 +2,15 @@ package dev.covey.node.recovery;
 
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.ApiReply;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.json.Json;
 import dev.covey.node.contact.EpochClient;
 import dev.covey.node.contact.EpochClient.EpochReply;
 import dev.covey.node.contact.ReplicaPosition;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.NodeFile;
 import dev.covey.node.program.InstallDirectory;
-import dev.covey.model.Problem;
-import dev.covey.model.ProblemException;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.KeySpaceView;
 import dev.covey.store.OfflineStore;

@@ -1,17 +1,17 @@
 package dev.covey.node.recovery;
 
-import dev.covey.node.directory.DataDirectory;
-import dev.covey.node.directory.NodeFile;
-import dev.covey.node.program.InstallDirectory;
-import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.master.cluster.membership.RecoveryRecord;
 import dev.covey.master.cluster.recovery.NewEpoch;
 import dev.covey.model.Epoch;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.disk.DurableFiles;
+import dev.covey.node.directory.DataDirectory;
+import dev.covey.node.directory.NodeFile;
+import dev.covey.node.program.InstallDirectory;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.runtime.store.StoreIncarnation;
 import dev.covey.store.OfflineStore;
 import java.io.IOException;

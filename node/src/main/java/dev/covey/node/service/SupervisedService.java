@@ -99,8 +99,8 @@ final class SupervisedService implements SystemService {
     }
 
     private static ProblemException notStarted(IOException e) {
-        return new ProblemException(new Problem.Failed(
-                "service_failed", "Cannot start the node in the background: " + e.getMessage()));
+        return new ProblemException(
+                new Problem.Failed("service_failed", "Cannot start the node in the background: " + e.getMessage()));
     }
 
     @Override

@@ -46,7 +46,6 @@ final class SystemCommands {
 
     static ProblemException failed(String[] command, String why) {
         return new ProblemException(new Problem.Failed(
-                "service_failed",
-                "'%s' failed: %s".formatted(String.join(" ", List.of(command)), why)));
+                "service_failed", "'%s' failed: %s".formatted(String.join(" ", List.of(command)), why)));
     }
 }

@@ -1,8 +1,8 @@
 package dev.covey.node.unjoined;
 
-import dev.covey.node.directory.DataDirectory;
 import dev.covey.model.ProblemException;
 import dev.covey.model.disk.DurableFiles;
+import dev.covey.node.directory.DataDirectory;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.pki.secretfile.SecretFile;
 import java.io.IOException;

@@ -50,8 +50,7 @@ final class JoinPageAttempt {
     synchronized void begin(JoinString string) {
         if (stage == Stage.RUNNING || stage == Stage.JOINED) {
             throw new ProblemException(new Problem.Conflict(
-                    "join_running",
-                    "Another attempt to join is in progress. Wait for it to finish."));
+                    "join_running", "Another attempt to join is in progress. Wait for it to finish."));
         }
         notes.clear();
         faults = List.of();

@@ -1,14 +1,14 @@
 package dev.covey.node.unjoined;
 
-import dev.covey.node.bootstrap.NodeJoiner;
-import dev.covey.node.bootstrap.NodePlan;
-import dev.covey.node.preflight.PreflightChecks;
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.server.EmbeddedHttpServer;
 import dev.covey.master.platform.server.HttpLimits;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.node.bootstrap.NodeJoiner;
+import dev.covey.node.bootstrap.NodePlan;
+import dev.covey.node.preflight.PreflightChecks;
 import dev.covey.pki.ca.CertificateAuthority;
 import dev.covey.pki.ca.CertificateTemplate;
 import dev.covey.pki.identity.TlsCredentials;

@@ -56,8 +56,7 @@ final class MachineCode {
         }
         throw new ProblemException(new Problem.Forbidden(
                 WRONG,
-                "This is not the code that 'covey server' printed on this machine. Check its output or"
-                        + " journal."));
+                "This is not the code that 'covey server' printed on this machine. Check its output or" + " journal."));
     }
 
     private static String plain(String given) {
@@ -65,8 +64,7 @@ final class MachineCode {
     }
 
     private static ProblemException locked(String remedy) {
-        return new ProblemException(
-                new Problem.LimitReached(LOCKED, "Too many wrong codes. " + remedy));
+        return new ProblemException(new Problem.LimitReached(LOCKED, "Too many wrong codes. " + remedy));
     }
 
     @Override

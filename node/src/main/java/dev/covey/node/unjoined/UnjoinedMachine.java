@@ -1,10 +1,10 @@
 package dev.covey.node.unjoined;
 
+import dev.covey.model.HostPort;
+import dev.covey.model.ProblemException;
 import dev.covey.node.bootstrap.NodeJoiner;
 import dev.covey.node.bootstrap.NodePlan;
 import dev.covey.node.directory.DataDirectory;
-import dev.covey.model.HostPort;
-import dev.covey.model.ProblemException;
 import dev.covey.pki.join.JoinString;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.task.TaskRunner;

@@ -2,9 +2,9 @@ package dev.covey.node.upgrade;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.covey.master.platform.version.ReleaseVersion;
 import dev.covey.master.cluster.upgrade.ReleaseRepository.Artifact;
 import dev.covey.master.cluster.upgrade.ReleaseRepository.Release;
+import dev.covey.master.platform.version.ReleaseVersion;
 import dev.covey.model.FieldChecks;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -29,7 +29,9 @@ record AptRepository(ReleaseFiles files, ReleaseKeyring keyring) {
     /** Returns the releases of a source of the form {@code deb URL SUITE COMPONENT}. */
     List<Release> releases(String source) throws IOException {
         FieldChecks.require(
-                source.matches("deb +\\S+( +\\w[\\w.-]*){2}"), "source", "must have the form 'deb URL SUITE COMPONENT'.");
+                source.matches("deb +\\S+( +\\w[\\w.-]*){2}"),
+                "source",
+                "must have the form 'deb URL SUITE COMPONENT'.");
         String[] words = source.split(" +");
         URI root = ReleaseFiles.folder(words[1]);
         URI suite = root.resolve("dists/" + words[2] + "/");

@@ -2,9 +2,9 @@ package dev.covey.node.upgrade;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.covey.model.disk.DurableFiles;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.service.SystemService;
-import dev.covey.model.disk.DurableFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.DirectoryStream;
@@ -101,8 +101,8 @@ record InstalledVersions(Path running) {
     static void requireSpace(Path directory) {
         long free = directory.toFile().getUsableSpace() >> 20;
         if (free < MIN_FREE_MEGABYTES) {
-            throw UpgradePrograms.refused(
-                    "Not enough disk space: the upgrade needs %d MB under %s, and %d MB are free.".formatted(MIN_FREE_MEGABYTES, directory, free));
+            throw UpgradePrograms.refused("Not enough disk space: the upgrade needs %d MB under %s, and %d MB are free."
+                    .formatted(MIN_FREE_MEGABYTES, directory, free));
         }
     }
 

@@ -1,13 +1,13 @@
 package dev.covey.node.upgrade;
 
-import dev.covey.node.contact.KnownMasters;
-import dev.covey.node.directory.NodeFile;
 import dev.covey.master.cluster.membership.VersionSkewPolicy;
+import dev.covey.master.cluster.upgrade.UpgradeEndpoints;
 import dev.covey.master.platform.version.FeatureLevel;
 import dev.covey.master.platform.version.ReleaseVersion;
-import dev.covey.master.cluster.upgrade.UpgradeEndpoints;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
+import dev.covey.node.contact.KnownMasters;
+import dev.covey.node.directory.NodeFile;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.stream.Stream;

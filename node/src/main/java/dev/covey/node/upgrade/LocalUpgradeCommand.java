@@ -4,14 +4,14 @@ import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.cli.output.OutputPrinter;
+import dev.covey.master.cluster.upgrade.ReleaseRepository;
+import dev.covey.master.platform.version.ReleaseVersion;
+import dev.covey.model.json.Json;
 import dev.covey.node.bundle.PackageBuilder;
 import dev.covey.node.contact.KnownMasters;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.DirectoryLock;
 import dev.covey.node.directory.NodeFile;
-import dev.covey.master.platform.version.ReleaseVersion;
-import dev.covey.master.cluster.upgrade.ReleaseRepository;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;
@@ -26,9 +26,7 @@ import picocli.CommandLine.Option;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The {@code covey upgrade local} command, which needs no help from the node's running version. */
-@Command(
-        name = "local",
-        description = "Changes the version of this machine's node only. Use it to repair a node.")
+@Command(name = "local", description = "Changes the version of this machine's node only. Use it to repair a node.")
 public final class LocalUpgradeCommand implements Runnable {
     private static final int TIMEOUT_SECONDS = 180;
 
@@ -116,8 +114,8 @@ public final class LocalUpgradeCommand implements Runnable {
     private static ReleaseVersion previous(InstalledVersions versions, ReleaseVersion current) {
         return ReleaseVersion.parse(InstalledVersions.versionOf(versions.previous()))
                 .filter(kept -> kept.isBefore(current))
-                .orElseThrow(() ->
-                        UpgradePrograms.refused("There is no version older than %s in %s. Name an older release with --from."
+                .orElseThrow(() -> UpgradePrograms.refused(
+                        "There is no version older than %s in %s. Name an older release with --from."
                                 .formatted(current, versions.previous())));
     }
 

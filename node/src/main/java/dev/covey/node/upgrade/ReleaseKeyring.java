@@ -57,8 +57,9 @@ record ReleaseKeyring(Path file) {
             }
             return Files.readString(text);
         } catch (IOException e) {
-            throw UpgradePrograms.refused("The release has no valid signature by a key in %s: %s. Nothing was installed."
-                    .formatted(file, e.getMessage()));
+            throw UpgradePrograms.refused(
+                    "The release has no valid signature by a key in %s: %s. Nothing was installed."
+                            .formatted(file, e.getMessage()));
         } finally {
             UpgradePrograms.run("rm", "-rf", work);
         }

@@ -2,12 +2,12 @@ package dev.covey.node.upgrade;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.covey.node.bundle.PackageBuilder;
-import dev.covey.node.directory.DataDirectory;
-import dev.covey.master.platform.version.ReleaseVersion;
 import dev.covey.master.cluster.upgrade.ReleaseRepository;
+import dev.covey.master.platform.version.ReleaseVersion;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.disk.DurableFiles;
+import dev.covey.node.bundle.PackageBuilder;
+import dev.covey.node.directory.DataDirectory;
 import dev.covey.runtime.blob.BlobStore;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;
@@ -100,8 +100,7 @@ public final class SignedReleases implements ReleaseRepository {
         try {
             return Files.exists(file) ? file : fetch(artifact, file);
         } catch (IOException e) {
-            throw UpgradePrograms.refused(
-                    "Cannot download %s: %s.".formatted(artifact.location(), e.getMessage()));
+            throw UpgradePrograms.refused("Cannot download %s: %s.".formatted(artifact.location(), e.getMessage()));
         }
     }
 

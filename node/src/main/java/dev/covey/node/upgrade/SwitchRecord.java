@@ -1,7 +1,7 @@
 package dev.covey.node.upgrade;
 
-import dev.covey.node.directory.DataDirectory;
 import dev.covey.model.json.Json;
+import dev.covey.node.directory.DataDirectory;
 import dev.covey.pki.secretfile.SecretFile;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -1,14 +1,14 @@
 package dev.covey.node.upgrade;
 
 import dev.covey.agent.platform.session.NodeRequestListener;
+import dev.covey.master.cluster.upgrade.UpgradeEndpoints;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.ProblemException;
 import dev.covey.node.bundle.PackageBuilder;
 import dev.covey.node.contact.BlobDownloader;
 import dev.covey.node.contact.KnownMasters;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.program.BuildVersion;
-import dev.covey.master.cluster.upgrade.UpgradeEndpoints;
-import dev.covey.model.FieldChecks;
-import dev.covey.model.ProblemException;
 import dev.covey.runtime.blob.BlobStore;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;

@@ -1,12 +1,12 @@
 package dev.covey.node.upgrade;
 
+import dev.covey.model.ProblemException;
+import dev.covey.model.disk.DurableFiles;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.DirectoryLock;
 import dev.covey.node.health.NodeHealth;
 import dev.covey.node.program.InstallDirectory;
 import dev.covey.node.service.SystemService;
-import dev.covey.model.ProblemException;
-import dev.covey.model.disk.DurableFiles;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;
@@ -69,8 +69,7 @@ record VersionSwitch(DataDirectory directory, Clock clock) {
     void perform() {
         SwitchRecord record = SwitchRecord.read(directory)
                 .filter(last -> last.isRunning(clock.instant()))
-                .orElseThrow(
-                        () -> UpgradePrograms.refused("No upgrade is pending. Use 'covey upgrade local'."));
+                .orElseThrow(() -> UpgradePrograms.refused("No upgrade is pending. Use 'covey upgrade local'."));
         try (DirectoryLock _ = DirectoryLock.take(directory.upgrade().resolve("lock"))) {
             String failure;
             try {

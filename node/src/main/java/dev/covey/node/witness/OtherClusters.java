@@ -1,11 +1,11 @@
 package dev.covey.node.witness;
 
+import dev.covey.model.ProblemException;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.DirectoryLock;
 import dev.covey.node.directory.NodeFile;
 import dev.covey.node.process.NodeRetirement;
 import dev.covey.node.process.RunningNode;
-import dev.covey.model.ProblemException;
 import dev.covey.runtime.task.TaskRunner;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package dev.covey.node.witness;
 
-import dev.covey.node.directory.DataDirectory;
-import dev.covey.node.directory.NodeFile;
-import dev.covey.node.preflight.PreflightChecks;
 import dev.covey.model.NodePorts;
 import dev.covey.model.NodeRole;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.node.directory.DataDirectory;
+import dev.covey.node.directory.NodeFile;
+import dev.covey.node.preflight.PreflightChecks;
 import dev.covey.pki.identity.IdentityDirectory;
 import dev.covey.pki.identity.NodeIdentity;
 import dev.covey.pki.join.JoinString;
@@ -65,8 +65,7 @@ public record WitnessSlot(DataDirectory directory, int portBase) {
                 .filter(base -> isFree(node.listen(), NodePorts.at(base)))
                 .findFirst()
                 .orElseThrow(() -> new ProblemException(new Problem.Conflict(
-                        "too_many",
-                        "There are no free ports for another witness. Choose ports with --port-base.")));
+                        "too_many", "There are no free ports for another witness. Choose ports with --port-base.")));
     }
 
     private static boolean isFree(String listen, NodePorts ports) {

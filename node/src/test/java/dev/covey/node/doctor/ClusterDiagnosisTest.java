@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.agent.platform.health.DiskSpace;
 import dev.covey.cli.command.StatusReport;
-import dev.covey.node.directory.NodeFile;
 import dev.covey.master.cluster.membership.connectivity.PortProbe;
 import dev.covey.master.cluster.membership.connectivity.PortProbe.Result;
 import dev.covey.model.HostPort;
@@ -12,6 +11,7 @@ import dev.covey.model.NodeLink;
 import dev.covey.model.NodePorts;
 import dev.covey.model.NodeRole;
 import dev.covey.model.json.Json;
+import dev.covey.node.directory.NodeFile;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -2,13 +2,13 @@ package dev.covey.node.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.model.NodeLink;
+import dev.covey.model.NodePorts;
+import dev.covey.model.NodeRole;
 import dev.covey.node.bootstrap.ClusterBootstrap;
 import dev.covey.node.bootstrap.NodePlan;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.doctor.CheckResult.Verdict;
-import dev.covey.model.NodeLink;
-import dev.covey.model.NodePorts;
-import dev.covey.model.NodeRole;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.time.Clock;
 import dev.covey.runtime.time.FakeClock;

@@ -1,14 +1,14 @@
 package dev.covey.node.recovery;
 
-import dev.covey.node.contact.EpochClient.EpochReply;
-import dev.covey.node.contact.ReplicaPosition;
-import dev.covey.node.directory.NodeFile;
-import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.model.JoinStringSpec;
 import dev.covey.model.NodeLink;
 import dev.covey.model.NodePorts;
 import dev.covey.model.NodeRole;
 import dev.covey.model.SessionSpec;
+import dev.covey.node.contact.EpochClient.EpochReply;
+import dev.covey.node.contact.ReplicaPosition;
+import dev.covey.node.directory.NodeFile;
+import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.store.EtcdProgram;
 import dev.covey.runtime.store.memory.MemoryStore;

@@ -2,9 +2,9 @@ package dev.covey.node.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.model.Problem;
 import dev.covey.node.contact.ReplicaPosition;
 import dev.covey.node.recovery.RecoveryPlan.Other;
-import dev.covey.model.Problem;
 import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;

@@ -2,11 +2,11 @@ package dev.covey.node.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.node.directory.DataDirectory;
 import dev.covey.master.cluster.membership.RecoveryRecord;
 import dev.covey.model.Epoch;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
+import dev.covey.node.directory.DataDirectory;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.KeySpaceView;

@@ -2,13 +2,13 @@ package dev.covey.node.unjoined;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.node.bootstrap.NodePlan;
-import dev.covey.node.directory.DataDirectory;
-import dev.covey.node.fixtures.FreePorts;
 import dev.covey.model.HostPort;
 import dev.covey.model.NodeLink;
 import dev.covey.model.NodePorts;
 import dev.covey.model.NodeRole;
+import dev.covey.node.bootstrap.NodePlan;
+import dev.covey.node.directory.DataDirectory;
+import dev.covey.node.fixtures.FreePorts;
 import dev.covey.pki.join.JoinSecret;
 import dev.covey.pki.join.JoinString;
 import dev.covey.runtime.ids.IdGenerator;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.SimpleFileServer;
-import dev.covey.node.bundle.PackageBuilder;
-import dev.covey.node.fixtures.ReleaseSigner;
 import dev.covey.master.platform.version.ReleaseVersion;
 import dev.covey.model.ProblemException;
+import dev.covey.node.bundle.PackageBuilder;
+import dev.covey.node.fixtures.ReleaseSigner;
 import dev.covey.runtime.time.Clock;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

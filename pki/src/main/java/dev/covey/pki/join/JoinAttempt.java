@@ -53,8 +53,8 @@ public record JoinAttempt(JoinSecret secret, InetAddress from, Set<NodeRole> rol
 
     /** Returns the error used for both a wrong secret and a nonexistent join string. */
     public static ProblemException unknown() {
-        return new ProblemException(
-                new Problem.Unauthenticated("This cluster does not recognize the join string: it was revoked, or created before a"
+        return new ProblemException(new Problem.Unauthenticated(
+                "This cluster does not recognize the join string: it was revoked, or created before a"
                         + " restore. Create a new one with 'covey join-info'."));
     }
 

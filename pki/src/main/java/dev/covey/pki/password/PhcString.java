@@ -85,7 +85,6 @@ record PhcString(Cost cost, String salt, String hash) {
     private static ProblemException unreadable() {
         return new ProblemException(new Problem.Failed(
                 "password_hash_unreadable",
-                "The stored password is not a readable Argon2id hash. Reset the password with 'covey"
-                        + " admin'."));
+                "The stored password is not a readable Argon2id hash. Reset the password with 'covey" + " admin'."));
     }
 }

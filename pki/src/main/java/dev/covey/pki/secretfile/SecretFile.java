@@ -97,9 +97,7 @@ public final class SecretFile {
 
     private static ProblemException failed(String code, String what, IOException cause) {
         return new ProblemException(new Problem.Failed(
-                code,
-                "Cannot %s: %s. Check the disk and the file ownership."
-                        .formatted(what, reason(cause))));
+                code, "Cannot %s: %s. Check the disk and the file ownership.".formatted(what, reason(cause))));
     }
 
     private static String reason(IOException cause) {

@@ -83,7 +83,7 @@ public final class HttpsTrustManager extends ChainTrustManager {
             throw new CertificateException(new ProblemException(new Problem.Failed(
                     "certificate_dates",
                     ("The certificate is valid from %s to %s, and this clock says %s. Set this machine's"
-                            + " clock, or wait until the other side has renewed its certificate.")
+                                    + " clock, or wait until the other side has renewed its certificate.")
                             .formatted(peer.from(), peer.until(), now))));
         }
     }

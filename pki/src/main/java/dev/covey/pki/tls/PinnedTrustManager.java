@@ -72,8 +72,8 @@ public final class PinnedTrustManager extends ChainTrustManager {
         return new CertificateException(new ProblemException(new Problem.Failed(
                 "authority_unknown",
                 ("The server is not the right cluster: the SHA-256 of its CA should be %s, and it presents"
-                        + " %s. Nothing was sent. Check the address and create a new join string with 'covey"
-                        + " join-info'.")
+                                + " %s. Nothing was sent. Check the address and create a new join string with 'covey"
+                                + " join-info'.")
                         .formatted(digest, found))));
     }
 }

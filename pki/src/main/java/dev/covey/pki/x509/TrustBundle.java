@@ -28,10 +28,7 @@ public record TrustBundle(List<X509Certificate> certificates) {
         certificates = List.copyOf(certificates);
         FieldChecks.range("authorities", certificates.size(), 1, MAX_CERTIFICATES);
         for (X509Certificate each : certificates) {
-            FieldChecks.require(
-                    isAuthority(each),
-                    "authorities",
-                    "must be self-signed certificate authorities.");
+            FieldChecks.require(isAuthority(each), "authorities", "must be self-signed certificate authorities.");
         }
     }
 

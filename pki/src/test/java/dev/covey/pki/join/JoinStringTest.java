@@ -89,7 +89,9 @@ class JoinStringTest {
     void otherPastedTextGetsASpecificError(String pasted, String code) {
         Problem problem = ProblemAssertions.of(() -> JoinString.parse(pasted));
         assertThat(problem.code()).isEqualTo(code);
-        assertThat(problem.message()).startsWith("This is not a valid join string: ").contains("covey join-info");
+        assertThat(problem.message())
+                .startsWith("This is not a valid join string: ")
+                .contains("covey join-info");
     }
 
     @Test

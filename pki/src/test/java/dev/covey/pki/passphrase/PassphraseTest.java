@@ -76,7 +76,8 @@ class PassphraseTest {
     void truncationIsDetected() throws IOException {
         byte[] file = written(content(3 * SEGMENT), true);
         int head = PassphraseCipher.HEAD;
-        for (int length : new int[] {0, head - 1, head, head + 40, head + SEGMENT, head + 3 * SEGMENT, file.length - 1}) {
+        for (int length :
+                new int[] {0, head - 1, head, head + 40, head + SEGMENT, head + 3 * SEGMENT, file.length - 1}) {
             byte[] cut = Arrays.copyOf(file, length);
             assertThatThrownBy(() -> read(cut, PHRASE))
                     .isInstanceOf(IOException.class)

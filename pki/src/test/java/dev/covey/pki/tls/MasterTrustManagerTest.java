@@ -43,7 +43,8 @@ final class MasterTrustManagerTest {
 
     private SSLSession call(TlsCredentials shown) throws IOException {
         var trustManager = new MasterTrustManager(trust::authorities, "m1"::equals);
-        SSLContext served = TlsContexts.context(new ReloadingKeyManager(new ReloadableCredentials(shown)), trustManager);
+        SSLContext served =
+                TlsContexts.context(new ReloadingKeyManager(new ReloadableCredentials(shown)), trustManager);
         try (LoopbackTlsServer server = new LoopbackTlsServer(served, TlsContexts.memberClient())) {
             return server.call(TlsContexts.context(null, trustManager), TlsContexts.clusterClient());
         }

@@ -202,7 +202,8 @@ class OpenTlsTest {
 
     private SSLContext client(@Nullable TlsCredentials as, Instant clock) {
         var trustManager = HttpsTrustManager.ofServers(trust::authorities, InstantSource.fixed(clock));
-        return TlsContexts.context(as == null ? null : new ReloadingKeyManager(new ReloadableCredentials(as)), trustManager);
+        return TlsContexts.context(
+                as == null ? null : new ReloadingKeyManager(new ReloadableCredentials(as)), trustManager);
     }
 
     private void join(String expected, Instant clock) throws IOException {

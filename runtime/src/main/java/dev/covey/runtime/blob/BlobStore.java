@@ -49,7 +49,9 @@ public final class BlobStore {
     /** Returns how many bytes of a blob have been received. */
     public synchronized long receivedBytes(String digest) throws IOException {
         Path completeFile = directory.resolve(digest);
-        return Files.exists(completeFile) ? Files.size(completeFile) : part(digest).length();
+        return Files.exists(completeFile)
+                ? Files.size(completeFile)
+                : part(digest).length();
     }
 
     /**

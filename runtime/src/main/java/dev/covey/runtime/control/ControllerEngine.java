@@ -50,7 +50,8 @@ public final class ControllerEngine implements StepLoop.Step {
      *
      * @param cache the shared cache of decoded resources
      */
-    public record Dependencies(Store store, ResourceCache cache, ClusterTime time, IdGenerator ids, EffectExecutor executor) {}
+    public record Dependencies(
+            Store store, ResourceCache cache, ClusterTime time, IdGenerator ids, EffectExecutor executor) {}
 
     private final Epoch epoch;
     private final ControllerRegistry registry;
@@ -75,13 +76,18 @@ public final class ControllerEngine implements StepLoop.Step {
      * @param journal receives each committed plan
      */
     public ControllerEngine(
-            Epoch epoch, ControllerRegistry registry, Dependencies dependencies, Runnable wake, Consumer<CommittedPlan> journal) {
+            Epoch epoch,
+            ControllerRegistry registry,
+            Dependencies dependencies,
+            Runnable wake,
+            Consumer<CommittedPlan> journal) {
         this.epoch = epoch;
         this.registry = registry;
         this.dependencies = dependencies;
         this.journal = journal;
         this.inbox = new EngineInbox(wake);
-        this.effects = new RunningEffects(epoch, dependencies, dependencies.store().view().revision(), inbox, () -> over);
+        this.effects = new RunningEffects(
+                epoch, dependencies, dependencies.store().view().revision(), inbox, () -> over);
     }
 
     /** Starts watching the store and schedules every controller's keys for reconciliation. */
@@ -248,7 +254,8 @@ public final class ControllerEngine implements StepLoop.Step {
                         why.substring(0, Math.min(why.length(), MAX_REASON)))
                 .under(epoch);
         commits++;
-        dependencies.store()
+        dependencies
+                .store()
                 .commit(transaction)
                 .whenComplete((outcome, failure) -> inbox.add(new EngineMessage.Committed(
                         pendingPlan, failure == null ? outcome : new CommitOutcome.Unknown(Optional.empty()))));

@@ -22,7 +22,12 @@ final class RunningEffects {
     private final Set<String> ids = new HashSet<>();
 
     /** Creates a tracker for the leader term that started at revision {@code begun}. */
-    RunningEffects(Epoch epoch, ControllerEngine.Dependencies dependencies, long begun, EngineInbox inbox, BooleanSupplier over) {
+    RunningEffects(
+            Epoch epoch,
+            ControllerEngine.Dependencies dependencies,
+            long begun,
+            EngineInbox inbox,
+            BooleanSupplier over) {
         this.epoch = epoch;
         this.dependencies = dependencies;
         this.begun = begun;
@@ -42,7 +47,8 @@ final class RunningEffects {
         if (ids.size() >= MAX_RUNNING) {
             return false;
         }
-        long written = dependencies.store()
+        long written = dependencies
+                .store()
                 .view()
                 .get(effect.row())
                 .map(StoreRow::modRevision)
@@ -62,7 +68,8 @@ final class RunningEffects {
                 dependencies.store().leadership(),
                 over,
                 (stage, line) -> tell(work, new EffectUpdate.Progress(effect, stage, line)));
-        dependencies.executor()
+        dependencies
+                .executor()
                 .start(effect, scope)
                 .whenComplete((result, failure) -> tell(work, end(effect, result, failure)));
     }

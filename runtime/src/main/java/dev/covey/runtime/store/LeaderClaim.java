@@ -1,10 +1,10 @@
 package dev.covey.runtime.store;
 
+import dev.covey.model.Epoch;
 import dev.covey.runtime.keyspace.Bytes;
 import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.runtime.keyspace.KeyValue;
 import dev.covey.runtime.keyspace.KvTransaction;
-import dev.covey.model.Epoch;
 import java.util.List;
 import java.util.Optional;
 

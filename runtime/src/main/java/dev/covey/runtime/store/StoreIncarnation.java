@@ -1,10 +1,10 @@
 package dev.covey.runtime.store;
 
+import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.keyspace.Bytes;
 import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.runtime.keyspace.KeyValue;
 import dev.covey.runtime.keyspace.KvTransaction;
-import dev.covey.runtime.ids.IdGenerator;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

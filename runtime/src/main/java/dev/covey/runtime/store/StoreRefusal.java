@@ -62,8 +62,7 @@ public sealed interface StoreRefusal {
     record NoSpace(long used, long quota) implements StoreRefusal {
         @Override
         public String message() {
-            return "The store is full: %d of %d bytes are used. Delete unused resources."
-                    .formatted(used, quota);
+            return "The store is full: %d of %d bytes are used. Delete unused resources.".formatted(used, quota);
         }
     }
 
@@ -71,8 +70,7 @@ public sealed interface StoreRefusal {
     record RequestIdReused(RequestId id) implements StoreRefusal {
         @Override
         public String message() {
-            return "Request id '%s' was already used for another request.".formatted(id.id())
-                    + " Choose a new one.";
+            return "Request id '%s' was already used for another request.".formatted(id.id()) + " Choose a new one.";
         }
     }
 

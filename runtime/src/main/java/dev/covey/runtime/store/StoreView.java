@@ -1,10 +1,10 @@
 package dev.covey.runtime.store;
 
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
 import dev.covey.runtime.keyspace.Bytes;
 import dev.covey.runtime.keyspace.KeyRange;
 import dev.covey.runtime.keyspace.KeySpace;
-import dev.covey.model.Key;
-import dev.covey.model.Kind;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,10 +1,10 @@
 package dev.covey.runtime.store;
 
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
 import dev.covey.runtime.keyspace.KeyRange;
 import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.runtime.keyspace.KeySpaceCommit;
-import dev.covey.model.Problem;
-import dev.covey.model.ProblemException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -43,7 +43,8 @@ public final class WatchRegistry implements AutoCloseable {
     public StoreWatch open(KeyRange keys, long after, Consumer<WatchBatch> consumer) {
         if (feeds.size() >= MAX_WATCHES) {
             throw new ProblemException(new Problem.LimitReached(
-                    "watches", "The limit of %d watches on a member is reached. Close some first.".formatted(MAX_WATCHES)));
+                    "watches",
+                    "The limit of %d watches on a member is reached. Close some first.".formatted(MAX_WATCHES)));
         }
         WatchFeed feed = new WatchFeed(keys, after, states, consumer, executor) {
             @Override

@@ -3,13 +3,13 @@ package dev.covey.runtime.control;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.covey.runtime.keyspace.Bytes;
 import dev.covey.model.Epoch;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.control.ScriptedStore.Fate;
 import dev.covey.runtime.ids.SeededIdGenerator;
+import dev.covey.runtime.keyspace.Bytes;
 import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.StoreView;

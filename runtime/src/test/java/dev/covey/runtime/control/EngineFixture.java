@@ -62,7 +62,8 @@ public final class EngineFixture {
         };
         ControllerEngine.Dependencies dependencies =
                 new ControllerEngine.Dependencies(store, new ResourceCache(), time, new SeededIdGenerator(1), executor);
-        return new ControllerEngine(epoch, new ControllerRegistry(controllers), dependencies, () -> {}, journal::add).start();
+        return new ControllerEngine(epoch, new ControllerRegistry(controllers), dependencies, () -> {}, journal::add)
+                .start();
     }
 
     /** The same member begins a new reign with a new engine. */

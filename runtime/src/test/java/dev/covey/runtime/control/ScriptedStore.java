@@ -1,9 +1,9 @@
 package dev.covey.runtime.control;
 
+import dev.covey.model.Epoch;
 import dev.covey.runtime.keyspace.Bytes;
 import dev.covey.runtime.keyspace.KeyRange;
 import dev.covey.runtime.keyspace.KeySpace;
-import dev.covey.model.Epoch;
 import dev.covey.runtime.store.CommitCondition;
 import dev.covey.runtime.store.CommitOutcome;
 import dev.covey.runtime.store.KeySpaceView;

@@ -120,7 +120,13 @@ public final class ResourceSeeder {
 
     /** What a user is given; 0 for no limit. */
     public static UserSpec userSpec(long number, long limit, Optional<Instant> expiresAt, String... routes) {
-        return new UserSpec(number, new UserSettings(true, limit, expiresAt, List.of(routes), ""), 0, sealed("credential " + number), sealed("token " + number), "hash " + number);
+        return new UserSpec(
+                number,
+                new UserSettings(true, limit, expiresAt, List.of(routes), ""),
+                0,
+                sealed("credential " + number),
+                sealed("token " + number),
+                "hash " + number);
     }
 
     /** A resource whose name is its id. */

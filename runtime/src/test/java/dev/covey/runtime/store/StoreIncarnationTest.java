@@ -2,8 +2,8 @@ package dev.covey.runtime.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.keyspace.KeySpace;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;

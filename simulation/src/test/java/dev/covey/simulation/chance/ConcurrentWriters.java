@@ -17,8 +17,10 @@ final class ConcurrentWriters {
 
     private final RandomWorkload workload;
     private final SeededRandom random;
-    private final Field limit = new Field("limit", spec -> Long.toString(spec.settings().dataLimitBytes()));
-    private final Field enabled = new Field("enabled", spec -> Boolean.toString(spec.settings().enabled()));
+    private final Field limit =
+            new Field("limit", spec -> Long.toString(spec.settings().dataLimitBytes()));
+    private final Field enabled =
+            new Field("enabled", spec -> Boolean.toString(spec.settings().enabled()));
     private int count;
 
     /** One field of the user, with one writer at a time. */

@@ -107,8 +107,10 @@ final class ConvergenceChecks {
     private boolean may(Resource<UserSpec, UserStatus> user, String route) {
         UserSpec spec = user.spec();
         long used = UsageCounter.of(store.view(), spec.number()).used(spec.usedOffsetBytes());
-        boolean below = spec.settings().dataLimitBytes() == 0 || used < spec.settings().dataLimitBytes();
-        boolean allowed = spec.settings().routes().isEmpty() || spec.settings().routes().contains(route);
+        boolean below =
+                spec.settings().dataLimitBytes() == 0 || used < spec.settings().dataLimitBytes();
+        boolean allowed =
+                spec.settings().routes().isEmpty() || spec.settings().routes().contains(route);
         return spec.settings().enabled() && below && allowed;
     }
 

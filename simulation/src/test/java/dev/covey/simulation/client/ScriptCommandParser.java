@@ -1,9 +1,6 @@
 package dev.covey.simulation.client;
 
 import dev.covey.master.cluster.ChangeCluster;
-import dev.covey.master.elastic.ChangeElasticCluster;
-import dev.covey.master.elastic.CreateElasticCluster;
-import dev.covey.master.elastic.ElasticSecrets;
 import dev.covey.master.cluster.membership.AddMaster;
 import dev.covey.master.cluster.membership.ChangeNode;
 import dev.covey.master.cluster.membership.DeleteNode;
@@ -11,6 +8,9 @@ import dev.covey.master.cluster.membership.NodeInput;
 import dev.covey.master.cluster.membership.RemoveMaster;
 import dev.covey.master.cluster.operations.CancelOperation;
 import dev.covey.master.cluster.operations.RetryOperation;
+import dev.covey.master.elastic.ChangeElasticCluster;
+import dev.covey.master.elastic.CreateElasticCluster;
+import dev.covey.master.elastic.ElasticSecrets;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandResult;
 import dev.covey.master.platform.command.LabelPatch;
@@ -81,18 +81,20 @@ public final class ScriptCommandParser {
     public Command of(ScriptLine line) {
         String name = line.at(2);
         return switch (line.at(0) + " " + line.at(1)) {
-            case "user create" -> USERS.command("create", WriteRequest.of("", user(line).put("name", name)));
-            case "user update", "user delete", "user reset" -> USERS.command(line.at(1), WriteRequest.of(name, user(line)));
+            case "user create" ->
+                USERS.command("create", WriteRequest.of("", user(line).put("name", name)));
+            case "user update", "user delete", "user reset" ->
+                USERS.command(line.at(1), WriteRequest.of(name, user(line)));
             case "route create", "route delete" ->
-                RouteKind.declare().command(line.at(1), WriteRequest.of(name, Json.object().put("name", name)));
+                RouteKind.declare()
+                        .command(line.at(1), WriteRequest.of(name, Json.object().put("name", name)));
             case "inbound create" ->
                 new CreateInbound(
                         line.after("on").orElseThrow(),
                         inbound(line, Optional.of(name), Optional.of("www.example.com")),
                         RealityKeys.generate(ids::secret),
                         SEALS);
-            case "inbound update" ->
-                new ChangeInbound(name, inbound(line, Optional.empty(), Optional.empty()));
+            case "inbound update" -> new ChangeInbound(name, inbound(line, Optional.empty(), Optional.empty()));
             case "inbound delete" -> new DeleteInbound(name);
             case "join-string create" -> SimulatedJoins.create(line);
             case "node join" -> joins.join(line);
@@ -120,7 +122,9 @@ public final class ScriptCommandParser {
     }
 
     private static Command readdress(String node, String host) {
-        return new ChangeNode(node, new NodeInput(
+        return new ChangeNode(
+                node,
+                new NodeInput(
                         Optional.empty(),
                         Optional.empty(),
                         Optional.of(List.of(new NodeLink(0, host, 0))),
@@ -174,7 +178,10 @@ public final class ScriptCommandParser {
         ObjectNode body = Json.object();
         line.after("enabled").ifPresent(value -> body.put("enabled", Boolean.parseBoolean(value)));
         line.after("limit").ifPresent(value -> body.put("dataLimitBytes", Long.parseLong(value)));
-        line.after("expires").map(ScriptLine::duration).map(NodeClock.BEGINNING::plus).ifPresent(at -> body.put("expiresAt", at.toString()));
+        line.after("expires")
+                .map(ScriptLine::duration)
+                .map(NodeClock.BEGINNING::plus)
+                .ifPresent(at -> body.put("expiresAt", at.toString()));
         line.after("route").ifPresent(route -> body.putArray("routes").add(route));
         return line.has("for-ever") ? body.putNull("expiresAt") : body;
     }

@@ -125,7 +125,8 @@ public final class SimulatedClient {
         private void run(RunningMaster runningMaster, String at, String from) {
             IdempotencyKey key =
                     new IdempotencyKey(request.id(), request.words().getBytes(StandardCharsets.UTF_8));
-            runningMaster.master()
+            runningMaster
+                    .master()
                     .commands()
                     .run(ACTOR, key, request.command())
                     .whenComplete((commandResult, failure) -> ended(at, from, commandResult, failure));

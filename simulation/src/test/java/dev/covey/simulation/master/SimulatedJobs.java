@@ -94,8 +94,7 @@ public final class SimulatedJobs {
                 for (String stage : STAGES) {
                     context.stage(stage);
                     if (failing.contains(stage)) {
-                        throw new ProblemException(
-                                new Problem.Failed("broken", "Cannot " + stage + ": it broke."));
+                        throw new ProblemException(new Problem.Failed("broken", "Cannot " + stage + ": it broke."));
                     }
                     trace.say(
                             who,

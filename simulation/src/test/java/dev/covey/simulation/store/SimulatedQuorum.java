@@ -75,7 +75,8 @@ public final class SimulatedQuorum implements QuorumMembership {
     @Override
     public CompletionStage<Void> promote(List<String> nodes) {
         return change(
-                Set.copyOf(nodes), () -> new TreeSet<>(nodes).forEach(node -> group.votingRole(node, VotingRole.VOTER)));
+                Set.copyOf(nodes),
+                () -> new TreeSet<>(nodes).forEach(node -> group.votingRole(node, VotingRole.VOTER)));
     }
 
     @Override

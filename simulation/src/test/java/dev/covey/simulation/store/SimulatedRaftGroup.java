@@ -1,11 +1,11 @@
 package dev.covey.simulation.store;
 
-import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.model.HostPort;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.NodePorts;
 import dev.covey.model.Type;
+import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.runtime.quorum.VotingRole;
 import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.resource.Resources;

@@ -22,8 +22,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The containers of one machine, which go on whatever becomes of the agent, and a watchdog that ends singletons as
- * late as it may. For one thread.
+ * The containers of one machine, which go on whatever becomes of the agent, and a watchdog that ends singletons as late
+ * as it may. For one thread.
  */
 public final class SimulatedContainers implements InstanceEngine, ImageFetcher, SingletonWatchdog {
 

@@ -19,8 +19,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts, adopts and stops the program that {@code go/etcd} builds. It recognises the process by its working
- * directory, so there is no pid file that could be stale or copied. Methods block; for one thread at a time.
+ * Starts, adopts and stops the program that {@code go/etcd} builds. It recognises the process by its working directory,
+ * so there is no pid file that could be stale or copied. Methods block; for one thread at a time.
  */
 public final class EtcdProcess {
 

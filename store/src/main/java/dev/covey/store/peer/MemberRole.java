@@ -7,6 +7,10 @@ record MemberRole(boolean running, String leader, long term, int members, String
 
     static MemberRole of(MemberStatus status) {
         return new MemberRole(
-                status.getRunning(), status.getLeader(), status.getTerm(), status.getMembersCount(), status.getDamage());
+                status.getRunning(),
+                status.getLeader(),
+                status.getTerm(),
+                status.getMembersCount(),
+                status.getDamage());
     }
 }

@@ -129,7 +129,8 @@ final class PeerLink implements AutoCloseable {
 
     /** Leaves time for two more polls before the member counts as silent. */
     private Duration idleInterval() {
-        return Duration.ofMillis(Math.clamp(network.timeout().toMillis() / 3, POLL.toMillis(), MAX_IDLE_POLL.toMillis()));
+        return Duration.ofMillis(
+                Math.clamp(network.timeout().toMillis() / 3, POLL.toMillis(), MAX_IDLE_POLL.toMillis()));
     }
 
     private Duration poll() {

@@ -1,9 +1,9 @@
 package dev.covey.wire.client;
 
 import dev.covey.wire.request.BlockingBidiStream;
-import dev.covey.wire.v1.NodeRequestsGrpc;
 import dev.covey.wire.v1.NodeReply;
 import dev.covey.wire.v1.NodeRequestInput;
+import dev.covey.wire.v1.NodeRequestsGrpc;
 import io.grpc.ManagedChannel;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;

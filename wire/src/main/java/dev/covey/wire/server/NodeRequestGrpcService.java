@@ -1,9 +1,9 @@
 package dev.covey.wire.server;
 
 import dev.covey.wire.request.BlockingBidiStream;
-import dev.covey.wire.v1.NodeRequestsGrpc;
 import dev.covey.wire.v1.NodeReply;
 import dev.covey.wire.v1.NodeRequestInput;
+import dev.covey.wire.v1.NodeRequestsGrpc;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.function.Supplier;

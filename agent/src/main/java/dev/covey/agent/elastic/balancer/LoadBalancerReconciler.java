@@ -53,7 +53,8 @@ public final class LoadBalancerReconciler implements StepLoop.Step {
                 ItemStatus.newBuilder().setKey(PREFIX + balancer.getId()).setGeneration(balancer.getGeneration());
         try {
             if (balancer.getClosing()) {
-                return status.setState(driver.drain(balancer.getId()) ? ItemStatus.State.STOPPED : ItemStatus.State.DRAINING)
+                return status.setState(
+                                driver.drain(balancer.getId()) ? ItemStatus.State.STOPPED : ItemStatus.State.DRAINING)
                         .build();
             }
             return status.setState(ItemStatus.State.ACTIVE)

@@ -1,16 +1,16 @@
 package dev.covey.agent.guests.archives;
 
-import dev.covey.agent.platform.desired.DesiredState;
+import dev.covey.agent.guests.docker.ContainerRoots;
+import dev.covey.agent.guests.docker.DockerEngine;
 import dev.covey.agent.guests.instances.ImageExporter;
 import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.guests.instances.InstanceReconciler;
 import dev.covey.agent.guests.instances.NodeReplyStream;
 import dev.covey.agent.guests.instances.NodeTask;
-import dev.covey.agent.guests.docker.ContainerRoots;
-import dev.covey.agent.guests.docker.DockerEngine;
 import dev.covey.agent.guests.network.HostPrograms;
 import dev.covey.agent.guests.volumes.VolumeReconciler;
 import dev.covey.agent.guests.volumes.VolumeStore;
+import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;

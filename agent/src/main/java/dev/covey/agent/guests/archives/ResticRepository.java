@@ -48,8 +48,8 @@ record ResticRepository(RepositoryAccess access, ArchiveWorkspace work, Path cac
                     .allMatch(HARMLESS::contains)) {
                 run("init");
             } else {
-                throw new IOException(
-                        "%s contains other files and is not a repository. Choose an empty directory.".formatted(directory));
+                throw new IOException("%s contains other files and is not a repository. Choose an empty directory."
+                        .formatted(directory));
             }
             return;
         }

@@ -52,7 +52,8 @@ final class InstanceLifecycle {
     private record RetryState(String why, Duration pause, long retryAt, long generation) {}
 
     /** A shutdown or rebuild in progress, and the state to report meanwhile. */
-    private record BackgroundWork(CompletableFuture<Optional<InstanceException>> result, ItemStatus.State state, String why) {}
+    private record BackgroundWork(
+            CompletableFuture<Optional<InstanceException>> result, ItemStatus.State state, String why) {}
 
     @FunctionalInterface
     private interface EngineCall {
@@ -88,7 +89,8 @@ final class InstanceLifecycle {
             return migrating(one);
         }
         try {
-            Optional<CompletableFuture<String>> restart = dependencies.restarts().take(one.getId());
+            Optional<CompletableFuture<String>> restart =
+                    dependencies.restarts().take(one.getId());
             // A restart is the way out if a restored cluster has forgotten the migration.
             boolean overruled = restart.isPresent() && one.getMigration().getPhase() == MigrationItem.Phase.ENDED;
             if (marks.isInDoubt(one) && !overruled) {
@@ -199,7 +201,8 @@ final class InstanceLifecycle {
         Optional<String> overQuota = dependencies.disks().enforce(one);
         if (overQuota.isPresent()) {
             int code = current(one).map(InstanceEngine.Container::exitCode).orElse(-1);
-            lastExit = Optional.of(dependencies.exits().exit(InstanceExit.ExitReason.DISK_QUOTA, code, overQuota.get()));
+            lastExit =
+                    Optional.of(dependencies.exits().exit(InstanceExit.ExitReason.DISK_QUOTA, code, overQuota.get()));
             throw new InstanceException(lastExit.get().message());
         }
         awaitsImage = one.hasMachine() && !loadImage(one); // a new ISO is inserted at once
@@ -239,7 +242,13 @@ final class InstanceLifecycle {
         if (container.isEmpty()) {
             engine.create(one);
         } else if (engine.isOutdated(one)) {
-            return begin(one, ItemStatus.State.PREPARING, "Applying its new settings.", () -> engine.rebuild(one), neighbours, now);
+            return begin(
+                    one,
+                    ItemStatus.State.PREPARING,
+                    "Applying its new settings.",
+                    () -> engine.rebuild(one),
+                    neighbours,
+                    now);
         }
         return one.getRunning() ? start(one, container, neighbours, now) : report(one, ItemStatus.State.STOPPED, "");
     }
@@ -304,7 +313,8 @@ final class InstanceLifecycle {
                         .filter(found -> found.running() || !one.hasMachine())
                         .isEmpty()) {
             marks.set(one, InstanceMarks.Mark.REFUSED);
-            return report(one, ItemStatus.State.REFUSED, refusal.isEmpty() ? "What it had received was lost." : refusal);
+            return report(
+                    one, ItemStatus.State.REFUSED, refusal.isEmpty() ? "What it had received was lost." : refusal);
         }
         if (!mayRun(one, container)) {
             return waitingForLease(one);
@@ -339,7 +349,12 @@ final class InstanceLifecycle {
     }
 
     private ItemStatus begin(
-            InstanceItem one, ItemStatus.State state, String why, EngineCall call, List<InstanceItem> neighbours, long now)
+            InstanceItem one,
+            ItemStatus.State state,
+            String why,
+            EngineCall call,
+            List<InstanceItem> neighbours,
+            long now)
             throws InstanceException {
         CompletableFuture<Optional<InstanceException>> result = new CompletableFuture<>();
         work = Optional.of(new BackgroundWork(result, state, why));
@@ -378,7 +393,9 @@ final class InstanceLifecycle {
         Optional<InstanceEngine.Container> container = known.isPresent() ? known : current(one);
         try {
             return container.isPresent()
-                    && dependencies.leases().watchAndCheck(one.getId(), container.get().id());
+                    && dependencies
+                            .leases()
+                            .watchAndCheck(one.getId(), container.get().id());
         } catch (IOException e) {
             if (container.get().running()) {
                 engine.stop(one.getId(), 1);
@@ -388,7 +405,10 @@ final class InstanceLifecycle {
     }
 
     private ItemStatus waitingForLease(InstanceItem one) {
-        return report(one, ItemStatus.State.WAITING, "Waiting for the masters to confirm that the instance runs nowhere else.");
+        return report(
+                one,
+                ItemStatus.State.WAITING,
+                "Waiting for the masters to confirm that the instance runs nowhere else.");
     }
 
     private ItemStatus failed(InstanceItem one, String why) {

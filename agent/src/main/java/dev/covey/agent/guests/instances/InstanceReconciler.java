@@ -1,9 +1,9 @@
 package dev.covey.agent.guests.instances;
 
+import dev.covey.agent.guests.watchdog.SingletonLeases;
 import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.agent.platform.session.MasterAddressBook;
-import dev.covey.agent.guests.watchdog.SingletonLeases;
 import dev.covey.runtime.task.StepLoop;
 import dev.covey.wire.v1.Capacity;
 import dev.covey.wire.v1.InstanceItem;
@@ -83,7 +83,10 @@ public final class InstanceReconciler implements StepLoop.Step {
      * @param memory persists which instances were assigned
      */
     public InstanceReconciler(
-            DesiredState desired, Dependencies dependencies, StatusReporter report, MasterAddressBook.TextStorage memory) {
+            DesiredState desired,
+            Dependencies dependencies,
+            StatusReporter report,
+            MasterAddressBook.TextStorage memory) {
         this.desired = desired;
         this.dependencies = dependencies;
         this.engine = dependencies.engine();
@@ -97,7 +100,8 @@ public final class InstanceReconciler implements StepLoop.Step {
     public Duration step(long now) {
         report.capacity(dependencies.capacity().get());
         DesiredState.Section section = desired.withPrefixes(PREFIX, HELD_PREFIX);
-        dependencies.leases()
+        dependencies
+                .leases()
                 .setDesired(instances(section, "")
                         .filter(InstanceItem::getSingleton)
                         .map(InstanceItem::getId)
@@ -229,7 +233,8 @@ public final class InstanceReconciler implements StepLoop.Step {
             kept = Optional.of(digests);
         }
         // The target of a migration may be downloading an image, too.
-        dependencies.images()
+        dependencies
+                .images()
                 .keepOnly(assigned.values().stream()
                         .filter(one -> !lifecycles.containsKey(one.getId())
                                 || lifecycles.get(one.getId()).awaitsImage())

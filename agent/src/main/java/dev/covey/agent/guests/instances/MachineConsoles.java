@@ -90,8 +90,7 @@ public final class MachineConsoles implements NodeTask {
             throws InstanceException, IOException, InterruptedException {
         // The wait lets a displaced viewer give up its place.
         if (!free.tryAcquire(1, TimeUnit.SECONDS)) {
-            throw new InstanceException(
-                    "The worker already has %d open consoles. Close one.".formatted(MAX_OPEN));
+            throw new InstanceException("The worker already has %d open consoles. Close one.".formatted(MAX_OPEN));
         }
         try (SocketChannel socket = machines.connect(instance, name)) {
             viewer.reply.begun();

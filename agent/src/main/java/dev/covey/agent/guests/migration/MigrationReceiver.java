@@ -1,6 +1,5 @@
 package dev.covey.agent.guests.migration;
 
-import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.guests.instances.InstanceMarks;
 import dev.covey.agent.guests.instances.InstanceReconciler;
@@ -10,6 +9,7 @@ import dev.covey.agent.guests.volumes.BlockSync;
 import dev.covey.agent.guests.volumes.DiskFiles;
 import dev.covey.agent.guests.volumes.MirrorCheck;
 import dev.covey.agent.guests.volumes.VolumeStore;
+import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.Item;

@@ -1,6 +1,5 @@
 package dev.covey.agent.guests.migration;
 
-import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.guests.instances.InstanceMarks;
 import dev.covey.agent.guests.instances.InstanceReconciler;
@@ -8,6 +7,7 @@ import dev.covey.agent.guests.instances.NodeReplyStream;
 import dev.covey.agent.guests.instances.NodeTask;
 import dev.covey.agent.guests.transfer.TransferClient;
 import dev.covey.agent.guests.volumes.VolumeStore;
+import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.Item;

@@ -1,8 +1,8 @@
 package dev.covey.agent.guests.qemu;
 
-import dev.covey.agent.platform.host.KernelFiles;
 import dev.covey.agent.guests.network.BridgeNames;
 import dev.covey.agent.guests.network.HostPrograms;
+import dev.covey.agent.platform.host.KernelFiles;
 import dev.covey.model.json.Json;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.process.DetachedCommand;

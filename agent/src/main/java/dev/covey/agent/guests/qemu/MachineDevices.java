@@ -1,7 +1,7 @@
 package dev.covey.agent.guests.qemu;
 
-import dev.covey.agent.platform.host.DescriptorPassing;
 import dev.covey.agent.guests.volumes.VolumeStore;
+import dev.covey.agent.platform.host.DescriptorPassing;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.VolumeItem;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package dev.covey.agent.guests.qemu;
 
-import dev.covey.agent.platform.host.DescriptorPassing;
 import dev.covey.agent.guests.volumes.VolumeStore;
 import dev.covey.agent.guests.volumes.VolumeUser;
 import dev.covey.agent.guests.watchdog.FreezeGuard;
+import dev.covey.agent.platform.host.DescriptorPassing;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.v1.VolumeItem;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package dev.covey.agent.guests.qemu;
 
-import dev.covey.agent.platform.host.ControlGroups;
-import dev.covey.agent.platform.host.DescriptorPassing;
 import dev.covey.agent.guests.instances.InstanceEngine;
 import dev.covey.agent.guests.instances.InstanceException;
+import dev.covey.agent.platform.host.ControlGroups;
+import dev.covey.agent.platform.host.DescriptorPassing;
 import dev.covey.agent.platform.process.ManagedDaemon;
 import dev.covey.model.InstanceExit;
 import dev.covey.model.json.Json;

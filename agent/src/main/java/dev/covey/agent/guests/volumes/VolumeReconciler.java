@@ -1,11 +1,11 @@
 package dev.covey.agent.guests.volumes;
 
-import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.guests.instances.AssignmentHistory;
 import dev.covey.agent.guests.instances.ImageFetcher;
 import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.guests.instances.InstanceReconciler;
 import dev.covey.agent.guests.instances.UnassignedGrace;
+import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.runtime.task.StepLoop;
 import dev.covey.wire.v1.Item;
@@ -212,7 +212,8 @@ public final class VolumeReconciler implements StepLoop.Step {
                 .setGeneration(volume.getGeneration())
                 .setCopy(volume.getCopy());
         if (volume.getDelete()) {
-            return status.setState(deleted.contains(volume.getCopy()) ? ItemStatus.State.DELETED : ItemStatus.State.PREPARING)
+            return status.setState(
+                            deleted.contains(volume.getCopy()) ? ItemStatus.State.DELETED : ItemStatus.State.PREPARING)
                     .setWhy(deletionFailures.getOrDefault(volume.getCopy(), ""))
                     .build();
         }

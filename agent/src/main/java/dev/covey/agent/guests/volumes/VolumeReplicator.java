@@ -1,10 +1,10 @@
 package dev.covey.agent.guests.volumes;
 
 import com.google.protobuf.ByteString;
-import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.guests.transfer.TransferChannel;
 import dev.covey.agent.guests.transfer.TransferClient;
+import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.ReplicationItem;

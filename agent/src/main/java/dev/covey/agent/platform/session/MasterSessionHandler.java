@@ -4,12 +4,12 @@ import static dev.covey.agent.platform.session.EpochMarks.epoch;
 import static dev.covey.agent.platform.session.EpochMarks.mark;
 
 import com.google.protobuf.ByteString;
+import dev.covey.agent.guests.watchdog.SingletonLeases;
 import dev.covey.agent.platform.desired.AssignmentReceiver;
 import dev.covey.agent.platform.desired.DesiredState;
-import dev.covey.agent.vpn.meter.UsageOutbox;
 import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.agent.platform.time.ClusterTimeEstimate;
-import dev.covey.agent.guests.watchdog.SingletonLeases;
+import dev.covey.agent.vpn.meter.UsageOutbox;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.time.Clock;

@@ -32,8 +32,7 @@ public record InboundConfig(
         shortIds = List.copyOf(shortIds);
         FieldChecks.id("inbound", id);
         FieldChecks.port("port", port);
-        FieldChecks.require(
-                privateKey.matches("[A-Za-z0-9_-]{43}"), "privateKey", "must be 32 bytes in base64url.");
+        FieldChecks.require(privateKey.matches("[A-Za-z0-9_-]{43}"), "privateKey", "must be 32 bytes in base64url.");
         FieldChecks.range("shortIds", shortIds.size(), 1, 64);
         for (String each : shortIds) {
             FieldChecks.that(each.matches("([0-9a-f]{2}){1,8}"), "shortIds", "2-16 hex digits", each);

@@ -1,7 +1,7 @@
 package dev.covey.agent.vpn.meter;
 
-import dev.covey.agent.vpn.driver.TrafficReading;
 import dev.covey.agent.platform.host.HostMetrics;
+import dev.covey.agent.vpn.driver.TrafficReading;
 import dev.covey.wire.v1.Metrics;
 import dev.covey.wire.v1.Online;
 import java.time.Duration;

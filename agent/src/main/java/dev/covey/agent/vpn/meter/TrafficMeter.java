@@ -1,9 +1,9 @@
 package dev.covey.agent.vpn.meter;
 
-import dev.covey.agent.vpn.driver.TrafficReading;
-import dev.covey.agent.vpn.driver.VpnDriver;
 import dev.covey.agent.platform.host.HostMetrics;
 import dev.covey.agent.platform.report.StatusReporter;
+import dev.covey.agent.vpn.driver.TrafficReading;
+import dev.covey.agent.vpn.driver.VpnDriver;
 import dev.covey.runtime.task.StepLoop;
 import java.io.IOException;
 import java.time.Duration;

@@ -86,7 +86,8 @@ final class CoreProcess {
     /** Starts a core; it is not ready yet. */
     Running start() throws DriverException {
         if (!Files.isExecutable(binary)) {
-            throw new DriverException("There is no VPN core at " + binary + ". Install Xray-core, or specify its path.");
+            throw new DriverException(
+                    "There is no VPN core at " + binary + ". Install Xray-core, or specify its path.");
         }
         try {
             stop();

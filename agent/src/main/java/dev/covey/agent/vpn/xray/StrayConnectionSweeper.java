@@ -1,7 +1,7 @@
 package dev.covey.agent.vpn.xray;
 
-import dev.covey.agent.vpn.driver.DriverException;
 import dev.covey.agent.platform.host.TcpFlow;
+import dev.covey.agent.vpn.driver.DriverException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;

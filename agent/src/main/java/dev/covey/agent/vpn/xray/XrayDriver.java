@@ -1,12 +1,12 @@
 package dev.covey.agent.vpn.xray;
 
+import dev.covey.agent.platform.host.TcpFlow;
+import dev.covey.agent.platform.process.ManagedDaemon;
 import dev.covey.agent.vpn.driver.DriverException;
 import dev.covey.agent.vpn.driver.InboundConfig;
 import dev.covey.agent.vpn.driver.TrafficReading;
 import dev.covey.agent.vpn.driver.VpnDriver;
 import dev.covey.agent.vpn.egress.EgressFilter;
-import dev.covey.agent.platform.host.TcpFlow;
-import dev.covey.agent.platform.process.ManagedDaemon;
 import dev.covey.model.HostAlert;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.task.TaskRunner;

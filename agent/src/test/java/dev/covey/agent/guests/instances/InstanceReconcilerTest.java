@@ -3,13 +3,13 @@ package dev.covey.agent.guests.instances;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.covey.agent.guests.watchdog.FakeWatchdog;
+import dev.covey.agent.guests.watchdog.SingletonLeases;
 import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.host.ControlGroups;
 import dev.covey.agent.platform.host.OomKillLog;
 import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.agent.platform.session.MasterAddressBook;
-import dev.covey.agent.guests.watchdog.FakeWatchdog;
-import dev.covey.agent.guests.watchdog.SingletonLeases;
 import dev.covey.model.Epoch;
 import dev.covey.runtime.time.Clock;
 import dev.covey.runtime.time.FakeClock;

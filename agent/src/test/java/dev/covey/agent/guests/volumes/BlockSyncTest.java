@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.guests.instances.ImageFetcher;
 import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.guests.network.HostPrograms;
 import dev.covey.agent.guests.transfer.TransferChannel;
 import dev.covey.agent.guests.transfer.TransferClient;
+import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;

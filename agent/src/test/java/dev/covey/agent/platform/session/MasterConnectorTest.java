@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import com.google.protobuf.ByteString;
+import dev.covey.agent.guests.watchdog.FakeWatchdog;
+import dev.covey.agent.guests.watchdog.SingletonLeases;
 import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.agent.platform.time.ClusterTimeEstimate;
-import dev.covey.agent.guests.watchdog.FakeWatchdog;
-import dev.covey.agent.guests.watchdog.SingletonLeases;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.time.FakeClock;
 import dev.covey.wire.MastersList;

@@ -3,11 +3,11 @@ package dev.covey.agent.vpn.xray;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.covey.agent.guests.network.HostPrograms;
+import dev.covey.agent.guests.network.TunnelException;
 import dev.covey.agent.vpn.driver.InboundConfig;
 import dev.covey.agent.vpn.driver.VpnDriver;
 import dev.covey.agent.vpn.egress.EgressPolicy;
-import dev.covey.agent.guests.network.HostPrograms;
-import dev.covey.agent.guests.network.TunnelException;
 import dev.covey.model.json.Json;
 import dev.covey.wire.v1.NodeAddress;
 import java.io.BufferedReader;

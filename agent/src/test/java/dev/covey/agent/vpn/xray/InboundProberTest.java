@@ -6,11 +6,11 @@ import static dev.covey.wire.v1.ProbeOutcome.SITE_DOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.agent.vpn.driver.InboundConfig;
 import dev.covey.agent.vpn.driver.TrafficReading;
 import dev.covey.agent.vpn.driver.VpnDriver;
 import dev.covey.agent.vpn.probe.InboundProber;
-import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.ProbeOutcome;
 import dev.covey.wire.v1.ProbeReport;

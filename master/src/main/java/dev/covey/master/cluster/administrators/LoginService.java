@@ -78,8 +78,7 @@ public final class LoginService {
                 .orElseGet(() -> passwords.verifyDummy(password));
         if (!right) {
             throttle.failed(key, network);
-            throw new ProblemException(new Problem.Unauthenticated(
-                    "Wrong name or password."));
+            throw new ProblemException(new Problem.Unauthenticated("Wrong name or password."));
         }
         throttle.succeeded(key, network);
         return admin.orElseThrow();

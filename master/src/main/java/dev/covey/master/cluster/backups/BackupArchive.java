@@ -1,7 +1,5 @@
 package dev.covey.master.cluster.backups;
 
-import dev.covey.runtime.keyspace.KeySpace;
-import dev.covey.runtime.keyspace.SnapshotCodec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
@@ -9,6 +7,8 @@ import dev.covey.pki.RandomSource;
 import dev.covey.pki.identity.MasterKeys;
 import dev.covey.pki.passphrase.PassphraseCipher;
 import dev.covey.pki.x509.TrustBundle;
+import dev.covey.runtime.keyspace.KeySpace;
+import dev.covey.runtime.keyspace.SnapshotCodec;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -104,8 +104,8 @@ public record BackupArchive(Origin origin, TrustBundle authorities, MasterKeys k
     }
 
     private static ProblemException refused(String code, Path file, String why) {
-        return new ProblemException(new Problem.Conflict(
-                code, "%s is not a complete backup: %s. Use another one.".formatted(file, why)));
+        return new ProblemException(
+                new Problem.Conflict(code, "%s is not a complete backup: %s. Use another one.".formatted(file, why)));
     }
 
     @Override

@@ -208,13 +208,12 @@ public final class BackupJob implements OperationJob {
 
     private static ProblemException notScheduled() {
         return new ProblemException(new Problem.Conflict(
-                "no_backup_place",
-                "No backup destination is set. Run 'covey backup schedule --to ...'."));
+                "no_backup_place", "No backup destination is set. Run 'covey backup schedule --to ...'."));
     }
 
     private static ProblemException failed(String to, IOException e) {
-        return new ProblemException(new Problem.Failed(
-                "backup_failed", "Cannot save the cluster to %s: %s.".formatted(to, reason(e))));
+        return new ProblemException(
+                new Problem.Failed("backup_failed", "Cannot save the cluster to %s: %s.".formatted(to, reason(e))));
     }
 
     /** Returns a readable description of an I/O error. */

@@ -51,7 +51,6 @@ public record BackupTargetResolver(InstantSource clock) {
 
     private static ProblemException noAccess() {
         return new ProblemException(new Problem.Conflict(
-                "no_bucket_access",
-                "There is no access key for the bucket. Set one with 'covey backup schedule'."));
+                "no_bucket_access", "There is no access key for the bucket. Set one with 'covey backup schedule'."));
     }
 }

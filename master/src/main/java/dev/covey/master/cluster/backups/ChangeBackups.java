@@ -86,7 +86,9 @@ public record ChangeBackups(String cluster, Settings settings, StoreSealer seals
         return new BackupSchedule(
                 was.map(BackupSchedule::since).orElse(now),
                 to,
-                settings.everyHours().or(() -> was.map(BackupSchedule::everyHours)).orElse(DAILY),
+                settings.everyHours()
+                        .or(() -> was.map(BackupSchedule::everyHours))
+                        .orElse(DAILY),
                 settings.keep().or(() -> was.map(BackupSchedule::keep)).orElse(WEEK),
                 passphrase,
                 access);

@@ -38,8 +38,7 @@ public record StartBackup(String id, Optional<String> elsewhere) implements Comm
                 .schedule()
                 .orElseThrow(() -> CommandPreconditions.conflict(
                         "no_backup_place",
-                        "No backup destination and passphrase are set. Run 'covey backup schedule --to"
-                                + " ...'."));
+                        "No backup destination and passphrase are set. Run 'covey backup schedule --to" + " ...'."));
         Map<String, String> parameters =
                 elsewhere.map(to -> Map.of(BackupHistory.ELSEWHERE, to)).orElse(Map.of());
         return new StartOperation(id, BackupSchedule.OPERATION, elsewhere.orElse(schedule.to()), parameters)

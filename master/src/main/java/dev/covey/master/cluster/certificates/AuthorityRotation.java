@@ -77,8 +77,7 @@ public final class AuthorityRotation implements OperationJob {
         } catch (ProblemException e) {
             if (dependencies.isCancelled(context)) {
                 ClusterTrust now = trust(context).orElseThrow();
-                dependencies.undo(
-                        context, new ChangeTrust(Optional.of(now), now.with(Optional.empty()), "no next CA"));
+                dependencies.undo(context, new ChangeTrust(Optional.of(now), now.with(Optional.empty()), "no next CA"));
             }
             throw e;
         }

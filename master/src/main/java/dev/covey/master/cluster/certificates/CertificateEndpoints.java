@@ -121,9 +121,7 @@ public final class CertificateEndpoints {
         What what = body.what();
         Optional<String> node = body.node();
         FieldChecks.require(
-                what == What.NODES || node.isEmpty(),
-                "node",
-                "cannot be given, because all nodes share the CA.");
+                what == What.NODES || node.isEmpty(), "node", "cannot be given, because all nodes share the CA.");
         String type = what == What.NODES ? StartRotation.KEYS : StartRotation.AUTHORITY;
         String from = X509Fingerprint.of(authorities.get().current());
         return executor.accept(call, new StartRotation(ids.id(), type, node, from));

@@ -75,9 +75,8 @@ public record DomainCertificateJob(JobCommandRunner steps, StoreSealer seals, Cl
         AcmeClient.HttpChallenge challenge =
                 new AcmeClient.HttpChallenge(name, token, token + "." + account.thumbprint());
         if (!new ChallengeSelfCheck(clock).passes(challenge)) {
-            throw failed(
-                    "http://%s/ does not reach this cluster's load balancers. Check its DNS records and port 80."
-                            .formatted(name));
+            throw failed("http://%s/ does not reach this cluster's load balancers. Check its DNS records and port 80."
+                    .formatted(name));
         }
     }
 
@@ -85,9 +84,8 @@ public record DomainCertificateJob(JobCommandRunner steps, StoreSealer seals, Cl
         try {
             InetAddress.getAllByName(name);
         } catch (UnknownHostException e) {
-            throw failed(
-                    "'%s' has no address in DNS. Point it to the workers that 'covey loadbalancer list' shows."
-                            .formatted(name));
+            throw failed("'%s' has no address in DNS. Point it to the workers that 'covey loadbalancer list' shows."
+                    .formatted(name));
         }
     }
 

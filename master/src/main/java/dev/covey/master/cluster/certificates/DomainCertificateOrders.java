@@ -38,7 +38,9 @@ public final class DomainCertificateOrders implements RecurringOperation {
         return resources.get(Type.DOMAIN, key).flatMap(domain -> {
             DomainOrderHistory orders = DomainOrderHistory.of(resources, domain);
             var order = new DueOperation(DomainSpec.OPERATION, domain.name(), Map.of(DomainOrderHistory.DOMAIN, key));
-            return orders.next().map(due -> new Run(due, order, key + " after " + orders.attempts().before()));
+            return orders.next()
+                    .map(due -> new Run(
+                            due, order, key + " after " + orders.attempts().before()));
         });
     }
 }

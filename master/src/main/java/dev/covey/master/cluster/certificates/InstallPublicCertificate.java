@@ -26,9 +26,7 @@ public record InstallPublicCertificate(PublicCertificate certificate) implements
     public CommandPlan plan(CommandContext context) {
         Resource<OwnClusterSpec, ClusterStatus> cluster = OwnClusterLookup.cluster(context);
         if (cluster.spec().acme().isEmpty()) {
-            throw CommandPreconditions.conflict(
-                    "no_acme",
-                    "ACME was disabled for the masters in the meantime.");
+            throw CommandPreconditions.conflict("no_acme", "ACME was disabled for the masters in the meantime.");
         }
         return CommandPlan.of(
                 context.newTransaction()

@@ -103,8 +103,7 @@ public record PublicCertificateJob(JobCommandRunner steps, StoreSealer seals, Cl
     }
 
     private static ProblemException notWanted() {
-        return new ProblemException(new Problem.Conflict(
-                "no_acme",
-                "No ACME server is configured. Run 'covey cert acme --agree'."));
+        return new ProblemException(
+                new Problem.Conflict("no_acme", "No ACME server is configured. Run 'covey cert acme --agree'."));
     }
 }

@@ -27,9 +27,11 @@ public final class PublicCertificateOrders implements RecurringOperation {
     @Override
     public Optional<Run> next(String key, ReconcileContext context) {
         PublicOrderHistory orders = PublicOrderHistory.of(new Resources(context.untrackedView()));
-        return orders.next().map(due -> new Run(
-                due,
-                new DueOperation(AcmeSettings.OPERATION, String.join(", ", orders.names()), Map.of()),
-                orders.settings().orElseThrow() + " after " + orders.attempts().before()));
+        return orders.next()
+                .map(due -> new Run(
+                        due,
+                        new DueOperation(AcmeSettings.OPERATION, String.join(", ", orders.names()), Map.of()),
+                        orders.settings().orElseThrow() + " after "
+                                + orders.attempts().before()));
     }
 }

@@ -1,13 +1,13 @@
 package dev.covey.master.cluster.dispatch;
 
 import com.google.protobuf.ByteString;
-import dev.covey.master.elastic.state.ObservedBalancer;
 import dev.covey.master.cluster.files.ConfigTree;
 import dev.covey.master.cluster.membership.MembershipController;
 import dev.covey.master.cluster.membership.ObservedAddresses;
 import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.cluster.membership.RecoveryRecord;
 import dev.covey.master.cluster.membership.RivalIncarnation;
+import dev.covey.master.elastic.state.ObservedBalancer;
 import dev.covey.master.platform.auth.KeyChange;
 import dev.covey.master.vpn.limits.UsageMark;
 import dev.covey.model.Epoch;
@@ -270,7 +270,8 @@ final class AgentSessionHandler {
                         session.node(),
                         heartbeat.getMetrics(),
                         new HeartbeatMetricsParser.Arrival(
-                                context.dependencies().time().now(), ahead(Instant.ofEpochMilli(heartbeat.getClockMillis()))),
+                                context.dependencies().time().now(),
+                                ahead(Instant.ofEpochMilli(heartbeat.getClockMillis()))),
                         inbound -> context.catalog()
                                 .nodeOf(new Key(Kind.INBOUND, inbound))
                                 .equals(Optional.of(session.node()))));

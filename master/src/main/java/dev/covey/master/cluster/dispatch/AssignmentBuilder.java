@@ -1,7 +1,7 @@
 package dev.covey.master.cluster.dispatch;
 
-import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.master.guests.volumes.state.PlacedVolume;
+import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.model.BalancerDrain.Phase;
 import dev.covey.model.ClientPolicy;
 import dev.covey.model.DomainSpec;

@@ -204,7 +204,9 @@ final class AssignmentCatalog {
 
     private static long limit(UserSpec spec) {
         long room = Long.MAX_VALUE - spec.usedOffsetBytes();
-        return spec.settings().dataLimitBytes() == 0 ? 0 : spec.usedOffsetBytes() + Math.min(room, spec.settings().dataLimitBytes());
+        return spec.settings().dataLimitBytes() == 0
+                ? 0
+                : spec.usedOffsetBytes() + Math.min(room, spec.settings().dataLimitBytes());
     }
 
     /** Returns a resource's current assignments by their keys, without applying them. */

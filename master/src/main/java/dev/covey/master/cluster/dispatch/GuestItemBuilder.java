@@ -2,8 +2,8 @@ package dev.covey.master.cluster.dispatch;
 
 import dev.covey.master.guests.instances.scheduler.InstanceShape;
 import dev.covey.master.guests.migration.state.InstanceMigration;
-import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.master.guests.volumes.state.PlacedVolume;
+import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.model.FlavorSpec;
 import dev.covey.model.ImageSpec;
 import dev.covey.model.InstanceClass;

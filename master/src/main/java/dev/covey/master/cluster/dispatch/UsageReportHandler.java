@@ -26,10 +26,7 @@ final class UsageReportHandler {
         int name = batch.getCoreEpoch().length();
         if (batch.getBytesCount() > MAX_USERS_A_BATCH || batch.getSeq() < 1 || name < 1 || name > MAX_CORE_EPOCH) {
             session.refuse(
-                    "malformed",
-                    "A batch must have at most 1,000 users, a number and its core's id.",
-                    false,
-                    null);
+                    "malformed", "A batch must have at most 1,000 users, a number and its core's id.", false, null);
             return;
         }
         if (mustWait(session) || !session.held.isEmpty()) {

@@ -61,8 +61,7 @@ record ConfigEditor(
             throw conflict("file_exists", "'%s' already exists.", path);
         }
         if (!found.orElse("").equals(expected)) {
-            throw conflict(
-                    "file_changed", "Somebody has changed '%s' in the meantime. Read it again.", path);
+            throw conflict("file_changed", "Somebody has changed '%s' in the meantime. Read it again.", path);
         }
     }
 
@@ -84,7 +83,8 @@ record ConfigEditor(
     }
 
     private void rename(ConfigEntry source, String target) {
-        FieldChecks.require(!ConfigPaths.contains(source.path(), target), "target", "cannot be inside the path that is renamed.");
+        FieldChecks.require(
+                !ConfigPaths.contains(source.path(), target), "target", "cannot be inside the path that is renamed.");
         requireParent(target);
         requireReplaceable(target, source.type());
         List<ConfigEntry> moved = Stream.concat(

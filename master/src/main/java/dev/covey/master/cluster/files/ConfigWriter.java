@@ -137,8 +137,8 @@ final class ConfigWriter {
                 });
             }
         }
-        throw new ProblemException(new Problem.Conflict(
-                "file_changed", "The files or rules changed during the check. Try again."));
+        throw new ProblemException(
+                new Problem.Conflict("file_changed", "The files or rules changed during the check. Try again."));
     }
 
     private static void requireSuccess(

@@ -78,8 +78,8 @@ final class NodeConfigEndpoints {
     private Resource<NodeSpec, NodeStatus> authenticate(ApiRequest request) {
         var node = ForwardedHeaders.node(request, executor.reader().local());
         if (node.isEmpty()) {
-            throw new ProblemException(
-                    new Problem.Forbidden("not_a_member", "This request requires the certificate of a node of this cluster."));
+            throw new ProblemException(new Problem.Forbidden(
+                    "not_a_member", "This request requires the certificate of a node of this cluster."));
         }
         request.markAuthenticated();
         requireActive(executor.live().leadership().leadershipState().isActive());
@@ -88,8 +88,8 @@ final class NodeConfigEndpoints {
 
     private static void requireActive(boolean active) {
         if (!active) {
-            throw new ProblemException(new Problem.Unavailable(
-                    "This master is not active or has no quorum.", Duration.ofSeconds(1)));
+            throw new ProblemException(
+                    new Problem.Unavailable("This master is not active or has no quorum.", Duration.ofSeconds(1)));
         }
     }
 

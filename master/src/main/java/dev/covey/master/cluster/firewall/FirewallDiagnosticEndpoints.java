@@ -169,9 +169,8 @@ record FirewallDiagnosticEndpoints(CommandExecutor executor, FirewallInspector i
         InetAddress source = addresses("source", FROM.of(call).orElse(""), inventory).stream()
                 .filter(address -> destinations.stream().anyMatch(address.getClass()::isInstance))
                 .findFirst()
-                .orElseThrow(() -> new ProblemException(new Problem.Invalid(
-                        "destination",
-                        "has no address of the same IP version as the source.")));
+                .orElseThrow(() -> new ProblemException(
+                        new Problem.Invalid("destination", "has no address of the same IP version as the source.")));
         InetAddress destination = destinations.stream()
                 .filter(source.getClass()::isInstance)
                 .findFirst()

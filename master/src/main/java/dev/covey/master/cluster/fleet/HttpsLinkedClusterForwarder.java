@@ -127,7 +127,7 @@ public final class HttpsLinkedClusterForwarder implements LinkedClusterForwarder
                 ? "it no longer accepts the token. Create a new token there, then unlink"
                         + " the cluster here and link it again."
                 : "it returned HTTP status " + status + " with unexpected content.";
-        return new ProblemException(new Problem.Failed(
-                "link_refused", "Cannot use cluster '%s': %s".formatted(cluster.name(), why)));
+        return new ProblemException(
+                new Problem.Failed("link_refused", "Cannot use cluster '%s': %s".formatted(cluster.name(), why)));
     }
 }

@@ -67,8 +67,8 @@ public record LinkedClusterSnapshot(
         return Arrays.stream(State.values())
                 .filter(state -> EnumNames.of(state).equals(word))
                 .findFirst()
-                .orElseThrow(() -> new ProblemException(new Problem.Failed(
-                        "not_a_cluster", "The cluster's status response is malformed.")));
+                .orElseThrow(() -> new ProblemException(
+                        new Problem.Failed("not_a_cluster", "The cluster's status response is malformed.")));
     }
 
     private static long count(JsonNode counts, String name) {

@@ -59,7 +59,8 @@ public record RemoteResponse(int status, Function<String, Optional<String>> head
                             + " create' and link it again."));
         }
         throw new ProblemException(new Problem.Failed(
-                "not_a_cluster", "That address is not a master's API: it answers with HTTP status %d.".formatted(status)));
+                "not_a_cluster",
+                "That address is not a master's API: it answers with HTTP status %d.".formatted(status)));
     }
 
     /** Closes the event stream, if there is one. */

@@ -67,14 +67,12 @@ public record AddMaster(String node, String operation) implements Command {
         if (node.spec().witness()) {
             throw CommandPreconditions.conflict(
                     "witness",
-                    "'%s' is a witness, and only a worker can become a master. Choose another."
-                            .formatted(node.name()));
+                    "'%s' is a witness, and only a worker can become a master. Choose another.".formatted(node.name()));
         }
         if (node.status().filter(s -> s.state() == NodeStatus.State.READY).isEmpty()) {
             throw CommandPreconditions.conflict(
                     "node_not_ready",
-                    "Node '%s' is not Ready: its agent is not reporting. Bring it back"
-                                    .formatted(node.name())
+                    "Node '%s' is not Ready: its agent is not reporting. Bring it back".formatted(node.name())
                             + " first; see 'covey nodes'.");
         }
         NodeAddressCheck.mustServeAllNodes(resources, node.name(), node.spec());

@@ -1,10 +1,10 @@
 package dev.covey.master.cluster.membership;
 
+import dev.covey.master.guests.volumes.state.PlacedVolume;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.master.guests.volumes.state.PlacedVolume;
 import dev.covey.model.BalancerDrain.Phase;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
@@ -76,8 +76,7 @@ public record DeleteNode(String node, OptionalLong revision) implements Command 
                 resources.list(Type.NODE).stream().anyMatch(n -> n.spec().master() && !n.id().equals(node.id()));
         if (node.spec().master() && !another) {
             throw CommandPreconditions.conflict(
-                    "last_master",
-                    "'" + node.name() + "' is the last master. Join another master first.");
+                    "last_master", "'" + node.name() + "' is the last master. Join another master first.");
         }
     }
 

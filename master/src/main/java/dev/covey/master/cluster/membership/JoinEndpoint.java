@@ -147,8 +147,8 @@ public final class JoinEndpoint {
         JoinCandidate candidate = request.join().joiner();
         List<DialBackTarget> aims = DialBackTarget.at(candidate.roles(), candidate.links(), candidate.ports());
         List<DialResult> results = new ArrayList<>();
-        for (var found :
-                dialBack.dial(request.join().secretId(), request.join().attempt().from(), aims, proof)) {
+        for (var found : dialBack.dial(
+                request.join().secretId(), request.join().attempt().from(), aims, proof)) {
             DialBackTarget target = found.aim();
             results.add(new DialResult(
                     target.link().number(), target.link().address(), target.use(), target.port(), found.reached()));

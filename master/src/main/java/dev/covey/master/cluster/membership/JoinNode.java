@@ -155,8 +155,7 @@ public record JoinNode(String secretId, JoinAttempt attempt, JoinCandidate joine
             if (node.spec().keyPin().equals(joiner.keyPin()) && !node.id().equals(self)) {
                 throw CommandPreconditions.conflict(
                         "key_taken",
-                        "This machine is already a node: '%s' has the same key."
-                                        .formatted(node.name())
+                        "This machine is already a node: '%s' has the same key.".formatted(node.name())
                                 + " Remove its data directory, or that node.");
             }
         }

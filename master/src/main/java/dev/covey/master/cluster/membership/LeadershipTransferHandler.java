@@ -24,8 +24,7 @@ import java.util.Optional;
 public final class LeadershipTransferHandler {
 
     private static final Problem DEPOSED = new Problem.Unavailable(
-            "Another master has just taken over. Check which one is active and try again.",
-            Duration.ofSeconds(1));
+            "Another master has just taken over. Check which one is active and try again.", Duration.ofSeconds(1));
 
     private final CommandExecutor executor;
     private final QuorumMembership quorum;
@@ -90,8 +89,7 @@ public final class LeadershipTransferHandler {
         if (view.leader().filter(node.id()::equals).isPresent() && others) {
             throw CommandPreconditions.conflict(
                     "active_master",
-                    "Node '%s' is the active master. Make another master active first, with"
-                                    .formatted(node.name())
+                    "Node '%s' is the active master. Make another master active first, with".formatted(node.name())
                             + " 'covey master transfer'.");
         }
         if (others) {

@@ -133,7 +133,8 @@ public final class MembershipController implements Controller {
 
     /** Nothing announces a change in the database's view of a member, so that is polled. */
     private static Duration nextCheck(NodeCondition condition, Duration nodeTimeout) {
-        Duration poll = condition.quorum().member(condition.node()).isPresent() ? MEMBER_CHECK_INTERVAL : CLOCK_CHECK_INTERVAL;
+        Duration poll =
+                condition.quorum().member(condition.node()).isPresent() ? MEMBER_CHECK_INTERVAL : CLOCK_CHECK_INTERVAL;
         return Stream.of(nodeTimeout, condition.timeout(nodeTimeout))
                 .map(limit -> limit.minus(condition.silence()).plusMillis(1))
                 .filter(left -> left.isPositive() && left.compareTo(poll) < 0)

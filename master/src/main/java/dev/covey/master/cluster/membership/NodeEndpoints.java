@@ -60,8 +60,8 @@ public final class NodeEndpoints {
     /** Returns the endpoints. */
     public List<ApiEndpoint> endpoints() {
         return kinds.of(
-declare(),
-ApiEndpoint.writes(
+                declare(),
+                ApiEndpoint.writes(
                         RequestMethod.POST,
                         ALL,
                         AccessLevel.ADMIN,
@@ -72,7 +72,7 @@ ApiEndpoint.writes(
                                 202,
                                 EndpointDoc.Payload.of(OperationView.class)),
                         handler::connect),
-ApiEndpoint.writes(
+                ApiEndpoint.writes(
                         RequestMethod.DELETE,
                         ONE,
                         AccessLevel.ADMIN,
@@ -81,7 +81,7 @@ ApiEndpoint.writes(
                                 .conditional()
                                 .withOwnPlan(),
                         this::delete),
-ApiEndpoint.writes(
+                ApiEndpoint.writes(
                         RequestMethod.POST,
                         ONE + ":makeMaster",
                         AccessLevel.ADMIN,
@@ -99,9 +99,15 @@ ApiEndpoint.writes(
         return ResourceKind.of(Type.NODE, NodeView.class)
                 .live()
                 .write("update", "Updates a node.", UpdateNodeRequest.class, this::update)
-                .write("drain", "Drains a node: it gets no new users, and its movable instances are rescheduled.", set(NodeSpec.Availability.DRAINED))
+                .write(
+                        "drain",
+                        "Drains a node: it gets no new users, and its movable instances are rescheduled.",
+                        set(NodeSpec.Availability.DRAINED))
                 .write("maintenance", "Puts a node into maintenance.", set(NodeSpec.Availability.MAINTENANCE))
-                .write("resume", "Returns a node to service after draining or maintenance.", set(NodeSpec.Availability.ACTIVE));
+                .write(
+                        "resume",
+                        "Returns a node to service after draining or maintenance.",
+                        set(NodeSpec.Availability.ACTIVE));
     }
 
     private static Function<WriteRequest, Command> set(NodeSpec.Availability availability) {
@@ -135,7 +141,8 @@ ApiEndpoint.writes(
                     "Cannot change the role of node '%s' from %s to %s with an update."
                                     .formatted(
                                             name,
-                                            NodeInputParser.roleNames(node.spec().roles()),
+                                            NodeInputParser.roleNames(
+                                                    node.spec().roles()),
                                             NodeInputParser.roleNames(roles))
                             + way(name, node.spec().roles(), roles));
         }
@@ -150,7 +157,8 @@ ApiEndpoint.writes(
             return " Use 'covey master remove %s'.".formatted(name);
         }
         return " Remove it with 'covey node remove %s', then let its machine join".formatted(name)
-                + " again with a join string from 'covey join-info --role %s'.".formatted(NodeInputParser.roleNames(to));
+                + " again with a join string from 'covey join-info --role %s'."
+                        .formatted(NodeInputParser.roleNames(to));
     }
 
     private ApiResponse delete(ApiCall call) {

@@ -82,7 +82,8 @@ public final class SshConnectHandler {
                 Json.bytes(ProblemResponses.details(problem).put("hostKey", key)));
     }
 
-    private ApiResponse started(ApiCall call, String type, ServerProvisioner.Access access, Map<String, String> fields) {
+    private ApiResponse started(
+            ApiCall call, String type, ServerProvisioner.Access access, Map<String, String> fields) {
         if (access.hostKey().isEmpty()) {
             return unconfirmed(access);
         }

@@ -57,8 +57,7 @@ public record StartSwap(String id, String node, String from, StoreSealer seals) 
         if (to.spec().witness()) {
             throw CommandPreconditions.conflict(
                     "not_a_worker",
-                    "'%s' is a witness and cannot take over: it only votes. Choose another."
-                            .formatted(to.name()));
+                    "'%s' is a witness and cannot take over: it only votes. Choose another.".formatted(to.name()));
         }
         if (to.spec().master() && !to.spec().observer()) {
             throw CommandPreconditions.conflict(

@@ -235,8 +235,7 @@ public final class SwapJob implements OperationJob {
             if (dependencies.clock().since(since).compareTo(bound) > 0) {
                 throw new ProblemException(new Problem.Failed(
                         "swap_stuck",
-                        "Timed out waiting for %s after %d s. See 'covey events'."
-                                .formatted(what, bound.toSeconds())));
+                        "Timed out waiting for %s after %d s. See 'covey events'.".formatted(what, bound.toSeconds())));
             }
             dependencies.pause().accept(POLL_INTERVAL);
         }

@@ -89,8 +89,6 @@ record ValidatedJoinString(
 
     private static ProblemException rejected(JoinRequest request) {
         return new ProblemException(new Problem.Forbidden(
-                "join_rejected",
-                "%s rejected this machine. Ask them why."
-                        .formatted(request.decidedBy())));
+                "join_rejected", "%s rejected this machine. Ask them why.".formatted(request.decidedBy())));
     }
 }

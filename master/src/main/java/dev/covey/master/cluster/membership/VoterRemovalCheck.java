@@ -40,8 +40,7 @@ record VoterRemovalCheck(QuorumView group, Resources resources) {
         if (after.votes().isEmpty()) {
             throw CommandPreconditions.conflict(
                     "last_voter",
-                    "'%s' is the only master that votes. Add masters until"
-                                    .formatted(node.name())
+                    "'%s' is the only master that votes. Add masters until".formatted(node.name())
                             + " there are three; see 'covey masters'.");
         }
         if (!after.quorate()) {
@@ -59,7 +58,7 @@ record VoterRemovalCheck(QuorumView group, Resources resources) {
             throw CommandPreconditions.conflict(
                     "less_tolerant",
                     ("Without %s '%s' the cluster could lose %d more instead of %d. Add another master"
-                            + " first, or use --force.")
+                                    + " first, or use --force.")
                             .formatted(word(node.spec()), node.name(), change.after(), change.before()));
         }
     }

@@ -75,7 +75,6 @@ public final class EmailSender {
     }
 
     private static ProblemException notSetUp() {
-        return new ProblemException(
-                new Problem.Conflict("no_mail", "Mail is not set up. See 'covey mail set'."));
+        return new ProblemException(new Problem.Conflict("no_mail", "Mail is not set up. See 'covey mail set'."));
     }
 }

@@ -58,7 +58,9 @@ record NotificationChannel(
     /** Creates the effect that sends events. The same events must give the same effect id. */
     interface MessageFactory {
         Effect create(
-                String row, List<Resource<EventSpec, NoStatus>> events, Resource<OwnClusterSpec, ClusterStatus> cluster);
+                String row,
+                List<Resource<EventSpec, NoStatus>> events,
+                Resource<OwnClusterSpec, ClusterStatus> cluster);
     }
 
     private static List<Duration> seconds(long... values) {

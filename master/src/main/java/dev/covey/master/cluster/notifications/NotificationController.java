@@ -176,7 +176,8 @@ public final class NotificationController implements Controller {
         builder.put(row, Json.bytes(cursor.failed(context.time().plus(delay))));
         if (cursor.failures() == 0) {
             EventSpec warning = channel.failure();
-            context.event(builder, new EventSpec(warning.severity(), warning.reason(), "", warning.text() + " " + cause));
+            context.event(
+                    builder, new EventSpec(warning.severity(), warning.reason(), "", warning.text() + " " + cause));
         }
         return ReconcilePlan.of(builder, "a message could not be delivered").withRequeueAfter(delay);
     }

@@ -92,12 +92,12 @@ public record WebhookSender(SecretUnsealer unsealer, InstantSource time) {
     }
 
     private static ProblemException failed(String host, String found) {
-        return new ProblemException(new Problem.Failed(
-                "webhook_failed", "'%s' did not accept the message: %s.".formatted(host, found)));
+        return new ProblemException(
+                new Problem.Failed("webhook_failed", "'%s' did not accept the message: %s.".formatted(host, found)));
     }
 
     private static ProblemException notSetUp() {
-        return new ProblemException(new Problem.Conflict(
-                "no_webhook", "No webhook is set up. See 'covey webhook set'."));
+        return new ProblemException(
+                new Problem.Conflict("no_webhook", "No webhook is set up. See 'covey webhook set'."));
     }
 }

@@ -64,8 +64,7 @@ public record WebhookTarget(URI url, byte[] key) {
                 && url.getRawUserInfo() == null
                 && url.getRawFragment() == null
                 && ("https".equals(url.getScheme())
-                        || ("http".equals(url.getScheme())
-                                && HostLiterals.isLoopback(url.getHost())));
+                        || ("http".equals(url.getScheme()) && HostLiterals.isLoopback(url.getHost())));
     }
 
     private static byte[] key(String secret) {

@@ -37,8 +37,7 @@ public record CancelOperation(String operation) implements Command {
                 .map(s -> s.state().ended())
                 .orElse(false);
         if (ended) {
-            throw CommandPreconditions.conflict(
-                    "ended", "Operation '" + old.name() + "' has already ended.");
+            throw CommandPreconditions.conflict("ended", "Operation '" + old.name() + "' has already ended.");
         }
         TransactionBuilder builder = context.newTransaction();
         if (!was.cancelled()) {

@@ -39,8 +39,7 @@ public record ConfirmOperation(String operation, String code, StoreSealer seals)
                 .filter(c -> c.isOpen(context.now()) && !old.spec().cancelled())
                 .orElseThrow(() -> CommandPreconditions.conflict(
                         "no_code_awaited",
-                        "Operation '%s' is not waiting for a code. Start it again."
-                                .formatted(old.name())));
+                        "Operation '%s' is not waiting for a code. Start it again.".formatted(old.name())));
         boolean right = Sha256Digests.constantTimeEquals(seals.open(old.key().specRow(), was.code()), code);
         return CommandPlan.of(
                 context.newTransaction().update(old, old.spec().with(was.tried(right))),

@@ -100,8 +100,7 @@ public final class ConfirmationEndpoints {
                 .confirmation()
                 .filter(c -> !c.given() && c.triesLeft() > 0)
                 .orElseThrow(() -> CommandPreconditions.conflict(
-                        "no_code_awaited",
-                        "Operation '%s' is not waiting for a code.".formatted(operation.name())));
+                        "no_code_awaited", "Operation '%s' is not waiting for a code.".formatted(operation.name())));
         return ApiResponse.json(new OperationCodeView(seals.open(operation.key().specRow(), confirmation.code())));
     }
 

@@ -1,9 +1,5 @@
 package dev.covey.master.cluster.recovery;
 
-import dev.covey.runtime.keyspace.Bytes;
-import dev.covey.runtime.keyspace.KeyEvent;
-import dev.covey.runtime.keyspace.KeySpaceCommit;
-import dev.covey.runtime.keyspace.KeyValue;
 import dev.covey.master.cluster.files.ConfigTree;
 import dev.covey.model.AuditSpec;
 import dev.covey.model.Key;
@@ -15,6 +11,10 @@ import dev.covey.model.ResourceStatus;
 import dev.covey.model.files.ConfigEntry;
 import dev.covey.model.json.Json;
 import dev.covey.model.json.RowCodec;
+import dev.covey.runtime.keyspace.Bytes;
+import dev.covey.runtime.keyspace.KeyEvent;
+import dev.covey.runtime.keyspace.KeySpaceCommit;
+import dev.covey.runtime.keyspace.KeyValue;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;

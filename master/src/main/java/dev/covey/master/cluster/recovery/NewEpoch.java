@@ -1,6 +1,5 @@
 package dev.covey.master.cluster.recovery;
 
-import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.master.cluster.membership.AddMaster;
 import dev.covey.master.cluster.membership.DeleteNode;
 import dev.covey.master.cluster.membership.RecoveryRecord;
@@ -11,6 +10,7 @@ import dev.covey.model.EventSpec;
 import dev.covey.model.PluralForms;
 import dev.covey.model.Type;
 import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TimeOrderedIds;
 import dev.covey.runtime.resource.TransactionBuilder;

@@ -84,8 +84,7 @@ record UpgradePlanner(
                 .filter(version -> newest.filter(version::isBefore).isPresent())
                 .max(Comparator.naturalOrder())
                 .orElseThrow(() -> CommandPreconditions.conflict(
-                        "no_previous_version",
-                        "The nodes have no older version. Name an older release with --from."));
+                        "no_previous_version", "The nodes have no older version. Name an older release with --from."));
     }
 
     private Optional<String> clusterObstacle(ReleaseVersion target) {

@@ -58,14 +58,16 @@ public final class WatchStreams implements EventStreamSource {
     /** Parses comma-separated plural kind names; {@code metrics} is left to the caller. */
     public static Set<Kind> kinds(String kindNames) {
         Set<Kind> kinds = EnumSet.noneOf(Kind.class);
-        Arrays.stream(kindNames.split(",")).filter(word -> !word.equals("metrics")).forEach(word -> kinds.add(kind(word)));
+        Arrays.stream(kindNames.split(","))
+                .filter(word -> !word.equals("metrics"))
+                .forEach(word -> kinds.add(kind(word)));
         return kinds;
     }
 
     private static Kind kind(String word) {
         return Kind.ofPlural(word)
                 .filter(kind -> kind != Kind.SESSION)
-                .orElseThrow(() ->
-                        HttpErrors.malformed("unknown_kind", "Name the kinds to watch, such as nodes,inbounds,routes,users."));
+                .orElseThrow(() -> HttpErrors.malformed(
+                        "unknown_kind", "Name the kinds to watch, such as nodes,inbounds,routes,users."));
     }
 }

@@ -57,8 +57,17 @@ public final class CloudEndpoints {
     /** Returns the endpoints. */
     public List<ApiEndpoint> endpoints() {
         return kinds.of(
-ResourceKind.of(Type.CLOUD, CloudView.class).write("create", "Adds a cloud after verifying its credentials.", CreateCloudRequest.class, this::create).write("delete", "Removes a cloud that is no longer in use.", write -> new DeleteCloud(write.target())),
-ApiEndpoint.reads(
+                ResourceKind.of(Type.CLOUD, CloudView.class)
+                        .write(
+                                "create",
+                                "Adds a cloud after verifying its credentials.",
+                                CreateCloudRequest.class,
+                                this::create)
+                        .write(
+                                "delete",
+                                "Removes a cloud that is no longer in use.",
+                                write -> new DeleteCloud(write.target())),
+                ApiEndpoint.reads(
                         ONE + "/offer",
                         AccessLevel.ADMIN,
                         EndpointDoc.reads(

@@ -13,15 +13,13 @@ final class OpenStackProblems {
 
     /** Returns the error for a missing response; the request may still have been applied. */
     static ProblemException unreachable(String who, String why) {
-        return new ProblemException(
-                new Problem.Unavailable("No answer from %s: %s.".formatted(who, why), SOON));
+        return new ProblemException(new Problem.Unavailable("No answer from %s: %s.".formatted(who, why), SOON));
     }
 
     /** Returns the error for a response that does not look like OpenStack's. */
     static ProblemException unexpectedResponse(String who, String why) {
         return failed(
-                "cloud_strange",
-                "The response from %s is not OpenStack's: %s. Check the address.".formatted(who, why));
+                "cloud_strange", "The response from %s is not OpenStack's: %s. Check the address.".formatted(who, why));
     }
 
     /** Returns the error for rejected credentials. */

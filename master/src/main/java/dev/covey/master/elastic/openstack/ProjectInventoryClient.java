@@ -54,8 +54,8 @@ record ProjectInventoryClient(OpenStackSession cloud) {
                         .thenComparing(subnet -> text(subnet, "created_at"))
                         .thenComparing(subnet -> text(subnet, "id")))
                 .map(subnet -> text(subnet, "id"))
-                .orElseThrow(() -> OpenStackProblems.refused(
-                        "The cloud has no network '%s' with a subnet.".formatted(network)));
+                .orElseThrow(() ->
+                        OpenStackProblems.refused("The cloud has no network '%s' with a subnet.".formatted(network)));
     }
 
     private Stream<JsonNode> find(String path, String value, String field) {

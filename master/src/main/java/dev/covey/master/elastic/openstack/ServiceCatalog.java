@@ -51,8 +51,8 @@ record ServiceCatalog(List<Endpoint> endpoints) {
                                     .formatted(service, region, String.join(", ", regions)));
         }
         if (region.isEmpty() && regions.size() > 1) {
-            throw OpenStackProblems.missing(
-                    "The cloud offers %s in several regions. Choose one of: %s.".formatted(service, String.join(", ", regions)));
+            throw OpenStackProblems.missing("The cloud offers %s in several regions. Choose one of: %s."
+                    .formatted(service, String.join(", ", regions)));
         }
         return versioned(fitting.getFirst().url().replaceAll("/+$", ""), service.version());
     }

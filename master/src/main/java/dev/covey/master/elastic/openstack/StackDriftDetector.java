@@ -1,8 +1,8 @@
 package dev.covey.master.elastic.openstack;
 
-import dev.covey.master.elastic.state.ObservedStack;
 import dev.covey.master.elastic.openstack.HeatClient.Stack;
 import dev.covey.master.elastic.openstack.HeatClient.StackResource;
+import dev.covey.master.elastic.state.ObservedStack;
 import java.util.List;
 import java.util.Optional;
 

@@ -130,8 +130,8 @@ public final class ArchiveTransfer implements AutoCloseable {
     private void relay(UploadQueues.Upload upload, long position, long bytes) throws InterruptedException {
         for (long sent = position; sent < bytes; ) {
             byte[] chunk = upload.next(UPLOAD_TIMEOUT)
-                    .orElseThrow(() -> new ProblemException(
-                            new Problem.Failed("node_request_failed", "The upload stopped. Import the file" + " again.")));
+                    .orElseThrow(() -> new ProblemException(new Problem.Failed(
+                            "node_request_failed", "The upload stopped. Import the file" + " again.")));
             sent += chunk.length;
             if (!sink.send(sent, MessageBytes.inputMessage(chunk))) {
                 return;

@@ -37,7 +37,8 @@ public final class ScheduledRepositoryJobs implements RecurringOperation {
     public Optional<Run> next(String key, ReconcileContext context) {
         Resources resources = new Resources(context.untrackedView());
         return BackupRepository.of(context.view(), key)
-                .filter(repository -> repository.unfinished(resources, _ -> true).isEmpty())
+                .filter(repository ->
+                        repository.unfinished(resources, _ -> true).isEmpty())
                 // If both are due at the same time, the backup goes first.
                 .flatMap(repository -> Stream.of(RepositoryJob.Action.SAVE, RepositoryJob.Action.VERIFY)
                         .flatMap(action -> run(key, repository, action, resources).stream())
@@ -46,9 +47,11 @@ public final class ScheduledRepositoryJobs implements RecurringOperation {
 
     private static Optional<Run> run(
             String name, BackupRepository repository, RepositoryJob.Action action, Resources resources) {
-        var operation = new DueOperation(action.type, name, Map.of(BackupRepository.PARAMETER, name, SCHEDULED, "true"));
+        var operation =
+                new DueOperation(action.type, name, Map.of(BackupRepository.PARAMETER, name, SCHEDULED, "true"));
         return repository.next(resources, action).map(at -> {
-            String cause = "%s %s %s".formatted(name, at, repository.scheduled(resources, action).before());
+            String cause = "%s %s %s"
+                    .formatted(name, at, repository.scheduled(resources, action).before());
             return new Run(at, operation, cause);
         });
     }

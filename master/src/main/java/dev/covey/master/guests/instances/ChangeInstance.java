@@ -5,6 +5,7 @@ import dev.covey.master.guests.instances.scheduler.InstanceShape;
 import dev.covey.master.guests.instances.scheduler.VolumeRoom;
 import dev.covey.master.guests.instances.scheduler.WorkerInventory;
 import dev.covey.master.guests.migration.state.InstanceMigration;
+import dev.covey.master.guests.volumes.state.PlacedVolume;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
@@ -12,7 +13,6 @@ import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.http.RequestBinder;
-import dev.covey.master.guests.volumes.state.PlacedVolume;
 import dev.covey.model.CloudServerSpec;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
@@ -35,8 +35,7 @@ import java.util.Optional;
  *
  * @param instance id or name
  */
-public record ChangeInstance(String instance, UpdateInstanceRequest request, StoreSealer seals)
-        implements Command {
+public record ChangeInstance(String instance, UpdateInstanceRequest request, StoreSealer seals) implements Command {
 
     /**
      * The request to update an instance. Absent fields keep their value.
@@ -91,8 +90,7 @@ public record ChangeInstance(String instance, UpdateInstanceRequest request, Sto
     private static ProblemException owned(Resource<?, ?> instance) {
         return CommandPreconditions.conflict(
                 "owned",
-                "Instance '%s' belongs to an elastic cluster. Use 'covey cluster update'."
-                        .formatted(instance.name()));
+                "Instance '%s' belongs to an elastic cluster. Use 'covey cluster update'.".formatted(instance.name()));
     }
 
     private WorkerInstanceSpec changed(

@@ -2,11 +2,11 @@ package dev.covey.master.guests.instances;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.guests.instances.scheduler.InstanceShape;
+import dev.covey.master.guests.volumes.state.PlacedVolume;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.StoreSealer;
-import dev.covey.master.guests.volumes.state.PlacedVolume;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.ImageSpec;
@@ -99,9 +99,7 @@ public record CreateInstance(CreateInstanceRequest request, StoreSealer seals) i
             spec = withRootVolume(context, meta, spec, image, builder);
         } else {
             FieldChecks.require(
-                    request.pool().isEmpty(),
-                    "pool",
-                    "cannot be set for an instance without a root volume.");
+                    request.pool().isEmpty(), "pool", "cannot be set for an instance without a root volume.");
             FieldChecks.require(
                     image.spec().layout() != ImageSpec.Layout.ISO,
                     "class",

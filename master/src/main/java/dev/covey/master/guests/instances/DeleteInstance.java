@@ -1,10 +1,10 @@
 package dev.covey.master.guests.instances;
 
 import dev.covey.master.guests.migration.state.InstanceMigration;
+import dev.covey.master.guests.volumes.state.PlacedVolume;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
-import dev.covey.master.guests.volumes.state.PlacedVolume;
 import dev.covey.model.Kind;
 import dev.covey.model.Type;
 import dev.covey.model.VolumeMount;

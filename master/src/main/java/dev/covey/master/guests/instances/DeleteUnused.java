@@ -1,11 +1,11 @@
 package dev.covey.master.guests.instances;
 
 import dev.covey.master.elastic.state.ElasticState;
+import dev.covey.master.guests.volumes.state.PlacedVolume;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.master.guests.volumes.state.PlacedVolume;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.Key;
@@ -25,8 +25,7 @@ import java.util.stream.Stream;
  * @param name id or name
  */
 public record DeleteUnused<S extends ResourceSpec>(
-        Type<S, NoStatus> type, Function<InstanceSpec, String> part, String name)
-        implements Command {
+        Type<S, NoStatus> type, Function<InstanceSpec, String> part, String name) implements Command {
 
     @Override
     public Kind kind() {
@@ -50,8 +49,7 @@ public record DeleteUnused<S extends ResourceSpec>(
             String more = users.size() == 1 ? "" : " and %d more".formatted(users.size() - 1);
             throw CommandPreconditions.conflict(
                     "in_use",
-                    "'%s' is in use by '%s'%s. Delete them first."
-                            .formatted(old.name(), users.getFirst(), more));
+                    "'%s' is in use by '%s'%s. Delete them first.".formatted(old.name(), users.getFirst(), more));
         }
         return CommandPlan.of(
                 context.newTransaction()

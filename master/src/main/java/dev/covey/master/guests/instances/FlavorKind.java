@@ -48,10 +48,13 @@ public final class FlavorKind {
                 ApiEndpoint.SELF + "/flavors/{flavor}/room",
                 AccessLevel.VIEWER,
                 EndpointDoc.reads(
-                        "flavors", "Returns how many more instances of a flavor fit on the workers, up to 1000.", RoomView.class),
+                        "flavors",
+                        "Returns how many more instances of a flavor fit on the workers, up to 1000.",
+                        RoomView.class),
                 call -> {
                     Resources resources = executor.reading(call).resources();
-                    FlavorSpec flavor = resources.find(Type.FLAVOR, call.variable("flavor")).spec();
+                    FlavorSpec flavor =
+                            resources.find(Type.FLAVOR, call.variable("flavor")).spec();
                     return ApiResponse.json(new RoomView(new WorkerInventory(resources, _ -> false)
                             .scheduler()
                             .countFitting(ResourceRequirements.of(flavor), MAX_ROOM)));
@@ -59,7 +62,9 @@ public final class FlavorKind {
     }
 
     /** A flavor as the API returns it. */
-    public record FlavorView(@JsonUnwrapped ResourceHeader header, @JsonUnwrapped FlavorSpec spec) {}
+    public record FlavorView(
+            @JsonUnwrapped ResourceHeader header,
+            @JsonUnwrapped FlavorSpec spec) {}
 
     /**
      * How many more instances fit.

@@ -32,8 +32,7 @@ public final class ImageChecks {
         if (!image.spec().complete()) {
             throw CommandPreconditions.conflict(
                     "image_incomplete",
-                    "The upload of image '%s' is incomplete. Import it again."
-                            .formatted(image.name()));
+                    "The upload of image '%s' is incomplete. Import it again.".formatted(image.name()));
         }
         return image;
     }

@@ -104,8 +104,8 @@ final class ImageDownload implements AutoCloseable {
     }
 
     private static ProblemException failed(String host, String why) {
-        return new ProblemException(new Problem.Failed(
-                "image_download", "Cannot download the image from %s: %s.".formatted(host, why)));
+        return new ProblemException(
+                new Problem.Failed("image_download", "Cannot download the image from %s: %s.".formatted(host, why)));
     }
 
     @Override

@@ -162,8 +162,8 @@ public record ImageDownloadJob(JobCommandRunner steps, BlobStore images, Pending
         try {
             return ImageLayoutDetector.detect(file, url.toString());
         } catch (IOException e) {
-            throw new ProblemException(new Problem.Failed(
-                    "image_content", "%s is not an image: %s.".formatted(url, e.getMessage())));
+            throw new ProblemException(
+                    new Problem.Failed("image_content", "%s is not an image: %s.".formatted(url, e.getMessage())));
         }
     }
 }

@@ -67,14 +67,23 @@ public final class ImageEndpoints {
     /** Returns the endpoints. */
     public List<ApiEndpoint> endpoints() {
         return kinds.of(
-ResourceKind.of(Type.IMAGE, ImageView.class).write("create", "Creates an image. Upload its content separately.", CreateImageRequest.class, ImageEndpoints::create).write("delete", "Deletes an image that no instance uses.", write -> new DeleteUnused<>(Type.IMAGE, InstanceSpec::image, write.target())),
-starts(":pull", "Pulls an image from a registry, using a worker.", PullImageRequest.class, this::pull),
-starts(
+                ResourceKind.of(Type.IMAGE, ImageView.class)
+                        .write(
+                                "create",
+                                "Creates an image. Upload its content separately.",
+                                CreateImageRequest.class,
+                                ImageEndpoints::create)
+                        .write(
+                                "delete",
+                                "Deletes an image that no instance uses.",
+                                write -> new DeleteUnused<>(Type.IMAGE, InstanceSpec::image, write.target())),
+                starts(":pull", "Pulls an image from a registry, using a worker.", PullImageRequest.class, this::pull),
+                starts(
                         ":download",
                         "Downloads an image from a URL and verifies its checksum.",
                         DownloadImageRequest.class,
                         this::startDownload),
-ApiEndpoint.writes(
+                ApiEndpoint.writes(
                         RequestMethod.PUT,
                         ONE + "/content",
                         AccessLevel.ADMIN,
@@ -87,7 +96,7 @@ ApiEndpoint.writes(
                                 .with(BlobChunks.OFFSET)
                                 .withoutPlan(),
                         this::upload),
-ApiEndpoint.reads(
+                ApiEndpoint.reads(
                         "/v1/image-contents/{digest}",
                         AccessLevel.PUBLIC,
                         EndpointDoc.reads(TAG, "Downloads up to 4 MiB of image content.", BYTES)

@@ -1,10 +1,10 @@
 package dev.covey.master.guests.instances;
 
+import dev.covey.master.cluster.membership.ssh.PendingSshCredentials;
+import dev.covey.master.cluster.membership.ssh.SshCredentials;
 import dev.covey.master.guests.instances.scheduler.ResourceRequirements;
 import dev.covey.master.guests.instances.scheduler.Scheduler;
 import dev.covey.master.guests.instances.scheduler.WorkerInventory;
-import dev.covey.master.cluster.membership.ssh.PendingSshCredentials;
-import dev.covey.master.cluster.membership.ssh.SshCredentials;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.model.ImageSpec;
@@ -59,8 +59,8 @@ public record ImagePullJob(ImageReceiver receiver, PendingSshCredentials passwor
 
     private static String worker(Resources resources, String requestedNode) {
         Scheduler scheduler = new WorkerInventory(resources, _ -> false).scheduler();
-        ResourceRequirements requirements =
-                new ResourceRequirements(0, 0, 0, Set.of(), false, false, new Placement(requestedNode, "", "", ""), Set.of());
+        ResourceRequirements requirements = new ResourceRequirements(
+                0, 0, 0, Set.of(), false, false, new Placement(requestedNode, "", "", ""), Set.of());
         return scheduler
                 .place(requirements)
                 .orElseThrow(() -> new ProblemException(new Problem.Failed("no_worker", scheduler.why(requirements))))

@@ -35,7 +35,8 @@ record ImageUrl(URI uri) {
         return of(text).filter(url -> url.toString().length() <= MAX_SHOWN_LENGTH)
                 .orElseThrow(() -> new ProblemException(new Problem.Invalid(
                         "url",
-                        "must be an http or https URL without a user name or password, at most %d characters before its query.".formatted(MAX_SHOWN_LENGTH))));
+                        "must be an http or https URL without a user name or password, at most %d characters before its query."
+                                .formatted(MAX_SHOWN_LENGTH))));
     }
 
     /** Returns where a redirect leads; empty if Covey does not follow it there. */

@@ -216,7 +216,8 @@ public final class InstanceConsoleEndpoints {
         int rows = body.rows().orElse(0);
         FieldChecks.require(!command.isEmpty(), "command", "must name a program.");
         FieldChecks.maxCount("command", command.size(), MAX_WORDS);
-        command.forEach(word -> FieldChecks.require(InstanceSpec.isText(word), "command", "has an argument that is too long or invalid."));
+        command.forEach(word -> FieldChecks.require(
+                InstanceSpec.isText(word), "command", "has an argument that is too long or invalid."));
         RunCommand.Builder what = RunCommand.newBuilder().addAllCommand(command);
         if (columns > 0 && rows > 0) {
             what.setTerminal(size(columns, rows));

@@ -1,7 +1,7 @@
 package dev.covey.master.guests.instances;
 
-import dev.covey.master.guests.instances.scheduler.InstanceShape;
 import dev.covey.master.cluster.membership.ObservedNode;
+import dev.covey.master.guests.instances.scheduler.InstanceShape;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.model.ContainerPrivileges;
 import dev.covey.model.FieldChecks;
@@ -116,14 +116,20 @@ record InstanceEditor(Resources resources, Key key, InstanceChanges changes, Sto
                 next.kind() != InstanceClass.REPLICA || next.options().volumes().isEmpty(),
                 "class",
                 "must be keep or singleton, because only one instance may open a volume.");
-        
+
         return next;
     }
 
     private void refuseForeignSettings(boolean machine) {
         if (machine) {
-            FieldChecks.require(changes.command().orElse(List.of()).isEmpty(), "command", "cannot be set for a virtual machine. Use user data instead.");
-            FieldChecks.require(changes.environment().isEmpty(), "environment", "cannot be set for a virtual machine. Use user data instead.");
+            FieldChecks.require(
+                    changes.command().orElse(List.of()).isEmpty(),
+                    "command",
+                    "cannot be set for a virtual machine. Use user data instead.");
+            FieldChecks.require(
+                    changes.environment().isEmpty(),
+                    "environment",
+                    "cannot be set for a virtual machine. Use user data instead.");
             FieldChecks.require(
                     changes.capabilities().isEmpty() && changes.maxProcesses().isEmpty(),
                     "capabilities",

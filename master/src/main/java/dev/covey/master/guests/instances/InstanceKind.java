@@ -23,11 +23,19 @@ public final class InstanceKind {
     /** Returns the declaration. */
     public static ResourceKind<InstanceSpec, InstanceStatus> declare(StoreSealer seals) {
         return ResourceKind.of(Type.INSTANCE, InstanceView.class)
-                .write("create", "Creates an instance.", CreateInstanceRequest.class,
+                .write(
+                        "create",
+                        "Creates an instance.",
+                        CreateInstanceRequest.class,
                         write -> new CreateInstance(write.body(CreateInstanceRequest.class), seals))
-                .write("update", "Changes an instance. status.applied lists what waits for a restart.", UpdateInstanceRequest.class,
+                .write(
+                        "update",
+                        "Changes an instance. status.applied lists what waits for a restart.",
+                        UpdateInstanceRequest.class,
                         write -> new ChangeInstance(write.target(), write.body(UpdateInstanceRequest.class), seals))
-                .write("delete", "Deletes an instance and its own disk, and detaches its volumes.",
+                .write(
+                        "delete",
+                        "Deletes an instance and its own disk, and detaches its volumes.",
                         write -> new DeleteInstance(write.target()));
     }
 
@@ -36,7 +44,8 @@ public final class InstanceKind {
         return ApiEndpoint.reads(
                 ApiEndpoint.SELF + "/instance-failures",
                 AccessLevel.VIEWER,
-                EndpointDoc.lists("instances", "Lists instances that failed within a day, newest first.", InstanceFailure.class),
+                EndpointDoc.lists(
+                        "instances", "Lists instances that failed within a day, newest first.", InstanceFailure.class),
                 call -> {
                     StoreView view = executor.reading(call).resources().view();
                     return ApiResponse.json(new ResourceList<>(InstanceFailure.list(view), view.revision()));

@@ -9,7 +9,6 @@ import dev.covey.model.InstanceStatus;
 import dev.covey.model.InstanceStatus.State;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
-import dev.covey.model.ReportedState;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.WorkerInstanceSpec;

@@ -2,15 +2,15 @@ package dev.covey.master.guests.instances;
 
 import static java.util.stream.Collectors.toSet;
 
+import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.elastic.state.ObservedBalancer;
 import dev.covey.master.elastic.state.ObservedStack;
 import dev.covey.master.guests.instances.scheduler.SpreadPlacer;
 import dev.covey.master.guests.instances.scheduler.WorkerInventory;
-import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.guests.migration.state.InstanceMigration;
-import dev.covey.master.platform.metrics.NodeLiveness;
 import dev.covey.master.guests.volumes.state.ObservedVolume;
 import dev.covey.master.guests.volumes.state.VolumeStatusPlanner;
+import dev.covey.master.platform.metrics.NodeLiveness;
 import dev.covey.model.EventSpec;
 import dev.covey.model.InstanceExit;
 import dev.covey.model.InstanceSpec;

@@ -51,7 +51,6 @@ public final class IpAddressAllocator {
             }
         }
         throw new ProblemException(new Problem.Conflict(
-                "network_full",
-                "Network '%s' has no free address: all of %s are taken.".formatted(network, range)));
+                "network_full", "Network '%s' has no free address: all of %s are taken.".formatted(network, range)));
     }
 }

@@ -21,10 +21,13 @@ public final class KeypairKind {
                 .write(
                         "delete",
                         "Deletes a keypair that no instance uses.",
-                        write -> new DeleteUnused<>(Type.KEYPAIR, each -> each.setting().keypair(), write.target()))
+                        write -> new DeleteUnused<>(
+                                Type.KEYPAIR, each -> each.setting().keypair(), write.target()))
                 .columns("Manages SSH keys for instances.", Column.of("Public key", "publicKey"));
     }
 
     /** An SSH keypair as the API returns it. */
-    public record KeypairView(@JsonUnwrapped ResourceHeader header, @JsonUnwrapped KeypairSpec spec) {}
+    public record KeypairView(
+            @JsonUnwrapped ResourceHeader header,
+            @JsonUnwrapped KeypairSpec spec) {}
 }

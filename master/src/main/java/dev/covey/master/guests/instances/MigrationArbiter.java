@@ -52,8 +52,8 @@ record MigrationArbiter(Resources resources, InstanceRescheduler rescheduler, In
             return new Decision(
                     status, migration.in(InstanceMigration.Phase.ABORTED, now, "Its worker was lost."), Map.of());
         }
-        if (target.filter(report ->
-                        report.state() != ReportedState.PREPARING && report.state() != ReportedState.WAITING)
+        if (target.filter(
+                        report -> report.state() != ReportedState.PREPARING && report.state() != ReportedState.WAITING)
                 .isPresent()) {
             return new Decision(status, migration.in(InstanceMigration.Phase.SUCCEEDED, now, ""), Map.of());
         }

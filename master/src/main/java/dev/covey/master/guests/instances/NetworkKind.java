@@ -33,11 +33,14 @@ public final class NetworkKind {
     /** Returns the declaration. */
     public static ResourceKind<NetworkSpec, NoStatus> declare() {
         return ResourceKind.of(Type.NETWORK, NetworkView.class)
-                .settings(ResourceSettings.of(NetworkSpec.class).computing(NetworkKind::freeRange).check(NetworkKind::check))
+                .settings(ResourceSettings.of(NetworkSpec.class)
+                        .computing(NetworkKind::freeRange)
+                        .check(NetworkKind::check))
                 .write(
                         "delete",
                         "Deletes a network that no instance uses.",
-                        write -> new DeleteUnused<>(Type.NETWORK, each -> each.setting().network(), write.target()))
+                        write -> new DeleteUnused<>(
+                                Type.NETWORK, each -> each.setting().network(), write.target()))
                 .columns(
                         "Manages private networks for instances.",
                         Column.of("Range", "range"),
@@ -46,7 +49,10 @@ public final class NetworkKind {
     }
 
     /** A private network as the API returns it. */
-    public record NetworkView(@JsonUnwrapped ResourceHeader header, @JsonUnwrapped NetworkSpec spec, List<Attachment> instances) {
+    public record NetworkView(
+            @JsonUnwrapped ResourceHeader header,
+            @JsonUnwrapped NetworkSpec spec,
+            List<Attachment> instances) {
 
         /** Builds the view of a stored resource. */
         public static NetworkView of(Resource<?, ?> resource, NetworkSpec spec, ViewContext context) {
@@ -54,8 +60,12 @@ public final class NetworkKind {
                     ResourceHeader.of(resource),
                     spec,
                     context.resources().list(Type.INSTANCE).stream()
-                            .filter(each -> !each.spec().runsInCloud() && each.spec().setting().network().equals(resource.id()))
-                            .map(each -> new Attachment(each.id(), each.name(), each.spec().setting().address()))
+                            .filter(each -> !each.spec().runsInCloud()
+                                    && each.spec().setting().network().equals(resource.id()))
+                            .map(each -> new Attachment(
+                                    each.id(),
+                                    each.name(),
+                                    each.spec().setting().address()))
                             .toList());
         }
     }
@@ -70,7 +80,11 @@ public final class NetworkKind {
                 .ifPresent(other -> {
                     throw CommandPreconditions.conflict(
                             "range_taken",
-                            "The range %s overlaps network '%s', which has %s. Choose another range.".formatted(network.range(), other.name(), other.spec().range()));
+                            "The range %s overlaps network '%s', which has %s. Choose another range."
+                                    .formatted(
+                                            network.range(),
+                                            other.name(),
+                                            other.spec().range()));
                 });
         change.builder().expectUnchanged(Key.specPrefix(Kind.NETWORK));
     }
@@ -78,13 +92,16 @@ public final class NetworkKind {
     private static String freeRange(Resources resources) {
         return IntStream.rangeClosed(FIRST, LAST)
                 .mapToObj("10.%d.0.0/16"::formatted)
-                .filter(range -> overlapping(resources, PrivateSubnet.parse(range)).findAny().isEmpty())
+                .filter(range -> overlapping(resources, PrivateSubnet.parse(range))
+                        .findAny()
+                        .isEmpty())
                 .findFirst()
                 .orElseThrow(() -> CommandPreconditions.conflict(
                         "no_range", "All ranges from 10.200 to 10.249 are taken. Choose a range for this network."));
     }
 
     private static Stream<Resource<NetworkSpec, NoStatus>> overlapping(Resources resources, PrivateSubnet range) {
-        return resources.list(Type.NETWORK).stream().filter(other -> other.spec().subnet().overlaps(range));
+        return resources.list(Type.NETWORK).stream()
+                .filter(other -> other.spec().subnet().overlaps(range));
     }
 }

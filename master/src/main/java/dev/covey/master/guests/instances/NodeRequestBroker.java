@@ -116,8 +116,8 @@ public final class NodeRequestBroker implements NodeReplyListener {
             ActiveRequest request = deliver(nodeRequest.setId(id).build(), one, timeout);
             if (request.first().getWhatCase() == NodeReply.WhatCase.FAILURE) {
                 request.close();
-                throw new ProblemException(
-                        new Problem.Failed("node_request_failed", request.first().getFailure()));
+                throw new ProblemException(new Problem.Failed(
+                        "node_request_failed", request.first().getFailure()));
             }
             return request;
         } catch (TimeoutException e) {

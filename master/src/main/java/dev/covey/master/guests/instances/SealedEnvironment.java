@@ -23,7 +23,10 @@ public final class SealedEnvironment {
             Map<String, SealedSecret> before, Map<String, Optional<String>> changes, String row, StoreSealer seals) {
         Map<String, SealedSecret> after = new HashMap<>(before);
         changes.forEach((name, value) -> {
-            FieldChecks.require(InstanceSpec.isText(value.orElse("")), "environment." + name, "is too long or has invalid characters.");
+            FieldChecks.require(
+                    InstanceSpec.isText(value.orElse("")),
+                    "environment." + name,
+                    "is too long or has invalid characters.");
             value.ifPresentOrElse(text -> after.put(name, seals.seal(row, text)), () -> after.remove(name));
         });
         return after;

@@ -1,7 +1,7 @@
 package dev.covey.master.guests.instances;
 
-import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.guests.volumes.state.PlacedVolume;
+import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.Type;
@@ -37,8 +37,7 @@ public final class VolumeAttachments {
                 || (volume.isShared() && isInOperation(resources, volume))) {
             throw CommandPreconditions.conflict(
                     "volume_incomplete",
-                    "Volume '%s' is being written or deleted. See 'covey operations'."
-                            .formatted(volume.name()));
+                    "Volume '%s' is being written or deleted. See 'covey operations'.".formatted(volume.name()));
         }
         if (instance.kind() == InstanceClass.REPLICA) {
             throw CommandPreconditions.conflict(
@@ -47,9 +46,13 @@ public final class VolumeAttachments {
                             + " twice and only one instance may open a volume.");
         }
         if (instance.options().machine().isPresent()) {
-            FieldChecks.require(path.isEmpty(), "path", "cannot be set, because a virtual machine mounts its disks itself.");
+            FieldChecks.require(
+                    path.isEmpty(), "path", "cannot be set, because a virtual machine mounts its disks itself.");
         } else {
-            FieldChecks.require(path.length() > 1, "path", "is required: it says where the container mounts the volume, such as /data.");
+            FieldChecks.require(
+                    path.length() > 1,
+                    "path",
+                    "is required: it says where the container mounts the volume, such as /data.");
             FieldChecks.require(
                     volume.spec().bytes() >= VolumeSpec.MIN_FILE_SYSTEM_BYTES,
                     "volume",
@@ -83,8 +86,7 @@ public final class VolumeAttachments {
         resources.get(Type.INSTANCE, volume.spec().instance()).ifPresent(user -> {
             throw CommandPreconditions.conflict(
                     "in_use",
-                    "Volume '%s' is attached to instance '%s'. Detach it first."
-                            .formatted(volume.name(), user.name()));
+                    "Volume '%s' is attached to instance '%s'. Detach it first.".formatted(volume.name(), user.name()));
         });
     }
 }

@@ -1,10 +1,10 @@
 package dev.covey.master.guests.migration;
 
 import dev.covey.master.guests.migration.state.InstanceMigration;
+import dev.covey.master.guests.volumes.state.PlacedVolume;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
-import dev.covey.master.guests.volumes.state.PlacedVolume;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Kind;
@@ -62,7 +62,11 @@ record AdvanceMigration(String instance, String operation, InstanceMigration.Pha
                         found,
                         found.spec()
                                 .with(new InstanceSpec.Placement(
-                                        copying.get().target(), placement.zone(), placement.apart(), placement.together(), "")));
+                                        copying.get().target(),
+                                        placement.zone(),
+                                        placement.apart(),
+                                        placement.together(),
+                                        "")));
             }
         }
         return CommandPlan.of(builder, found.key(), "name " + found.name());

@@ -1,13 +1,13 @@
 package dev.covey.master.guests.migration;
 
+import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.guests.instances.scheduler.CandidateNode;
 import dev.covey.master.guests.instances.scheduler.ResourceRequirements;
 import dev.covey.master.guests.instances.scheduler.WorkerInventory;
-import dev.covey.master.cluster.membership.ObservedNode;
-import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.master.platform.version.ReleaseVersion;
 import dev.covey.master.guests.volumes.VolumeChecks;
 import dev.covey.master.guests.volumes.state.PlacedVolume;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.version.ReleaseVersion;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
@@ -38,7 +38,9 @@ record MigrationChecks(Resources resources, Resource<WorkerInstanceSpec, Instanc
         InstanceSpec.Placement placement = instance.spec().placement();
         WorkerInstanceSpec spec = requested.isEmpty()
                 ? instance.spec()
-                : instance.spec().with(new InstanceSpec.Placement("", placement.zone(), placement.apart(), placement.together(), ""));
+                : instance.spec()
+                        .with(new InstanceSpec.Placement(
+                                "", placement.zone(), placement.apart(), placement.together(), ""));
         ResourceRequirements need = workers.needToMigrate(spec);
         if (requested.isEmpty()) {
             Set<String> unfit = resources.view().ids(Kind.NODE).stream()

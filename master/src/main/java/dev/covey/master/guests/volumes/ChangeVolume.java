@@ -1,11 +1,11 @@
 package dev.covey.master.guests.volumes;
 
 import dev.covey.master.guests.instances.scheduler.VolumeRoom;
+import dev.covey.master.guests.volumes.state.PlacedVolume;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.http.IntRange;
-import dev.covey.master.guests.volumes.state.PlacedVolume;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Kind;
 import dev.covey.model.VolumeSpec;
@@ -82,7 +82,9 @@ public record ChangeVolume(String volume, UpdateVolumeRequest request) implement
 
     private static String replicaNode(Resources resources, PlacedVolume volume, String name) {
         FieldChecks.require(
-                !volume.isShared(), "replicateTo", "cannot be set, because all workers of a shared pool see the volume.");
+                !volume.isShared(),
+                "replicateTo",
+                "cannot be set, because all workers of a shared pool see the volume.");
         FieldChecks.require(
                 !volume.location().node().isEmpty(), "replicateTo", "cannot be set until the volume has a worker.");
         String node = CreateVolume.workerWith(resources, volume.pool(), name);

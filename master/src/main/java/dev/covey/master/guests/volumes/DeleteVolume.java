@@ -1,11 +1,11 @@
 package dev.covey.master.guests.volumes;
 
 import dev.covey.master.guests.instances.VolumeAttachments;
+import dev.covey.master.guests.volumes.state.PlacedVolume;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.master.guests.volumes.state.PlacedVolume;
 import dev.covey.model.Kind;
 import dev.covey.runtime.resource.TransactionBuilder;
 
@@ -33,9 +33,7 @@ public record DeleteVolume(String volume, boolean force) implements Command {
         VolumeAttachments.requireDetached(context.resources(), old);
         if (old.spec().holdsData() && !force) {
             throw CommandPreconditions.conflict(
-                    "holds_data",
-                    "Volume '%s' holds data. Confirm with force=true."
-                            .formatted(old.name()));
+                    "holds_data", "Volume '%s' holds data. Confirm with force=true.".formatted(old.name()));
         }
         TransactionBuilder builder = context.newTransaction();
         old.delete(builder);

@@ -1,11 +1,11 @@
 package dev.covey.master.guests.volumes;
 
 import dev.covey.master.guests.migration.state.InstanceMigration;
+import dev.covey.master.guests.volumes.state.PlacedVolume;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.master.guests.volumes.state.PlacedVolume;
 import dev.covey.model.InstanceOptions;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Kind;

@@ -32,8 +32,12 @@ public record PoolEndpoints(CommandExecutor executor, KindEndpoints kinds, IdGen
     /** Returns the endpoints. */
     public List<ApiEndpoint> endpoints() {
         return kinds.of(
-ResourceKind.of(Type.POOL, PoolView.class).write("delete", "Deletes a pool that has no volumes.", write -> new DeleteUnused<>(Type.POOL, _ -> "", write.target())),
-ApiEndpoint.writes(
+                ResourceKind.of(Type.POOL, PoolView.class)
+                        .write(
+                                "delete",
+                                "Deletes a pool that has no volumes.",
+                                write -> new DeleteUnused<>(Type.POOL, _ -> "", write.target())),
+                ApiEndpoint.writes(
                         RequestMethod.POST,
                         ALL,
                         AccessLevel.ADMIN,
@@ -41,7 +45,7 @@ ApiEndpoint.writes(
                                 "Creates a pool on the workers that can use it.",
                                 EndpointDoc.Payload.of(CreatePoolRequest.class)),
                         this::create),
-ApiEndpoint.writes(
+                ApiEndpoint.writes(
                         RequestMethod.POST,
                         ONE + ":extend",
                         AccessLevel.ADMIN,

@@ -1,7 +1,7 @@
 package dev.covey.master.guests.volumes;
 
-import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.guests.volumes.state.PlacedVolume;
+import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.InstanceStatus;
@@ -72,7 +72,8 @@ public enum VolumeAction {
                 var _ = find(volume, snapshot);
             }
             case REPLICATE ->
-                FieldChecks.require(volume.replicaNode().isPresent(), "volume", "'" + volume.name() + "' is not replicated.");
+                FieldChecks.require(
+                        volume.replicaNode().isPresent(), "volume", "'" + volume.name() + "' is not replicated.");
         }
     }
 

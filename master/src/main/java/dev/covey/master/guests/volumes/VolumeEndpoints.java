@@ -1,5 +1,8 @@
 package dev.covey.master.guests.volumes;
 
+import dev.covey.master.guests.volumes.AttachVolume.AttachVolumeRequest;
+import dev.covey.master.guests.volumes.ChangeVolume.UpdateVolumeRequest;
+import dev.covey.master.guests.volumes.CreateVolume.CreateVolumeRequest;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
@@ -12,9 +15,6 @@ import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.kinds.KindEndpoints;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.operations.OperationView;
-import dev.covey.master.guests.volumes.AttachVolume.AttachVolumeRequest;
-import dev.covey.master.guests.volumes.ChangeVolume.UpdateVolumeRequest;
-import dev.covey.master.guests.volumes.CreateVolume.CreateVolumeRequest;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.Type;
 import dev.covey.model.VolumeSpec;
@@ -40,11 +40,25 @@ public record VolumeEndpoints(CommandExecutor executor, KindEndpoints kinds, IdG
 
     private static ResourceKind<VolumeSpec, VolumeStatus> declare() {
         return ResourceKind.of(Type.VOLUME, VolumeView.class)
-                .write("create", "Creates a volume.", CreateVolumeRequest.class, write -> new CreateVolume(write.body(CreateVolumeRequest.class)))
-                .write("update", "Grows a volume or changes its replication.", UpdateVolumeRequest.class,
+                .write(
+                        "create",
+                        "Creates a volume.",
+                        CreateVolumeRequest.class,
+                        write -> new CreateVolume(write.body(CreateVolumeRequest.class)))
+                .write(
+                        "update",
+                        "Grows a volume or changes its replication.",
+                        UpdateVolumeRequest.class,
                         write -> new ChangeVolume(write.target(), write.body(UpdateVolumeRequest.class)))
-                .write("delete", "Deletes a volume.", write -> new DeleteVolume(write.target(), write.flags().contains(FORCE)), FORCE)
-                .write("attach", "Attaches a volume to an instance.", AttachVolumeRequest.class,
+                .write(
+                        "delete",
+                        "Deletes a volume.",
+                        write -> new DeleteVolume(write.target(), write.flags().contains(FORCE)),
+                        FORCE)
+                .write(
+                        "attach",
+                        "Attaches a volume to an instance.",
+                        AttachVolumeRequest.class,
                         write -> new AttachVolume(write.target(), write.body(AttachVolumeRequest.class)))
                 .write("detach", "Detaches a volume from its instance.", write -> new DetachVolume(write.target()));
     }

@@ -2,6 +2,7 @@ package dev.covey.master.guests.volumes;
 
 import dev.covey.master.guests.instances.JobRequest;
 import dev.covey.master.guests.instances.NodeRequestBroker;
+import dev.covey.master.guests.volumes.state.PlacedVolume;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
@@ -9,7 +10,6 @@ import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.operations.JobCommandRunner;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
-import dev.covey.master.guests.volumes.state.PlacedVolume;
 import dev.covey.model.Kind;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;

@@ -1,9 +1,9 @@
 package dev.covey.master.guests.volumes;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.guests.volumes.state.PlacedVolume;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
-import dev.covey.master.guests.volumes.state.PlacedVolume;
 import dev.covey.model.Kind;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;

@@ -32,8 +32,7 @@ public record ApiCall(
     static String requestId(ApiRequest request, IdGenerator ids) {
         String id = request.header(REQUEST_ID).orElseGet(ids::id);
         if (!ID.matcher(id).matches()) {
-            throw HttpErrors.malformed(
-                    "malformed_header", "Header Request-Id must be 1-128 letters, digits or ._:-.");
+            throw HttpErrors.malformed("malformed_header", "Header Request-Id must be 1-128 letters, digits or ._:-.");
         }
         return id;
     }

@@ -164,8 +164,7 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
                 caller.session().map(ApiCaller.Session::mustChangePassword).orElse(false);
         if (mustChange && access != AccessLevel.OWN) {
             throw new ProblemException(new Problem.Forbidden(
-                    "password_change_required",
-                    "Change the temporary password first. Use POST /v1/session:password."));
+                    "password_change_required", "Change the temporary password first. Use POST /v1/session:password."));
         }
         if (access == AccessLevel.ADMIN && !caller.isAdmin()) {
             throw new ProblemException(new Problem.Forbidden(
@@ -175,8 +174,7 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
     }
 
     private static ProblemException unknown() {
-        return new ProblemException(
-                new Problem.Unauthenticated("The request has no valid token or session. Log in."));
+        return new ProblemException(new Problem.Unauthenticated("The request has no valid token or session. Log in."));
     }
 
     /** A subscription's path holds its secret. */

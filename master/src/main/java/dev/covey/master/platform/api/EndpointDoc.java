@@ -126,13 +126,19 @@ public record EndpointDoc(
 
     /** Describes an endpoint that returns all of a few records at once. */
     public static EndpointDoc lists(String tag, String summary, Class<?> item) {
-        return new EndpointDoc(
-                tag, summary, Payload.NONE, 200, Payload.of(item, Shape.LIST));
+        return new EndpointDoc(tag, summary, Payload.NONE, 200, Payload.of(item, Shape.LIST));
     }
 
     /** Describes an endpoint that {@link ListHandler} serves, in pages or as a stream. */
     public static EndpointDoc pages(String tag, String summary, Class<?> item) {
-        return lists(tag, summary, item).with(ListPage.LIMIT, ListPage.CONTINUE, ListPage.SEARCH, ListFilter.PARAMETER, ListPage.SORT, ListHandler.WATCH);
+        return lists(tag, summary, item)
+                .with(
+                        ListPage.LIMIT,
+                        ListPage.CONTINUE,
+                        ListPage.SEARCH,
+                        ListFilter.PARAMETER,
+                        ListPage.SORT,
+                        ListHandler.WATCH);
     }
 
     /** Describes an endpoint that takes a record and returns one. */

@@ -46,15 +46,18 @@ public final class ListFilter {
         Matcher parts = TERM.matcher(text);
         if (!parts.matches() || parts.group(3).startsWith("=")) {
             throw HttpErrors.malformed(
-                    "malformed_filter", "Write each term of the filter as a field, an operator and a value, such as labels.plan=trial.");
+                    "malformed_filter",
+                    "Write each term of the filter as a field, an operator and a value, such as labels.plan=trial.");
         }
-        String value = DisplayNames.normalized(parts.group(3).replace("\\,", ",").strip());
+        String value =
+                DisplayNames.normalized(parts.group(3).replace("\\,", ",").strip());
         BigDecimal number = NUMBER.matcher(value).matches()
                 ? new BigDecimal(value)
                 : ViewField.number(Json.object().stringNode(value));
         if (number == null && parts.group(2).matches("[<>].?")) {
             throw HttpErrors.malformed(
-                    "malformed_filter", "'%s' in a filter needs a plain number, or a date such as 2031-01-31.".formatted(parts.group(2)));
+                    "malformed_filter",
+                    "'%s' in a filter needs a plain number, or a date such as 2031-01-31.".formatted(parts.group(2)));
         }
         return new Term(new ViewField(parts.group(1).strip()), parts.group(2), value, number);
     }
@@ -63,16 +66,24 @@ public final class ListFilter {
     public boolean matches(Record view) {
         JsonNode json = Json.tree(view);
         // Every term is evaluated, so that no mistyped field goes unnoticed.
-        return terms.stream().filter(term -> !term.holds(term.field().values(view, json))).toList().isEmpty();
+        return terms.stream()
+                .filter(term -> !term.holds(term.field().values(view, json)))
+                .toList()
+                .isEmpty();
     }
 
-    private record Term(ViewField field, String operator, String value, @Nullable BigDecimal number) {
+    private record Term(
+            ViewField field,
+            String operator,
+            String value,
+            @Nullable BigDecimal number) {
 
         boolean holds(List<JsonNode> values) {
             return switch (operator) {
                 case "=" -> isAmong(values);
                 case "!=" -> !isAmong(values);
-                case "~" -> values.stream().anyMatch(each -> lower(ViewField.text(each)).contains(lower(value)));
+                case "~" ->
+                    values.stream().anyMatch(each -> lower(ViewField.text(each)).contains(lower(value)));
                 default -> values.stream().anyMatch(this::isInRange);
             };
         }

@@ -36,7 +36,8 @@ public final class ListHandler {
     /** A page of a list, or with {@code ?watch=true} a stream. */
     public ApiResponse of(ApiCall call, Kind kind) {
         if (WATCH.isSet(call)) {
-            if (Stream.of(ListFilter.PARAMETER, ListPage.SORT).anyMatch(each -> each.of(call).isPresent())) {
+            if (Stream.of(ListFilter.PARAMETER, ListPage.SORT)
+                    .anyMatch(each -> each.of(call).isPresent())) {
                 throw HttpErrors.malformed("watch_is_unfiltered", "A watch cannot be filtered or sorted.");
             }
             return watch(call, EnumSet.of(kind), false, false);
@@ -46,7 +47,8 @@ public final class ListHandler {
         ListPage page = ListPage.of(views, kind, call);
         // This cluster comes before the others.
         List<Record> items = page.resources().stream()
-                .sorted(Comparator.comparing(each -> !(each.spec() instanceof OwnClusterSpec) || ListPage.SORT.of(call).isPresent()))
+                .sorted(Comparator.comparing(each -> !(each.spec() instanceof OwnClusterSpec)
+                        || ListPage.SORT.of(call).isPresent()))
                 .map(views::of)
                 .toList();
         return result.mark(ApiResponse.json(

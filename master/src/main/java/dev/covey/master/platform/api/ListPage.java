@@ -1,7 +1,5 @@
 package dev.covey.master.platform.api;
 
-import dev.covey.runtime.keyspace.Bytes;
-import dev.covey.runtime.keyspace.KeyRange;
 import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
@@ -9,6 +7,8 @@ import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.Resource;
 import dev.covey.model.json.Json;
+import dev.covey.runtime.keyspace.Bytes;
+import dev.covey.runtime.keyspace.KeyRange;
 import dev.covey.runtime.resource.Resources;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -95,7 +95,8 @@ record ListPage(List<Resource<?, ?>> resources, Optional<String> next) {
 
     private static Stream<Entry> newestFirst(Resources resources, Kind kind, Optional<String> before) {
         String prefix = Key.specPrefix(kind);
-        Bytes end = before.map(id -> Bytes.of(prefix + id)).orElseGet(() -> Bytes.of(prefix).afterPrefix());
+        Bytes end = before.map(id -> Bytes.of(prefix + id))
+                .orElseGet(() -> Bytes.of(prefix).afterPrefix());
         return resources.view().keys().list(new KeyRange(Bytes.of(prefix), end)).reversed().stream()
                 .map(row -> row.key().utf8().substring(prefix.length()))
                 .flatMap(id -> entry(resources, new Key(kind, id), id));
@@ -113,7 +114,9 @@ record ListPage(List<Resource<?, ?>> resources, Optional<String> next) {
         NavigableMap<SortKey, Resource<?, ?>> sorted = new TreeMap<>(order);
         all.map(Entry::resource).forEach(resource -> {
             Record view = views.of(resource);
-            JsonNode value = field.values(view, Json.tree(view)).stream().findFirst().orElse(Json.object().stringNode(""));
+            JsonNode value = field.values(view, Json.tree(view)).stream()
+                    .findFirst()
+                    .orElse(Json.object().stringNode(""));
             sorted.put(new SortKey(value, resource.id()), resource);
         });
         return from.map(key -> sorted.tailMap(key, false)).orElse(sorted).entrySet().stream()

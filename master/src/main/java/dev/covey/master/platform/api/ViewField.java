@@ -26,7 +26,8 @@ import tools.jackson.databind.JsonNode;
 final class ViewField {
 
     /** Orders missing values first, numbers and instants by value, and all else as text. */
-    static final Comparator<JsonNode> ORDER = Comparator.comparing(ViewField::number, Comparator.nullsFirst(Comparator.naturalOrder()))
+    static final Comparator<JsonNode> ORDER = Comparator.comparing(
+                    ViewField::number, Comparator.nullsFirst(Comparator.naturalOrder()))
             .thenComparing(ViewField::text);
 
     private static final Pattern INSTANT = Pattern.compile("\\d{4}-\\d\\d-\\d\\d(T[\\d:.]+Z)?");
@@ -45,7 +46,8 @@ final class ViewField {
         }
         Stream<JsonNode> found = Stream.of(json);
         for (String step : steps) {
-            found = found.map(node -> node.path(step)).flatMap(node -> node.isArray() ? node.valueStream() : Stream.of(node));
+            found = found.map(node -> node.path(step))
+                    .flatMap(node -> node.isArray() ? node.valueStream() : Stream.of(node));
         }
         return found.filter(node -> !node.isMissingNode() && !node.isNull()).toList();
     }
@@ -53,14 +55,18 @@ final class ViewField {
     private static List<String> resolve(Type type, String prefix, String rest) {
         if (type instanceof ParameterizedType container) {
             // A label's key may hold dots.
-            return container.getRawType() == Map.class ? List.of(rest) : resolve(container.getActualTypeArguments()[0], prefix, rest);
+            return container.getRawType() == Map.class
+                    ? List.of(rest)
+                    : resolve(container.getActualTypeArguments()[0], prefix, rest);
         }
         Map<String, Type> fields = fields((Class<?>) type);
         List<String> parts = List.of(rest.split("\\.", 2));
         Type inner = fields.get(parts.getFirst());
         if (inner == null) {
             throw HttpErrors.unknownName(
-                    "field", prefix + parts.getFirst(), fields.keySet().stream().map(prefix::concat).toList());
+                    "field",
+                    prefix + parts.getFirst(),
+                    fields.keySet().stream().map(prefix::concat).toList());
         }
         List<String> steps = new ArrayList<>(parts.subList(0, 1));
         if (parts.size() > 1) {

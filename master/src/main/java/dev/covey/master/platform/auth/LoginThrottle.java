@@ -47,8 +47,7 @@ public final class LoginThrottle {
         Duration left = FIRST_WAIT.multipliedBy(1L << doublings).minus(clock.since(failures.lastNanos()));
         if (left.isPositive()) {
             throw new ProblemException(new Problem.LimitReached(
-                    "too_many_logins",
-                    "Too many failed logins. Try again in %d s.".formatted(left.toSeconds() + 1)));
+                    "too_many_logins", "Too many failed logins. Try again in %d s.".formatted(left.toSeconds() + 1)));
         }
     }
 

@@ -107,7 +107,6 @@ public final class PasswordHashingPool {
 
     private static ProblemException busy() {
         return new ProblemException(new Problem.LimitReached(
-                "too_many_logins",
-                "Too many logins are being checked. Try again in a few seconds."));
+                "too_many_logins", "Too many logins are being checked. Try again in a few seconds."));
     }
 }

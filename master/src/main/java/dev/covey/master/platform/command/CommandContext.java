@@ -35,8 +35,12 @@ public record CommandContext(Resources resources, Instant now, IdGenerator ids, 
 
     /** Adds the audit entry of a command to its plan. */
     public void audit(Command command, CommandPlan plan) {
-        plan.builder().audit(
-                TimeOrderedIds.id(now, ids), now, new AuditSpec(actor.name(), command.action(), plan.subject().toString(), plan.detail()));
+        plan.builder()
+                .audit(
+                        TimeOrderedIds.id(now, ids),
+                        now,
+                        new AuditSpec(
+                                actor.name(), command.action(), plan.subject().toString(), plan.detail()));
     }
 
     /** Returns the metadata for a new resource. */

@@ -1,12 +1,12 @@
 package dev.covey.master.platform.command;
 
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
 import dev.covey.runtime.keyspace.Bytes;
 import dev.covey.runtime.keyspace.KeyEvent;
 import dev.covey.runtime.keyspace.KeyRange;
 import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.runtime.keyspace.KeyValue;
-import dev.covey.model.Key;
-import dev.covey.model.Kind;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
 import java.util.Optional;

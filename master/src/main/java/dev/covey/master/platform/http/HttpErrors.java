@@ -42,9 +42,7 @@ public final class HttpErrors {
 
     /** The body is not of the right type. */
     public static ProblemException wrongType(String expected) {
-        return malformed(
-                UNSUPPORTED_MEDIA_TYPE,
-                "Header Content-Type must be " + expected + ".");
+        return malformed(UNSUPPORTED_MEDIA_TYPE, "Header Content-Type must be " + expected + ".");
     }
 
     /**

@@ -93,7 +93,8 @@ public final class ProblemResponses {
     /** Returns the fields that every problem has. */
     public static ProblemView view(Problem problem) {
         int status = status(problem);
-        return new ProblemView("urn:covey:problem:" + problem.code(), title(status), status, problem.code(), problem.message());
+        return new ProblemView(
+                "urn:covey:problem:" + problem.code(), title(status), status, problem.code(), problem.message());
     }
 
     private static int status(String code) {

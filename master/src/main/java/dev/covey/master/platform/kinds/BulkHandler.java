@@ -133,7 +133,8 @@ final class BulkHandler {
             if (request.filter().isPresent() && write.is(KindWrite.CREATE)) {
                 throw HttpErrors.malformed("malformed_bulk", "A filter selects what exists. To create, give 'items'.");
             }
-            return request.items().orElseGet(() -> matching(ListFilter.parse(request.filter().orElseThrow())));
+            return request.items()
+                    .orElseGet(() -> matching(ListFilter.parse(request.filter().orElseThrow())));
         }
 
         /** The revisions keep a resource from being written if it changes after it has matched. */
@@ -142,7 +143,8 @@ final class BulkHandler {
             List<BulkRequest.Item> items = context.resources().list(kind.type()).stream()
                     .filter(resource -> filter.matches(views.of(resource)))
                     .limit(BulkRequest.MAX_ITEMS + 1L)
-                    .map(resource -> new BulkRequest.Item(resource.name(), Optional.of(resource.revision()), Optional.empty()))
+                    .map(resource ->
+                            new BulkRequest.Item(resource.name(), Optional.of(resource.revision()), Optional.empty()))
                     .sorted(Comparator.comparing(BulkRequest.Item::name))
                     .toList();
             if (items.size() > BulkRequest.MAX_ITEMS) {
@@ -153,16 +155,18 @@ final class BulkHandler {
         }
 
         private Command command(BulkRequest.Item item) {
-            ObjectNode body = item.body().or(request::body).map(ObjectNode::deepCopy).orElseGet(Json::object);
+            ObjectNode body =
+                    item.body().or(request::body).map(ObjectNode::deepCopy).orElseGet(Json::object);
             try {
                 if (write.doc().request().equals(EndpointDoc.Payload.NONE) && !body.isEmpty()) {
                     throw HttpErrors.malformed("malformed_bulk", "'%s' takes no body.".formatted(request.action()));
                 }
                 String name = DisplayNames.normalized(item.name());
                 Command command = write.command()
-                        .apply(write.is(KindWrite.CREATE)
-                                ? new WriteRequest("", body.put("name", name), write.flags(call))
-                                : new WriteRequest(name, body, write.flags(call)));
+                        .apply(
+                                write.is(KindWrite.CREATE)
+                                        ? new WriteRequest("", body.put("name", name), write.flags(call))
+                                        : new WriteRequest(name, body, write.flags(call)));
                 OptionalLong revision = item.revision().map(OptionalLong::of).orElseGet(OptionalLong::empty);
                 return KindCommand.conditional(command, kind.type(), name, revision);
             } catch (ProblemException refusal) {
@@ -181,10 +185,12 @@ final class BulkHandler {
         private List<BulkResultView.Item> commit(CommandBatch batch, List<CommandBatch.Entry> entries) {
             List<String> names = entries.stream().map(CommandBatch.Entry::name).toList();
             // A repeated request may select other resources, so the names are part of a batch's id.
-            var key = new IdempotencyKey(Sha256Digests.hex(call.requestId() + " " + results.size() + names), fingerprint);
+            var key =
+                    new IdempotencyKey(Sha256Digests.hex(call.requestId() + " " + results.size() + names), fingerprint);
             Problem problem = new Problem.Unknown(call.requestId());
             try {
-                if (!CommandExecutor.await(call, commands.run(call.caller().actor(), key, batch)).repeated()) {
+                if (!CommandExecutor.await(call, commands.run(call.caller().actor(), key, batch))
+                        .repeated()) {
                     return batch.results();
                 }
             } catch (ProblemException e) {
@@ -195,7 +201,9 @@ final class BulkHandler {
         }
 
         private static List<BulkResultView.Item> failures(List<String> names, Problem problem) {
-            return names.stream().map(name -> BulkResultView.Item.failed(name, problem)).toList();
+            return names.stream()
+                    .map(name -> BulkResultView.Item.failed(name, problem))
+                    .toList();
         }
     }
 }

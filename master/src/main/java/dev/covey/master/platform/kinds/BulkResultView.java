@@ -39,7 +39,8 @@ record BulkResultView(int changed, int unchanged, int failed, List<Item> items) 
             @OmittedIfEmpty Optional<ProblemResponses.ProblemView> problem) {
 
         static Item done(String name, Key key, boolean changed) {
-            return new Item(name, Optional.of(key.id()), changed ? Outcome.CHANGED : Outcome.UNCHANGED, Optional.empty());
+            return new Item(
+                    name, Optional.of(key.id()), changed ? Outcome.CHANGED : Outcome.UNCHANGED, Optional.empty());
         }
 
         static Item failed(String name, Problem problem) {

@@ -1,6 +1,5 @@
 package dev.covey.master.platform.kinds;
 
-import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
@@ -8,6 +7,7 @@ import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -98,7 +98,12 @@ final class CommandBatch implements Command {
                 .toList();
         return CommandPlan.of(
                 context.newTransaction().addAll(conditions, changes.values()),
-                new Key(kind(), changed.stream().findFirst().flatMap(BulkResultView.Item::id).orElse("none")),
+                new Key(
+                        kind(),
+                        changed.stream()
+                                .findFirst()
+                                .flatMap(BulkResultView.Item::id)
+                                .orElse("none")),
                 changed.size() + " in bulk: "
                         + changed.stream().map(BulkResultView.Item::name).collect(Collectors.joining(", ")));
     }
@@ -119,7 +124,8 @@ final class CommandBatch implements Command {
             throw new ProblemException(new Problem.LimitReached(
                     "too_many_changes", "This changes too much for a bulk request. Send it alone."));
         }
-        builder.conditions().forEach(each -> require(each, base.resources().view().revision()));
+        builder.conditions()
+                .forEach(each -> require(each, base.resources().view().revision()));
         rows.forEach(row -> changes.put(row.key(), row));
         after = after.apply(PreparedTransaction.writes(rows));
         return BulkResultView.Item.done(entry.name(), plan.subject(), true);

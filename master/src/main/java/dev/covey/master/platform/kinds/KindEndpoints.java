@@ -56,12 +56,17 @@ public final class KindEndpoints {
         endpoints.add(read(
                 kind,
                 one,
-                EndpointDoc.reads(plural, "Returns one %s.".formatted(kind.kind().word()), kind.view()),
+                EndpointDoc.reads(
+                        plural, "Returns one %s.".formatted(kind.kind().word()), kind.view()),
                 call -> get(kind, call)));
         kind.writes().forEach(write -> endpoints.add(write(kind, write, all, one)));
         if (!kind.writes().isEmpty()) {
             endpoints.add(ApiEndpoint.writes(
-                    RequestMethod.POST, all + ":bulk", AccessLevel.ADMIN, BulkHandler.doc(kind), call -> bulk.handle(kind, call)));
+                    RequestMethod.POST,
+                    all + ":bulk",
+                    AccessLevel.ADMIN,
+                    BulkHandler.doc(kind),
+                    call -> bulk.handle(kind, call)));
         }
         endpoints.addAll(List.of(more));
         return endpoints;
@@ -97,7 +102,8 @@ public final class KindEndpoints {
                         AccessLevel.ADMIN,
                         kind.deletionPlan().isPresent() ? doc.withOwnPlan() : doc,
                         call -> delete(kind, write, call));
-            default -> ApiEndpoint.writes(RequestMethod.POST, one + ":" + write.verb().name(), AccessLevel.ADMIN, doc, change);
+            default ->
+                ApiEndpoint.writes(RequestMethod.POST, one + ":" + write.verb().name(), AccessLevel.ADMIN, doc, change);
         };
     }
 
@@ -112,7 +118,8 @@ public final class KindEndpoints {
         if (!call.isDryRun() || kind.deletionPlan().isEmpty()) {
             return executor.finish(call, command);
         }
-        Resources resources = executor.dryRun(call, call.caller().actor(), context -> CommandPreview.of(command, context))
+        Resources resources = executor.dryRun(
+                        call, call.caller().actor(), context -> CommandPreview.of(command, context))
                 .before();
         return ApiResponse.json(kind.deletionPlan()
                 .orElseThrow()
@@ -121,7 +128,8 @@ public final class KindEndpoints {
 
     private static Command command(ResourceKind<?, ?> kind, KindWrite write, ApiCall call) {
         String target = target(kind, call);
-        return KindCommand.conditional(write.command().apply(request(target, write, call)), kind.type(), target, call.ifMatch());
+        return KindCommand.conditional(
+                write.command().apply(request(target, write, call)), kind.type(), target, call.ifMatch());
     }
 
     private static WriteRequest request(String target, KindWrite write, ApiCall call) {

@@ -78,7 +78,8 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
         add(
                 new Verb(KindWrite.CREATE, "Creates a %s.".formatted(kind.word()), "created", "", false),
                 EndpointDoc.Payload.of(rules.record(), EndpointDoc.Shape.NEW_SETTINGS),
-                write -> new KindCommand(kind, KindWrite.CREATE, lane, context -> rules.create(kind, write.json(), context)));
+                write -> new KindCommand(
+                        kind, KindWrite.CREATE, lane, context -> rules.create(kind, write.json(), context)));
         return add(
                 new Verb(KindWrite.UPDATE, "Updates a %s.".formatted(kind.word()), "is updated", "", false),
                 EndpointDoc.Payload.of(rules.record(), EndpointDoc.Shape.CHANGED_SETTINGS),
@@ -99,7 +100,11 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
     public ResourceKind<S, T> write(
             String verb, String sentence, Function<WriteRequest, Command> command, QueryParameter... flags) {
         boolean deletes = verb.equals(KindWrite.DELETE);
-        return add(new Verb(verb, sentence, deletes ? "deleted" : "", "", deletes), EndpointDoc.Payload.NONE, command, flags);
+        return add(
+                new Verb(verb, sentence, deletes ? "deleted" : "", "", deletes),
+                EndpointDoc.Payload.NONE,
+                command,
+                flags);
     }
 
     /** Declares what deleting a resource does. */
@@ -114,8 +119,12 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
 
     /** Has the command line say what to do after a creation. {@code %s} stands for the name. */
     public ResourceKind<S, T> afterCreation(String hint) {
-        writes.computeIfPresent(KindWrite.CREATE, (name, write) -> new KindWrite(
-                new Verb(name, write.verb().summary(), write.verb().done(), hint, false), write.doc(), write.command()));
+        writes.computeIfPresent(
+                KindWrite.CREATE,
+                (name, write) -> new KindWrite(
+                        new Verb(name, write.verb().summary(), write.verb().done(), hint, false),
+                        write.doc(),
+                        write.command()));
         return this;
     }
 
@@ -178,6 +187,10 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
 
     /** Returns its description for the command line, without the options that its settings add. */
     KindDescription description() {
-        return new KindDescription(summary, columns, List.of(), writes().stream().map(KindWrite::verb).toList());
+        return new KindDescription(
+                summary,
+                columns,
+                List.of(),
+                writes().stream().map(KindWrite::verb).toList());
     }
 }

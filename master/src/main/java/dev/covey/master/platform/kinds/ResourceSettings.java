@@ -49,7 +49,10 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
     private record Metadata(Optional<String> name, Map<String, Optional<String>> labels) {}
 
     private ResourceSettings(
-            Class<V> record, Function<S, V> read, BiFunction<S, V, S> replace, BiFunction<V, ResourceChange, S> create) {
+            Class<V> record,
+            Function<S, V> read,
+            BiFunction<S, V, S> replace,
+            BiFunction<V, ResourceChange, S> create) {
         this.record = record;
         this.read = read;
         this.replace = replace;
@@ -67,7 +70,10 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
      * @param create adds the rest, such as secrets, to the settings of a new resource
      */
     public static <S extends ResourceSpec, V extends Record> ResourceSettings<S, V> within(
-            Class<V> record, Function<S, V> read, BiFunction<S, V, S> replace, BiFunction<V, ResourceChange, S> create) {
+            Class<V> record,
+            Function<S, V> read,
+            BiFunction<S, V, S> replace,
+            BiFunction<V, ResourceChange, S> create) {
         return new ResourceSettings<>(record, read, replace, create);
     }
 
@@ -91,7 +97,8 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
         Metadata given = RequestBinder.readPart(body, Metadata.class);
         V settings = merge(Json.object(), body, context.resources());
         FieldChecks.require(given.name().isPresent(), "name", "is required.");
-        ResourceMeta meta = new LabelPatch(given.labels()).of(context.newMeta(given.name().orElseThrow()));
+        ResourceMeta meta =
+                new LabelPatch(given.labels()).of(context.newMeta(given.name().orElseThrow()));
         ResourceChange change = ResourceChange.of(new Key(kind, meta.id()), context);
         check.accept(settings, change);
         change.builder().create(meta, create.apply(settings, change));
@@ -104,7 +111,8 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
         V after = merge(Json.tree(before), patch, change.resources());
         requireFixedFields(old.key().kind(), Json.tree(before), Json.tree(after));
         check.accept(after, change);
-        ResourceMeta meta = new LabelPatch(given.labels()).of(old.meta().named(given.name().orElse(old.name())));
+        ResourceMeta meta =
+                new LabelPatch(given.labels()).of(old.meta().named(given.name().orElse(old.name())));
         if (!after.equals(before) || !meta.equals(old.meta())) {
             change.builder().update(old, meta.next(), replace.apply(old.spec(), after));
         }
@@ -154,7 +162,8 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
     private static JsonNode resolve(Kind kind, JsonNode names, Resources resources) {
         ArrayNode ids = Json.object().arrayNode();
         (names.isArray() ? names.valueStream() : Stream.of(names))
-                .map(name -> resources.find(KindLookup.type(kind), name.asString()).id())
+                .map(name ->
+                        resources.find(KindLookup.type(kind), name.asString()).id())
                 .distinct()
                 .forEach(ids::add);
         return names.isArray() ? ids : ids.path(0);

@@ -55,11 +55,13 @@ public record OperationScheduler(RecurringOperation recurring) implements Contro
             return ReconcilePlan.NOTHING;
         }
         Optional<RecurringOperation.Run> next = recurring.next(key, context);
-        Duration left = next.map(run -> Duration.between(context.time(), run.at())).orElse(MAX_WAIT);
+        Duration left =
+                next.map(run -> Duration.between(context.time(), run.at())).orElse(MAX_WAIT);
         if (left.isPositive()) {
             return ReconcilePlan.later(left.compareTo(MAX_WAIT) < 0 ? left : MAX_WAIT);
         }
         RecurringOperation.Run run = next.orElseThrow();
-        return ReconcilePlan.of(run.operation().begin(context, run.cause()), run.operation().type() + " is due");
+        return ReconcilePlan.of(
+                run.operation().begin(context, run.cause()), run.operation().type() + " is due");
     }
 }

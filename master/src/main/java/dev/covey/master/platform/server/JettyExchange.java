@@ -34,8 +34,8 @@ record JettyExchange(
     /** A login or a join costs more than a read, so it takes this many tokens of the rate. */
     private static final int WRITE_COST = 5;
 
-    private static final Problem TOO_MANY = new Problem.LimitReached(
-            "too_many_requests", "Too many requests without a login. Try again in a minute.");
+    private static final Problem TOO_MANY =
+            new Problem.LimitReached("too_many_requests", "Too many requests without a login. Try again in a minute.");
     private static final Problem MALFORMED =
             new Problem.Malformed("malformed_http", "This is not a valid HTTP request (RFC 9110).");
 

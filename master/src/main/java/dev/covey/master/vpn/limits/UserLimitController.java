@@ -79,7 +79,8 @@ public final class UserLimitController implements Controller {
         ReconcilePlan plan = user.status().filter(s -> s.state() == now).isPresent()
                 ? ReconcilePlan.NOTHING
                 : write(user, now, context);
-        return spec.settings().expiresAt()
+        return spec.settings()
+                .expiresAt()
                 .filter(at -> context.time().isBefore(at))
                 .map(at -> plan.withRequeueAfter(Duration.between(context.time(), at)))
                 .orElse(plan);
@@ -89,11 +90,15 @@ public final class UserLimitController implements Controller {
         if (!spec.settings().enabled()) {
             return State.DISABLED;
         }
-        if (spec.settings().expiresAt().filter(at -> !context.time().isBefore(at)).isPresent()) {
+        if (spec.settings()
+                .expiresAt()
+                .filter(at -> !context.time().isBefore(at))
+                .isPresent()) {
             return State.EXPIRED;
         }
         boolean over = spec.settings().dataLimitBytes() > 0
-                && UsageCounter.of(context.view(), spec.number()).used(spec.usedOffsetBytes()) >= spec.settings().dataLimitBytes();
+                && UsageCounter.of(context.view(), spec.number()).used(spec.usedOffsetBytes())
+                        >= spec.settings().dataLimitBytes();
         return over ? State.LIMITED : State.ACTIVE;
     }
 

@@ -101,7 +101,8 @@ public final class SubscriptionService {
 
     /** Writes a profile in the format that a request asks for. */
     public static SubscriptionResponse render(SubscriptionRequest request, SubscriptionProfile profile) {
-        Optional<RequestedFormat> requested = RequestedFormat.of(request.format(), request.accept(), request.userAgent());
+        Optional<RequestedFormat> requested =
+                RequestedFormat.of(request.format(), request.accept(), request.userAgent());
         if (requested.isEmpty()) {
             String formats = SubscriptionFormat.words() + ", " + RequestedFormat.PAGE;
             return SubscriptionResponse.refusal(400, "The format must be one of " + formats + ".");

@@ -153,7 +153,8 @@ class ZoneServerTest {
         seed.create("b1", new LoadBalancerSpec("shop", "w1", shop.listener(), List.of(), List.of(), ""));
         seed.create("b2", new LoadBalancerSpec("shop", "w2", shop.listener(), List.of(), List.of(), ""));
         assertThat(ask("shop." + ZONE, org.xbill.DNS.Type.A, false).getRcode()).isEqualTo(Rcode.NXDOMAIN);
-        RowMutation.Put serves = (RowMutation.Put) new ObservedBalancer("w2", ReportedState.ACTIVE, "", Map.of()).put("b2");
+        RowMutation.Put serves =
+                (RowMutation.Put) new ObservedBalancer("w2", ReportedState.ACTIVE, "", Map.of()).put("b2");
         seed.commit(new TransactionBuilder(store.view()).put(serves));
         assertThat(found("shop." + ZONE, org.xbill.DNS.Type.A)).containsExactly("10.0.0.5");
         assertThat(found("shop." + ZONE, org.xbill.DNS.Type.AAAA)).isEmpty();

@@ -147,6 +147,8 @@ final class RotationTest {
     void nodesThatDoNotCompleteAStepAreNamed() {
         begin(StartRotation.AUTHORITY, Map.of());
         meanwhile = _ -> {};
-        assertThatThrownBy(this::run).hasMessageContaining("These nodes did not ").hasMessageContaining(" s: w1, w2, w3.");
+        assertThatThrownBy(this::run)
+                .hasMessageContaining("These nodes did not ")
+                .hasMessageContaining(" s: w1, w2, w3.");
     }
 }

@@ -67,7 +67,14 @@ class DispatchFeedTest {
         bench.seed.change(
                 Type.USER,
                 "u",
-                s -> new UserSpec(s.number(), new UserSettings(false, 0, s.settings().expiresAt(), s.settings().routes(), ""), 0, s.credential(), s.subscription(), s.subscriptionHash()));
+                s -> new UserSpec(
+                        s.number(),
+                        new UserSettings(
+                                false, 0, s.settings().expiresAt(), s.settings().routes(), ""),
+                        0,
+                        s.credential(),
+                        s.subscription(),
+                        s.subscriptionHash()));
         bench.settle();
 
         assertThat(agent.items).doesNotContainKey("user/1");

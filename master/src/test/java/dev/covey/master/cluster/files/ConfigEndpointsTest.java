@@ -2,7 +2,6 @@ package dev.covey.master.cluster.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.runtime.keyspace.KeyRange;
 import dev.covey.master.cluster.recovery.LostChange;
 import dev.covey.master.wiring.ApiFixture;
 import dev.covey.master.wiring.TestApiClient;
@@ -10,6 +9,7 @@ import dev.covey.model.files.ConfigEntry;
 import dev.covey.model.files.ConfigProtocol;
 import dev.covey.model.json.Json;
 import dev.covey.pki.Sha256Digests;
+import dev.covey.runtime.keyspace.KeyRange;
 import dev.covey.runtime.store.StoreRow;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;

@@ -79,7 +79,8 @@ final class TimeApiTest {
                 .commit(new TransactionBuilder(fixture.store.view())
                         .put(
                                 "e/alarms",
-                                Json.bytes(Json.object().put("delivered", newest).put("notBefore", note))));
+                                Json.bytes(
+                                        Json.object().put("delivered", newest).put("notBefore", note))));
         int audited = stored().list(Type.AUDIT).size();
 
         fixture.time.step(YEAR.negated());
@@ -95,7 +96,8 @@ final class TimeApiTest {
 
         assertThat(ci.get(SELF + "/time").status()).isEqualTo(200);
         assertThat(ClusterTime.read(fixture.store.view())).contains(now);
-        assertThat(stored().find(Type.USER, "ann").spec().settings().expiresAt()).contains(expiry);
+        assertThat(stored().find(Type.USER, "ann").spec().settings().expiresAt())
+                .contains(expiry);
         assertThat(stored().find(Type.USER, "u7").spec().settings().note()).isEqualTo(note);
         assertThat(stored().list(Type.SESSION).getFirst().spec().expiresAt()).isEqualTo(right.plus(sessionLeft));
         assertThat(stored().list(Type.AUDIT)).hasSize(audited + 1);

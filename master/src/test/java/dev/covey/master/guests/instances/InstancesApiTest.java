@@ -64,7 +64,8 @@ final class InstancesApiTest {
         assertThat(root.put(IMAGES + "/web/content?offset=-1", "x").status()).isEqualTo(400);
         assertThat(arrived("", "")).as("it goes on there").isEqualTo(5);
         assertThat(arrived("?offset=5", CONTENT.substring(5))).isEqualTo(CONTENT.length());
-        assertThat(root.get(IMAGES + "/web").json().path("complete").asBoolean()).isTrue();
+        assertThat(root.get(IMAGES + "/web").json().path("complete").asBoolean())
+                .isTrue();
         assertThat(root.get("/v1/image-contents/" + DIGEST).status())
                 .as("only nodes are given it")
                 .isEqualTo(404);

@@ -149,7 +149,8 @@ final class InstancesControllerTest {
                 Instant.EPOCH, InstanceExit.ExitReason.OUT_OF_MEMORY, Optional.of(137), "It ran out of memory.");
         worker("w");
         instance("a");
-        put(new ObservedInstance("w", ReportedState.STOPPED, "", Optional.empty(), Optional.empty(), Optional.of(exit)).put("a"));
+        put(new ObservedInstance("w", ReportedState.STOPPED, "", Optional.empty(), Optional.empty(), Optional.of(exit))
+                .put("a"));
         put(new ObservedInstance("w", ReportedState.ACTIVE, "").put("a"));
 
         assertThat(status("a").state()).isEqualTo(State.RUNNING);

@@ -3,15 +3,15 @@ package dev.covey.master.guests.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.guests.instances.InstancesController;
 import dev.covey.master.guests.instances.ObservedInstance;
-import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.guests.migration.state.InstanceMigration;
+import dev.covey.master.guests.volumes.state.ObservedVolume;
+import dev.covey.master.guests.volumes.state.PlacedVolume;
 import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.metrics.NodeLiveness;
-import dev.covey.master.guests.volumes.state.ObservedVolume;
-import dev.covey.master.guests.volumes.state.PlacedVolume;
 import dev.covey.model.AccessRole;
 import dev.covey.model.FlavorSpec;
 import dev.covey.model.InstanceClass;
@@ -137,7 +137,9 @@ final class GuestPlacementTest {
                         Optional.empty(),
                         LaunchSettings.NONE,
                         options));
-        put(ObservedVolume.PREFIX + "root", new ObservedVolume("a", "root-0", 1, ReportedState.ACTIVE, "", true, Optional.empty()));
+        put(
+                ObservedVolume.PREFIX + "root",
+                new ObservedVolume("a", "root-0", 1, ReportedState.ACTIVE, "", true, Optional.empty()));
         report("a", ReportedState.ACTIVE, 0);
     }
 
@@ -244,7 +246,8 @@ final class GuestPlacementTest {
         createGuest("", Optional.of(new VolumeSpec.Replication("c", 5)));
         put(
                 ObservedVolume.REPLICA_PREFIX + "root",
-                new ObservedVolume("c", "root-r0", 1, ReportedState.ACTIVE, "", false, Optional.of(engine.clock.instant())));
+                new ObservedVolume(
+                        "c", "root-r0", 1, ReportedState.ACTIVE, "", false, Optional.of(engine.clock.instant())));
         advance(InstanceMigration.Phase.COPYING);
         advance(InstanceMigration.Phase.COMMITTED);
         lose("b");
@@ -325,7 +328,9 @@ final class GuestPlacementTest {
         assertThat(PlacedVolume.find(resources(), "data").isUsableOn("c"))
                 .as("by an old report")
                 .isFalse();
-        put(ObservedVolume.PREFIX + "data", new ObservedVolume("a", "data-0", 2, ReportedState.ACTIVE, "", true, Optional.empty()));
+        put(
+                ObservedVolume.PREFIX + "data",
+                new ObservedVolume("a", "data-0", 2, ReportedState.ACTIVE, "", true, Optional.empty()));
         assertThat(PlacedVolume.find(resources(), "data").isUsableOn("c"))
                 .as("while it is open")
                 .isFalse();

@@ -66,9 +66,12 @@ final class ListFilterTest {
         for (int i = 0; i < 4; i++) {
             items.add(page.at("/items/0"));
             assertThat(page.has("continue")).isEqualTo(i < 3);
-            page = root.get(query + "&continue=" + page.path("continue").asString("")).json();
+            page = root.get(query + "&continue=" + page.path("continue").asString(""))
+                    .json();
         }
-        assertThat(items).extracting(item -> item.path("dataLimitBytes").asInt()).containsExactly(1000, 1000, 900, 0);
+        assertThat(items)
+                .extracting(item -> item.path("dataLimitBytes").asInt())
+                .containsExactly(1000, 1000, 900, 0);
         assertThat(items).doesNotHaveDuplicates();
     }
 
@@ -81,7 +84,8 @@ final class ListFilterTest {
     void mistakesAreRefused() {
         assertThat(list("filter", "name=nobody,status.stat=active").text()).contains("Did you mean 'status.state'?");
         assertThat(list("sort", "usedByte").text()).contains("Did you mean 'usedBytes'?");
-        for (String filter : List.of("", "name", "name==anna", "usedBytes>1GB", "name=anna,", "credential=x", "name.x=y")) {
+        for (String filter :
+                List.of("", "name", "name==anna", "usedBytes>1GB", "name=anna,", "credential=x", "name.x=y")) {
             assertThat(list("filter", filter).status()).as(filter).isEqualTo(400);
         }
         assertThat(root.get(SELF + "/users?watch=true&sort=name").status()).isEqualTo(400);

@@ -58,7 +58,8 @@ public final class RecordSchemas {
             return reference(type, shape == EndpointDoc.Shape.LIST);
         }
         boolean creates = shape == EndpointDoc.Shape.NEW_SETTINGS;
-        String name = (creates ? "Create" : "Update") + type.getSimpleName().replaceFirst("(Spec|Settings)$", "Request");
+        String name =
+                (creates ? "Create" : "Update") + type.getSimpleName().replaceFirst("(Spec|Settings)$", "Request");
         schemas.put(name, settingsRequest(type, creates));
         return Json.object().put("$ref", "#/components/schemas/" + name);
     }
@@ -68,7 +69,10 @@ public final class RecordSchemas {
         ObjectNode schema = Json.object().put("type", "object");
         ObjectNode properties = schema.putObject("properties");
         ArrayNode required = schema.putArray("required");
-        properties.putObject("name").put("type", "string").put("description", "Its name: up to 128 printable characters.");
+        properties
+                .putObject("name")
+                .put("type", "string")
+                .put("description", "Its name: up to 128 printable characters.");
         if (creates) {
             required.add("name");
         }
@@ -89,7 +93,10 @@ public final class RecordSchemas {
                 properties.set(component.getName(), field);
             }
         }
-        ObjectNode labels = properties.putObject("labels").put("type", "object").put("description", "Labels to set; null removes one.");
+        ObjectNode labels = properties
+                .putObject("labels")
+                .put("type", "object")
+                .put("description", "Labels to set; null removes one.");
         labels.putObject("additionalProperties").putArray("type").add("string").add("null");
         return schema.put("additionalProperties", false);
     }
@@ -136,9 +143,8 @@ public final class RecordSchemas {
                 .withTargetTypeOverridesResolver(field -> field.getType().isInstanceOf(Optional.class)
                         ? field.getType().getTypeParameters()
                         : null)
-                .withNullableCheck(field -> !field.isFakeContainerItemScope()
-                        && isA(field, Optional.class)
-                        && !isOmittedIfEmpty(field))
+                .withNullableCheck(field ->
+                        !field.isFakeContainerItemScope() && isA(field, Optional.class) && !isOmittedIfEmpty(field))
                 .withRequiredCheck(field -> isRequired(field, request))
                 .withInstanceAttributeOverride((schema, field, _) -> annotate(schema, field));
         return new SchemaGenerator(config.build());
@@ -209,7 +215,8 @@ public final class RecordSchemas {
 
     /** Returns the description of a record's component. */
     public static Optional<String> describe(Class<?> type, String component) {
-        Matcher tag = Pattern.compile("@param " + component + " (.*?)( @param|$)").matcher(javadoc(type));
+        Matcher tag =
+                Pattern.compile("@param " + component + " (.*?)( @param|$)").matcher(javadoc(type));
         return tag.find() ? Optional.of(tag.group(1).replaceAll("\\{@\\w+ ([^}]*)}", "$1")) : Optional.empty();
     }
 

@@ -33,7 +33,8 @@ final class BulkTest {
         JsonNode result = bulk(BULK, """
                 {'action':'create','body':{'note':'trial'},'items':[{'name':'anna'},{'name':'taken'},{'name':'anna'},
                  {'name':'ben','body':{'dataLimitBytes':-1}},{'name':'cleo','body':{'nte':''}},{'name':'dan','body':{'note':'paid'}}]}""");
-        assertThat(outcomes(result)).containsExactly("changed", "already_exists", "already_exists", "invalid", "unknown_field", "changed");
+        assertThat(outcomes(result))
+                .containsExactly("changed", "already_exists", "already_exists", "invalid", "unknown_field", "changed");
         assertThat(root.get(USERS).json().findValuesAsString("note")).containsExactly("trial", "paid", "");
         assertThat(root.get(USERS).json().findValuesAsString("number")).containsExactly("2", "3", "1");
         assertThat(root.get("/v1/audit?filter=action=user.create").json().findValuesAsString("detail"))
@@ -52,7 +53,10 @@ final class BulkTest {
 
     @Test
     void anItemIsRefusedIfItsResourceHasAnotherRevision() {
-        long revision = root.post(USERS, json("{'name':'anna'}")).json().path("revision").asLong();
+        long revision = root.post(USERS, json("{'name':'anna'}"))
+                .json()
+                .path("revision")
+                .asLong();
         String revoke = "{'action':'revoke','items':[{'name':'anna','revision':%d}]}".formatted(revision);
         assertThat(outcomes(bulk(BULK, revoke))).containsExactly("changed");
         assertThat(outcomes(bulk(BULK, revoke))).containsExactly("moved");
@@ -61,13 +65,15 @@ final class BulkTest {
     @Test
     void laterItemsSeeWhatEarlierOnesWrote() {
         bulk(SELF + "/networks:bulk", "{'action':'create','items':[{'name':'a'},{'name':'b'}]}");
-        assertThat(root.get(SELF + "/networks").json().findValuesAsString("range")).containsExactly("10.200.0.0/16", "10.201.0.0/16");
+        assertThat(root.get(SELF + "/networks").json().findValuesAsString("range"))
+                .containsExactly("10.200.0.0/16", "10.201.0.0/16");
     }
 
     @Test
     void aDryRunFindsConflictsAcrossBatchesAndWritesNothing() {
         long revision = fixture.store.view().revision();
-        JsonNode result = bulk(BULK + "?plan=true", creation(IntStream.concat(IntStream.range(0, 150), IntStream.of(0))));
+        JsonNode result =
+                bulk(BULK + "?plan=true", creation(IntStream.concat(IntStream.range(0, 150), IntStream.of(0))));
         assertThat(result.path("changed").asInt()).isEqualTo(150);
         assertThat(outcomes(result).getLast()).isEqualTo("already_exists");
         assertThat(fixture.store.view().revision()).isEqualTo(revision);
@@ -80,15 +86,22 @@ final class BulkTest {
         String revoke = json("{'action':'revoke','items':[{'name':'anna'}]}");
         once.post(BULK, revoke);
         long revision = fixture.store.view().revision();
-        assertThat(once.post(BULK, revoke).json().at("/items/0/outcome").asString()).isEqualTo("unknown");
+        assertThat(once.post(BULK, revoke).json().at("/items/0/outcome").asString())
+                .isEqualTo("unknown");
         assertThat(fixture.store.view().revision()).isEqualTo(revision);
     }
 
     @Test
     void tenThousandItemsGetDistinctNumbersAndDoNotDisplaceTheAuditLog() {
-        assertThat(bulk(BULK, creation(IntStream.range(0, 10_000))).path("changed").asInt()).isEqualTo(10_000);
+        assertThat(bulk(BULK, creation(IntStream.range(0, 10_000)))
+                        .path("changed")
+                        .asInt())
+                .isEqualTo(10_000);
         Resources stored = new Resources(fixture.store.view());
-        assertThat(stored.list(Type.USER).stream().map(user -> user.spec().number()).distinct()).hasSize(10_000);
+        assertThat(stored.list(Type.USER).stream()
+                        .map(user -> user.spec().number())
+                        .distinct())
+                .hasSize(10_000);
         assertThat(stored.list(Type.AUDIT)).hasSize(100);
     }
 
@@ -110,7 +123,8 @@ final class BulkTest {
     }
 
     private static String creation(IntStream numbers) {
-        return numbers.mapToObj("{'name':'u%d'}"::formatted).collect(Collectors.joining(",", "{'action':'create','items':[", "]}"));
+        return numbers.mapToObj("{'name':'u%d'}"::formatted)
+                .collect(Collectors.joining(",", "{'action':'create','items':[", "]}"));
     }
 
     private JsonNode bulk(String path, String body) {
@@ -120,7 +134,11 @@ final class BulkTest {
     }
 
     private static List<String> outcomes(JsonNode result) {
-        return result.path("items").valueStream().map(item -> item.at("/problem/code").asString(item.path("outcome").asString())).toList();
+        return result.path("items")
+                .valueStream()
+                .map(item ->
+                        item.at("/problem/code").asString(item.path("outcome").asString()))
+                .toList();
     }
 
     private static String json(String text) {

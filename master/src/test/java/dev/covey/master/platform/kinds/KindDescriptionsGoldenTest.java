@@ -24,7 +24,8 @@ import tools.jackson.databind.JsonNode;
 /** Writes and checks the files from which the command line derives its commands. */
 final class KindDescriptionsGoldenTest {
 
-    private static final Path DIRECTORY = Path.of(System.getProperty("covey.root", ".."), "cli/src/main/resources/dev/covey/cli/kinds");
+    private static final Path DIRECTORY =
+            Path.of(System.getProperty("covey.root", ".."), "cli/src/main/resources/dev/covey/cli/kinds");
 
     @Test
     void theCommandLineHasTheCurrentDescriptions() throws IOException {
@@ -33,7 +34,9 @@ final class KindDescriptionsGoldenTest {
             for (ResourceKind<?, ?> kind : MasterApi.kinds(fixture.dependencies())) {
                 if (kind.settings().isPresent()) {
                     index.append(kind.kind().word()).append('\n');
-                    check(kind.kind().word() + ".json", Json.tree(describe(kind)).toPrettyString() + "\n");
+                    check(
+                            kind.kind().word() + ".json",
+                            Json.tree(describe(kind)).toPrettyString() + "\n");
                 }
             }
         }
@@ -44,7 +47,10 @@ final class KindDescriptionsGoldenTest {
         if (Boolean.getBoolean("rewrite")) {
             Files.writeString(Files.createDirectories(DIRECTORY).resolve(name), text);
         }
-        assertThat(DIRECTORY.resolve(name)).as("rewrite it with ./dev docs").content().isEqualTo(text);
+        assertThat(DIRECTORY.resolve(name))
+                .as("rewrite it with ./dev docs")
+                .content()
+                .isEqualTo(text);
     }
 
     /** A setting without a column gets one in {@code show}. */
@@ -57,9 +63,14 @@ final class KindDescriptionsGoldenTest {
         for (RecordComponent field : settings.getRecordComponents()) {
             Setting setting = field.getAnnotation(Setting.class);
             options.add(option(field, setting, request));
-            if (setting.refersTo().length == 0 && columns.stream().noneMatch(each -> each.field().equals(field.getName()))) {
+            if (setting.refersTo().length == 0
+                    && columns.stream().noneMatch(each -> each.field().equals(field.getName()))) {
                 String words = words(field, " ");
-                columns.add(Column.of(words.substring(0, 1).toUpperCase(Locale.ROOT) + words.substring(1), field.getName(), setting.format()).detail());
+                columns.add(Column.of(
+                                words.substring(0, 1).toUpperCase(Locale.ROOT) + words.substring(1),
+                                field.getName(),
+                                setting.format())
+                        .detail());
             }
         }
         return new KindDescription(declared.summary(), columns, options, declared.verbs());
@@ -72,11 +83,16 @@ final class KindDescriptionsGoldenTest {
                 setting.option().isEmpty() ? "--" + words(field, "-") : setting.option(),
                 field.getName(),
                 label(setting, schema),
-                RecordSchemas.describe(field.getDeclaringRecord(), field.getName()).orElseThrow() + hint(setting, schema),
+                RecordSchemas.describe(field.getDeclaringRecord(), field.getName())
+                                .orElseThrow()
+                        + hint(setting, schema),
                 (type.isArray() ? type.path(0) : type).asString(),
                 setting.format(),
                 setting.optionDefault(),
-                setting.optionDefault().isEmpty() && request.path("required").valueStream().anyMatch(name -> name.asString().equals(field.getName())),
+                setting.optionDefault().isEmpty()
+                        && request.path("required")
+                                .valueStream()
+                                .anyMatch(name -> name.asString().equals(field.getName())),
                 setting.fixed());
     }
 
@@ -90,13 +106,15 @@ final class KindDescriptionsGoldenTest {
             case CORES -> "N";
             case DATE -> "WHEN";
             case FILE -> "FILE";
-            case PLAIN -> schema.has("enum") ? "WORD" : schema.path("type").asString("").equals("integer") ? "N" : "TEXT";
+            case PLAIN ->
+                schema.has("enum") ? "WORD" : schema.path("type").asString("").equals("integer") ? "N" : "TEXT";
         };
     }
 
     private static String hint(Setting setting, JsonNode schema) {
         if (schema.has("enum")) {
-            return schema.path("enum").valueStream()
+            return schema.path("enum")
+                    .valueStream()
                     .map(word -> word.asString() + (word.equals(schema.path("default")) ? " (default)" : ""))
                     .collect(Collectors.joining(" or ", " Either ", "."));
         }

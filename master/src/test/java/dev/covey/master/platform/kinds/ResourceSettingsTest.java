@@ -22,7 +22,8 @@ final class ResourceSettingsTest {
     @Test
     void nullRestoresTheDefaultAndOtherFieldsStay() {
         root.post(SELF + "/users", "{\"name\":\"anna\",\"note\":\"paid\",\"dataLimitBytes\":5}");
-        JsonNode user = root.patch(SELF + "/users/anna", "{\"dataLimitBytes\":null}").json();
+        JsonNode user =
+                root.patch(SELF + "/users/anna", "{\"dataLimitBytes\":null}").json();
         assertThat(user.path("dataLimitBytes").asLong()).isZero();
         assertThat(user.path("note").asString()).isEqualTo("paid");
     }
@@ -30,17 +31,27 @@ final class ResourceSettingsTest {
     @Test
     void aFixedFieldCannotChangeButTheNameCan() {
         root.post(SELF + "/flavors", "{\"name\":\"small\",\"memoryBytes\":67108864}");
-        assertThat(root.patch(SELF + "/flavors/small", "{\"cpuMillis\":2000}").code()).isEqualTo("field_fixed");
-        assertThat(root.patch(SELF + "/flavors/small", "{\"cpuMillis\":1000,\"name\":\"tiny\"}").status()).isEqualTo(200);
+        assertThat(root.patch(SELF + "/flavors/small", "{\"cpuMillis\":2000}").code())
+                .isEqualTo("field_fixed");
+        assertThat(root.patch(SELF + "/flavors/small", "{\"cpuMillis\":1000,\"name\":\"tiny\"}")
+                        .status())
+                .isEqualTo(200);
         assertThat(root.get(SELF + "/flavors/tiny").status()).isEqualTo(200);
     }
 
     @Test
     void aUserWhoseRouteWasDeletedCanStillBeUpdated() {
-        String route = root.post(SELF + "/routes", "{\"name\":\"eu\"}").json().path("id").asString();
+        String route = root.post(SELF + "/routes", "{\"name\":\"eu\"}")
+                .json()
+                .path("id")
+                .asString();
         root.post(SELF + "/users", "{\"name\":\"anna\",\"routes\":[\"eu\",\"%s\"]}".formatted(route));
         root.delete(SELF + "/routes/eu");
-        assertThat(root.patch(SELF + "/users/anna", "{\"note\":\"paid\"}").json().path("routes").toString()).isEqualTo("[\"%s\"]".formatted(route));
+        assertThat(root.patch(SELF + "/users/anna", "{\"note\":\"paid\"}")
+                        .json()
+                        .path("routes")
+                        .toString())
+                .isEqualTo("[\"%s\"]".formatted(route));
     }
 
     @Test

@@ -37,7 +37,18 @@ class UserLimitControllerTest {
         bench.seed.change(
                 Type.USER,
                 "u",
-                s -> new UserSpec(s.number(), new UserSettings(enabled, limit, expiresAt, s.settings().routes(), s.settings().note()), offset, s.credential(), s.subscription(), s.subscriptionHash()));
+                s -> new UserSpec(
+                        s.number(),
+                        new UserSettings(
+                                enabled,
+                                limit,
+                                expiresAt,
+                                s.settings().routes(),
+                                s.settings().note()),
+                        offset,
+                        s.credential(),
+                        s.subscription(),
+                        s.subscriptionHash()));
         bench.settle();
     }
 

@@ -125,7 +125,13 @@ public final class SubscriptionFixture {
         TransactionBuilder builder = new TransactionBuilder(store.view());
         builder.create(
                 ResourceMeta.first(id, id, clock.instant()),
-                new UserSpec(number, new UserSettings(true, limit, expiresAt, List.of(routes), ""), 0, ResourceSeeder.sealed(credential(number)), ResourceSeeder.sealed(token(number)), hash));
+                new UserSpec(
+                        number,
+                        new UserSettings(true, limit, expiresAt, List.of(routes), ""),
+                        0,
+                        ResourceSeeder.sealed(credential(number)),
+                        ResourceSeeder.sealed(token(number)),
+                        hash));
         builder.put("x/sub/" + hash, Json.utf8(id));
         seed.commit(builder);
         return this;

@@ -83,7 +83,14 @@ public final class SubscriptionRate {
         String id = "user-" + number;
         String row = "r/user/" + id;
         String hash = BearerTokens.hash(SubscriptionFixture.token(number));
-        UserSpec spec = new UserSpec(number, new UserSettings(true, 100_000_000_000L, Optional.of(Instant.parse("2100-01-01T00:00:00Z")), List.of(), ""), 0, sealer.seal(row, SubscriptionFixture.credential(number)), sealer.seal(row, SubscriptionFixture.token(number)), hash);
+        UserSpec spec = new UserSpec(
+                number,
+                new UserSettings(
+                        true, 100_000_000_000L, Optional.of(Instant.parse("2100-01-01T00:00:00Z")), List.of(), ""),
+                0,
+                sealer.seal(row, SubscriptionFixture.credential(number)),
+                sealer.seal(row, SubscriptionFixture.token(number)),
+                hash);
         builder.create(ResourceMeta.first(id, id, Instant.EPOCH), spec);
         builder.put("x/sub/" + hash, Json.utf8(id));
     }

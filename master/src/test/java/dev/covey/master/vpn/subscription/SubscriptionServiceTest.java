@@ -175,7 +175,18 @@ class SubscriptionServiceTest {
     }
 
     private static UserSpec disabled(UserSpec spec) {
-        return new UserSpec(spec.number(), new UserSettings(false, spec.settings().dataLimitBytes(), spec.settings().expiresAt(), spec.settings().routes(), spec.settings().note()), spec.usedOffsetBytes(), spec.credential(), spec.subscription(), spec.subscriptionHash());
+        return new UserSpec(
+                spec.number(),
+                new UserSettings(
+                        false,
+                        spec.settings().dataLimitBytes(),
+                        spec.settings().expiresAt(),
+                        spec.settings().routes(),
+                        spec.settings().note()),
+                spec.usedOffsetBytes(),
+                spec.credential(),
+                spec.subscription(),
+                spec.subscriptionHash());
     }
 
     @Test
@@ -276,7 +287,18 @@ class SubscriptionServiceTest {
     }
 
     private static UserSpec withHash(UserSpec spec, String hash) {
-        return new UserSpec(spec.number(), new UserSettings(spec.settings().enabled(), spec.settings().dataLimitBytes(), spec.settings().expiresAt(), spec.settings().routes(), spec.settings().note()), spec.usedOffsetBytes(), spec.credential(), spec.subscription(), hash);
+        return new UserSpec(
+                spec.number(),
+                new UserSettings(
+                        spec.settings().enabled(),
+                        spec.settings().dataLimitBytes(),
+                        spec.settings().expiresAt(),
+                        spec.settings().routes(),
+                        spec.settings().note()),
+                spec.usedOffsetBytes(),
+                spec.credential(),
+                spec.subscription(),
+                hash);
     }
 
     @Test
@@ -287,8 +309,8 @@ class SubscriptionServiceTest {
 
         assertThat(response.status()).isEqualTo(400);
         assertThat(SubscriptionFixture.text(response))
-                .isEqualTo("The format must be one of base64, links, sing-box, sing-box-tun, xray,"
-                        + " mihomo, html.\n");
+                .isEqualTo(
+                        "The format must be one of base64, links, sing-box, sing-box-tun, xray," + " mihomo, html.\n");
     }
 
     @ParameterizedTest

@@ -139,7 +139,8 @@ final class FirewallConfigParser {
         FieldChecks.that(line.matches(NAME + " \\S+"), "alias", "NAME ADDRESS", line);
         String[] words = line.split(" ");
         CidrBlock.parse("address", words[1]);
-        FieldChecks.require(addresses.put(words[0], List.of(words[1])) == null, "alias", "'" + words[0] + "' is defined twice.");
+        FieldChecks.require(
+                addresses.put(words[0], List.of(words[1])) == null, "alias", "'" + words[0] + "' is defined twice.");
     }
 
     /** Checks a network, alias or reference, and returns what it stands for. */
@@ -165,7 +166,8 @@ final class FirewallConfigParser {
                     "is given twice.");
         } else if (line.matches("(?i)GROUP .*")) {
             String name = line.split(" ", 2)[1];
-            FieldChecks.require(groups.containsKey(name), "group", "'" + name + "' is not defined. Add a section [GROUP name].");
+            FieldChecks.require(
+                    groups.containsKey(name), "group", "'" + name + "' is not defined. Add a section [GROUP name].");
             add(section, Objects.requireNonNull(groups.get(name)).rules());
         } else {
             add(section, rules(heading, line));

@@ -37,16 +37,12 @@ final class FirewallRuleParser {
         for (int i = 2; i < words.length; i += 2) {
             String name = words[i].replaceFirst("^--", "-");
             FieldChecks.require(
-                    options.put(SYNONYMS.getOrDefault(name, name), words[i + 1]) == null,
-                    name,
-                    "is given twice.");
+                    options.put(SYNONYMS.getOrDefault(name, name), words[i + 1]) == null, name, "is given twice.");
         }
         options.forEach((name, value) -> option(rule, name, value));
         if (options.containsKey("-dport") || options.containsKey("-sport")) {
             FieldChecks.require(
-                    IpProtocols.hasPorts(rule.getProtocol()),
-                    "-p",
-                    "must be tcp, udp or sctp in a rule with ports.");
+                    IpProtocols.hasPorts(rule.getProtocol()), "-p", "must be tcp, udp or sctp in a rule with ports.");
         }
         if (macro.matches()) {
             FieldChecks.require(rule.getProtocol() == 0, "-p", "cannot be combined with a macro.");

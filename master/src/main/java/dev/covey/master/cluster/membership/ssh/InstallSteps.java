@@ -119,8 +119,7 @@ final class InstallSteps {
         } catch (IOException e) {
             throw failed(
                     "package_missing",
-                    "Cannot read the package of Covey at %s. Make it with"
-                                    .formatted(target.bundle())
+                    "Cannot read the package of Covey at %s. Make it with".formatted(target.bundle())
                             + " './dev package'.");
         }
     }

@@ -61,8 +61,8 @@ final class RootShell {
     String runChecked(String what, String command, String input, Duration bound) {
         SshSession.Result result = run(command, input, bound);
         if (!result.ok()) {
-            throw new ProblemException(new Problem.Failed(
-                    "install_failed", "Cannot %s: %s".formatted(what, result.errorLine())));
+            throw new ProblemException(
+                    new Problem.Failed("install_failed", "Cannot %s: %s".formatted(what, result.errorLine())));
         }
         return result.output();
     }

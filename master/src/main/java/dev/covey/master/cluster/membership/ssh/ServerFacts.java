@@ -66,7 +66,8 @@ record ServerFacts(
             faults.add("The server is " + machine + ", and Covey requires x86_64.");
         }
         if (freeMiB < MIN_FREE_MIB) {
-            faults.add("Covey needs %d MiB free in /opt and /var, and the server has %d.".formatted(MIN_FREE_MIB, freeMiB));
+            faults.add("Covey needs %d MiB free in /opt and /var, and the server has %d."
+                    .formatted(MIN_FREE_MIB, freeMiB));
         }
         if (memoryMiB < MIN_MEMORY_MIB) {
             faults.add("Covey needs %d MiB of memory, and the server has %d.".formatted(MIN_MEMORY_MIB, memoryMiB));

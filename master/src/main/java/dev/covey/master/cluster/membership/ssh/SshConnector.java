@@ -112,8 +112,7 @@ public final class SshConnector implements AutoCloseable {
     private static ProblemException refused(SshTarget target) {
         return new ProblemException(new Problem.Failed(
                 "ssh_login_refused",
-                "The server refused the login as %s. Check user, password or".formatted(target)
-                        + " key."));
+                "The server refused the login as %s. Check user, password or".formatted(target) + " key."));
     }
 
     private static ProblemException otherKey(SshTarget target, String expected, String found) {

@@ -1,7 +1,7 @@
 package dev.covey.master.guests.instances.scheduler;
 
-import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.guests.volumes.state.PlacedVolume;
+import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
@@ -21,7 +21,8 @@ public final class VolumeRoom {
         FieldChecks.require(
                 more >= 0,
                 "bytes",
-                "must be at least %d MiB, because a volume cannot shrink.".formatted(volume.spec().bytes() >> 20));
+                "must be at least %d MiB, because a volume cannot shrink."
+                        .formatted(volume.spec().bytes() >> 20));
         Stream.concat(Stream.of(volume.location().node()), volume.replicaNode().stream())
                 .forEach(node -> require(resources, next, node, more));
         return next;

@@ -14,7 +14,13 @@ import java.util.Optional;
  * @param dataFrom of a replica: when its data was current
  */
 public record ObservedVolume(
-        String node, String copy, long generation, ReportedState state, String why, boolean open, Optional<Instant> dataFrom) {
+        String node,
+        String copy,
+        long generation,
+        ReportedState state,
+        String why,
+        boolean open,
+        Optional<Instant> dataFrom) {
 
     /** The prefix of the reports on volumes. */
     public static final String PREFIX = "o/volume/";

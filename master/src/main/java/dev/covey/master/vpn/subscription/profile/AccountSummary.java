@@ -21,7 +21,11 @@ public record AccountSummary(State state, long upload, long download, long limit
         long used = counter.used(spec.usedOffsetBytes());
         long upload = share(used, counter);
         return new AccountSummary(
-                state(spec, used, now), upload, used - upload, spec.settings().dataLimitBytes(), spec.settings().expiresAt());
+                state(spec, used, now),
+                upload,
+                used - upload,
+                spec.settings().dataLimitBytes(),
+                spec.settings().expiresAt());
     }
 
     /** Returns the upload part of the weighted usage, using the raw upload ratio. */
@@ -37,7 +41,9 @@ public record AccountSummary(State state, long upload, long download, long limit
         if (spec.settings().expiresAt().filter(end -> !now.isBefore(end)).isPresent()) {
             return State.EXPIRED;
         }
-        return spec.settings().dataLimitBytes() > 0 && used >= spec.settings().dataLimitBytes() ? State.LIMITED : State.ACTIVE;
+        return spec.settings().dataLimitBytes() > 0 && used >= spec.settings().dataLimitBytes()
+                ? State.LIMITED
+                : State.ACTIVE;
     }
 
     /** Bytes that count against the limit. */

@@ -39,8 +39,8 @@ public record RelayResponder(SubscriptionService subscriptions) {
         return SecretIndex.SUBSCRIPTION
                 .id(resources.view(), hash)
                 .flatMap(id -> resources.get(Type.USER, id))
-                .filter(user ->
-                        user.spec().settings().enabled() && user.spec().subscriptionHash().equals(hash))
+                .filter(user -> user.spec().settings().enabled()
+                        && user.spec().subscriptionHash().equals(hash))
                 .isPresent();
     }
 }

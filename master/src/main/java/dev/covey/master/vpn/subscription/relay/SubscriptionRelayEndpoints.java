@@ -98,8 +98,8 @@ public record SubscriptionRelayEndpoints(
     private Resource<NodeSpec, NodeStatus> authenticate(ApiRequest request) {
         Optional<Resource<NodeSpec, NodeStatus>> node = ForwardedHeaders.node(request, reader.local());
         if (node.isEmpty()) {
-            throw new ProblemException(
-                    new Problem.Forbidden("not_a_member", "This request requires the certificate of a node of this cluster."));
+            throw new ProblemException(new Problem.Forbidden(
+                    "not_a_member", "This request requires the certificate of a node of this cluster."));
         }
         request.markAuthenticated();
         return node.get();
