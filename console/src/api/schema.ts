@@ -142,6 +142,29 @@ export interface Backups {
   }[];
 }
 
+export interface BulkRequest {
+  action: string;
+  items?: {
+    name: string;
+    revision?: number | null;
+    body?: Record<string, unknown> | null;
+  }[] | null;
+  filter?: string | null;
+  body?: Record<string, unknown> | null;
+}
+
+export interface BulkResult {
+  changed: number;
+  unchanged: number;
+  failed: number;
+  items: {
+    name: string;
+    id?: string;
+    outcome: "changed" | "unchanged" | "refused" | "unknown" | "skipped";
+    problem?: Problem;
+  }[];
+}
+
 export interface Certificate {
   use: "node" | "console" | "provided" | "authority";
   node: string;
@@ -473,9 +496,10 @@ export interface CreateClusterRequest {
 
 export interface CreateFlavorRequest {
   name: string;
-  cpuMillis?: number | null;
+  cpuMillis?: number;
   memoryBytes: number;
-  diskBytes?: number | null;
+  diskBytes?: number;
+  labels?: Record<string, string | null>;
 }
 
 export interface CreateImageRequest {
@@ -548,11 +572,13 @@ export interface CreateJoinStringRequest {
 export interface CreateKeypairRequest {
   name: string;
   publicKey: string;
+  labels?: Record<string, string | null>;
 }
 
 export interface CreateNetworkRequest {
   name: string;
-  range?: string | null;
+  range?: string;
+  labels?: Record<string, string | null>;
 }
 
 export interface CreatePoolRequest {
@@ -564,7 +590,8 @@ export interface CreatePoolRequest {
 
 export interface CreateRouteRequest {
   name: string;
-  algorithm?: null | "leastLoaded" | "roundRobin";
+  algorithm?: "leastLoaded" | "roundRobin";
+  labels?: Record<string, string | null>;
 }
 
 export interface CreateSessionRequest {
@@ -580,6 +607,16 @@ export interface CreateTokenRequest {
   name: string;
   role?: null | "admin" | "viewer";
   expiresAt?: string | null;
+}
+
+export interface CreateUserRequest {
+  name: string;
+  enabled?: boolean;
+  dataLimitBytes?: number;
+  expiresAt?: string | null;
+  routes?: string[];
+  note?: string;
+  labels?: Record<string, string | null>;
 }
 
 export interface CreateVolumeRequest {
@@ -1850,6 +1887,11 @@ export interface UpdateClusterRequest {
   nodeTimeoutMillis?: number | null;
 }
 
+export interface UpdateFlavorRequest {
+  name?: string;
+  labels?: Record<string, string | null>;
+}
+
 export interface UpdateInboundRequest {
   name?: string | null;
   port?: number | null;
@@ -1892,6 +1934,16 @@ export interface UpdateInstanceRequest {
   bridges?: string[] | null;
 }
 
+export interface UpdateKeypairRequest {
+  name?: string;
+  labels?: Record<string, string | null>;
+}
+
+export interface UpdateNetworkRequest {
+  name?: string;
+  labels?: Record<string, string | null>;
+}
+
 export interface UpdateNodeRequest {
   name?: string | null;
   zone?: string | null;
@@ -1920,8 +1972,18 @@ export interface UpdateOwnClusterRequest {
 }
 
 export interface UpdateRouteRequest {
-  name?: string | null;
-  algorithm?: null | "leastLoaded" | "roundRobin";
+  name?: string;
+  algorithm?: "leastLoaded" | "roundRobin";
+  labels?: Record<string, string | null>;
+}
+
+export interface UpdateUserRequest {
+  name?: string;
+  enabled?: boolean;
+  dataLimitBytes?: number;
+  expiresAt?: string | null;
+  routes?: string[];
+  note?: string;
   labels?: Record<string, string | null>;
 }
 
@@ -1981,13 +2043,13 @@ export interface User {
   number: number;
   enabled: boolean;
   dataLimitBytes: number;
+  expiresAt?: string;
+  routes: string[];
+  note: string;
   usedBytes: number;
   upBytes: number;
   downBytes: number;
-  expiresAt?: string;
-  routes: string[];
   routeNames: string[];
-  note: string;
   online: number;
   status: {
     state: "active" | "disabled" | "limited" | "expired";
@@ -2008,16 +2070,6 @@ export interface UserList {
   items: User[];
   continue?: string;
   revision: number;
-}
-
-export interface UserSettingsRequest {
-  name?: string | null;
-  enabled?: boolean | null;
-  dataLimitBytes?: number | null;
-  expiresAt?: string | null;
-  routes?: string[] | null;
-  note?: string | null;
-  labels?: Record<string, string | null>;
 }
 
 export interface Volume {
@@ -2072,7 +2124,7 @@ export interface WebhookAnswer {
 
 export interface Paths {
   "/v1/clusters": {
-    GET: { query: { limit?: number; continue?: string; q?: string; watch?: boolean }; answer: ClusterList };
+    GET: { query: { limit?: number; continue?: string; q?: string; filter?: string; sort?: string; watch?: boolean }; answer: ClusterList };
     POST: { query: { plan?: boolean }; body: CreateClusterRequest; answer: Operation };
   };
   "/v1/clusters/self": {
@@ -2159,7 +2211,7 @@ export interface Paths {
     GET: { answer: FirewallMacros };
   };
   "nodes": {
-    GET: { query: { limit?: number; continue?: string; q?: string; watch?: boolean }; answer: NodeList };
+    GET: { query: { limit?: number; continue?: string; q?: string; filter?: string; sort?: string; watch?: boolean }; answer: NodeList };
     POST: { query: { plan?: boolean }; body: ConnectNodeRequest; answer: Operation };
   };
   "nodes/{node}": {
@@ -2176,6 +2228,9 @@ export interface Paths {
   "nodes/{node}:resume": {
     POST: { query: { plan?: boolean }; answer: Node };
   };
+  "nodes:bulk": {
+    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
+  };
   "nodes/{node}:makeMaster": {
     POST: { query: { plan?: boolean }; answer: Node };
   };
@@ -2190,7 +2245,7 @@ export interface Paths {
     DELETE: { query: { force?: boolean; plan?: boolean }; answer: undefined };
   };
   "join-strings": {
-    GET: { query: { limit?: number; continue?: string; q?: string; watch?: boolean }; answer: JoinStringList };
+    GET: { query: { limit?: number; continue?: string; q?: string; filter?: string; sort?: string; watch?: boolean }; answer: JoinStringList };
     POST: { query: { plan?: boolean }; body: CreateJoinStringRequest; answer: JoinStringWithSecret };
   };
   "join-strings/{joinString}": {
@@ -2203,7 +2258,7 @@ export interface Paths {
     POST: { query: { plan?: boolean }; body: DecideJoinRequest; answer: JoinString };
   };
   "operations": {
-    GET: { query: { limit?: number; continue?: string; q?: string; watch?: boolean }; answer: OperationList };
+    GET: { query: { limit?: number; continue?: string; q?: string; filter?: string; sort?: string; watch?: boolean }; answer: OperationList };
   };
   "operations/{operation}": {
     GET: { answer: Operation };
@@ -2215,7 +2270,7 @@ export interface Paths {
     POST: { query: { plan?: boolean }; answer: Operation };
   };
   "events": {
-    GET: { query: { limit?: number; continue?: string; q?: string; watch?: boolean }; answer: EventList };
+    GET: { query: { limit?: number; continue?: string; q?: string; filter?: string; sort?: string; watch?: boolean }; answer: EventList };
   };
   "operations/{operation}:confirm": {
     POST: { body: ConfirmOperationRequest; answer: Operation };
@@ -2255,7 +2310,7 @@ export interface Paths {
     POST: { query: { plan?: boolean }; answer: undefined };
   };
   "inbounds": {
-    GET: { query: { limit?: number; continue?: string; q?: string; watch?: boolean }; answer: InboundList };
+    GET: { query: { limit?: number; continue?: string; q?: string; filter?: string; sort?: string; watch?: boolean }; answer: InboundList };
     POST: { query: { force?: boolean; plan?: boolean }; body: CreateInboundRequest; answer: Inbound };
   };
   "inbounds/{inbound}": {
@@ -2263,8 +2318,11 @@ export interface Paths {
     PATCH: { query: { force?: boolean; plan?: boolean }; body: UpdateInboundRequest; answer: Inbound };
     DELETE: { query: { plan?: boolean }; answer: undefined };
   };
+  "inbounds:bulk": {
+    POST: { query: { force?: boolean; plan?: boolean }; body: BulkRequest; answer: BulkResult };
+  };
   "routes": {
-    GET: { query: { limit?: number; continue?: string; q?: string; watch?: boolean }; answer: RouteList };
+    GET: { query: { limit?: number; continue?: string; q?: string; filter?: string; sort?: string; watch?: boolean }; answer: RouteList };
     POST: { query: { plan?: boolean }; body: CreateRouteRequest; answer: Route };
   };
   "routes/{route}": {
@@ -2272,13 +2330,16 @@ export interface Paths {
     PATCH: { query: { plan?: boolean }; body: UpdateRouteRequest; answer: Route };
     DELETE: { query: { plan?: boolean }; answer: undefined };
   };
+  "routes:bulk": {
+    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
+  };
   "users": {
-    GET: { query: { limit?: number; continue?: string; q?: string; watch?: boolean }; answer: UserList };
-    POST: { query: { plan?: boolean }; body: UserSettingsRequest; answer: User };
+    GET: { query: { limit?: number; continue?: string; q?: string; filter?: string; sort?: string; watch?: boolean }; answer: UserList };
+    POST: { query: { plan?: boolean }; body: CreateUserRequest; answer: User };
   };
   "users/{user}": {
     GET: { answer: User };
-    PATCH: { query: { plan?: boolean }; body: UserSettingsRequest; answer: User };
+    PATCH: { query: { plan?: boolean }; body: UpdateUserRequest; answer: User };
     DELETE: { query: { plan?: boolean }; answer: undefined };
   };
   "users/{user}:reset": {
@@ -2286,6 +2347,9 @@ export interface Paths {
   };
   "users/{user}:revoke": {
     POST: { query: { plan?: boolean }; answer: User };
+  };
+  "users:bulk": {
+    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
   };
   "users/{user}/link": {
     GET: { answer: UserLinks };
@@ -2314,8 +2378,15 @@ export interface Paths {
     DELETE: { query: { path?: string; plan?: boolean }; answer: undefined };
   };
   "images": {
-    GET: { query: { limit?: number; continue?: string; q?: string; watch?: boolean }; answer: ImageList };
+    GET: { query: { limit?: number; continue?: string; q?: string; filter?: string; sort?: string; watch?: boolean }; answer: ImageList };
     POST: { query: { plan?: boolean }; body: CreateImageRequest; answer: Image };
+  };
+  "images/{image}": {
+    GET: { answer: Image };
+    DELETE: { query: { plan?: boolean }; answer: undefined };
+  };
+  "images:bulk": {
+    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
   };
   "images:pull": {
     POST: { query: { plan?: boolean }; body: PullImageRequest; answer: Operation };
@@ -2323,39 +2394,47 @@ export interface Paths {
   "images:download": {
     POST: { query: { plan?: boolean }; body: DownloadImageRequest; answer: Operation };
   };
-  "images/{image}": {
-    GET: { answer: Image };
-    DELETE: { query: { plan?: boolean }; answer: undefined };
-  };
   "images/{image}/content": {
     PUT: { query: { offset?: number }; body: Blob; answer: ImageProgress };
   };
   "flavors": {
-    GET: { query: { limit?: number; continue?: string; q?: string; watch?: boolean }; answer: FlavorList };
+    GET: { query: { limit?: number; continue?: string; q?: string; filter?: string; sort?: string; watch?: boolean }; answer: FlavorList };
     POST: { query: { plan?: boolean }; body: CreateFlavorRequest; answer: Flavor };
   };
   "flavors/{flavor}": {
     GET: { answer: Flavor };
+    PATCH: { query: { plan?: boolean }; body: UpdateFlavorRequest; answer: Flavor };
     DELETE: { query: { plan?: boolean }; answer: undefined };
   };
+  "flavors:bulk": {
+    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
+  };
+  "flavors/{flavor}/room": {
+    GET: { answer: Room };
+  };
   "keypairs": {
-    GET: { query: { limit?: number; continue?: string; q?: string; watch?: boolean }; answer: KeypairList };
+    GET: { query: { limit?: number; continue?: string; q?: string; filter?: string; sort?: string; watch?: boolean }; answer: KeypairList };
     POST: { query: { plan?: boolean }; body: CreateKeypairRequest; answer: Keypair };
   };
   "keypairs/{keypair}": {
     GET: { answer: Keypair };
+    PATCH: { query: { plan?: boolean }; body: UpdateKeypairRequest; answer: Keypair };
     DELETE: { query: { plan?: boolean }; answer: undefined };
   };
+  "keypairs:bulk": {
+    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
+  };
   "networks": {
-    GET: { query: { limit?: number; continue?: string; q?: string; watch?: boolean }; answer: NetworkList };
+    GET: { query: { limit?: number; continue?: string; q?: string; filter?: string; sort?: string; watch?: boolean }; answer: NetworkList };
     POST: { query: { plan?: boolean }; body: CreateNetworkRequest; answer: Network };
   };
   "networks/{network}": {
     GET: { answer: Network };
+    PATCH: { query: { plan?: boolean }; body: UpdateNetworkRequest; answer: Network };
     DELETE: { query: { plan?: boolean }; answer: undefined };
   };
-  "flavors/{flavor}/room": {
-    GET: { answer: Room };
+  "networks:bulk": {
+    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
   };
   "/v1/clusters/{name}/{id}/domains": {
     GET: { answer: DomainList };
@@ -2365,33 +2444,39 @@ export interface Paths {
     DELETE: { query: { plan?: boolean }; answer: undefined };
   };
   "clouds": {
-    GET: { query: { limit?: number; continue?: string; q?: string; watch?: boolean }; answer: CloudList };
+    GET: { query: { limit?: number; continue?: string; q?: string; filter?: string; sort?: string; watch?: boolean }; answer: CloudList };
     POST: { query: { plan?: boolean }; body: CreateCloudRequest; answer: Cloud };
   };
   "clouds/{cloud}": {
     GET: { answer: Cloud };
     DELETE: { query: { plan?: boolean }; answer: undefined };
   };
+  "clouds:bulk": {
+    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
+  };
   "clouds/{cloud}/offer": {
     GET: { answer: ProjectInventory };
   };
   "loadbalancers": {
-    GET: { query: { limit?: number; continue?: string; q?: string; watch?: boolean }; answer: LoadBalancerList };
+    GET: { query: { limit?: number; continue?: string; q?: string; filter?: string; sort?: string; watch?: boolean }; answer: LoadBalancerList };
   };
-  "loadbalancers/{balancer}": {
+  "loadbalancers/{loadbalancer}": {
     GET: { answer: LoadBalancer };
   };
   "instances": {
-    GET: { query: { limit?: number; continue?: string; q?: string; watch?: boolean }; answer: InstanceList };
+    GET: { query: { limit?: number; continue?: string; q?: string; filter?: string; sort?: string; watch?: boolean }; answer: InstanceList };
     POST: { query: { plan?: boolean }; body: CreateInstanceRequest; answer: Instance };
-  };
-  "instance-failures": {
-    GET: { answer: InstanceFailureList };
   };
   "instances/{instance}": {
     GET: { answer: Instance };
     PATCH: { query: { plan?: boolean }; body: UpdateInstanceRequest; answer: Instance };
     DELETE: { query: { plan?: boolean }; answer: undefined };
+  };
+  "instances:bulk": {
+    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
+  };
+  "instance-failures": {
+    GET: { answer: InstanceFailureList };
   };
   "instances/{instance}/log": {
     GET: { query: { lines?: number; follow?: boolean; failed?: boolean }; answer: ReadableStream };
@@ -2412,7 +2497,7 @@ export interface Paths {
     POST: { query: { plan?: boolean }; body: CreateSnapshotRequest; answer: Operation };
   };
   "volumes": {
-    GET: { query: { limit?: number; continue?: string; q?: string; watch?: boolean }; answer: VolumeList };
+    GET: { query: { limit?: number; continue?: string; q?: string; filter?: string; sort?: string; watch?: boolean }; answer: VolumeList };
     POST: { query: { plan?: boolean }; body: CreateVolumeRequest; answer: Volume };
   };
   "volumes/{volume}": {
@@ -2425,6 +2510,9 @@ export interface Paths {
   };
   "volumes/{volume}:detach": {
     POST: { query: { plan?: boolean }; answer: Volume };
+  };
+  "volumes:bulk": {
+    POST: { query: { force?: boolean; plan?: boolean }; body: BulkRequest; answer: BulkResult };
   };
   "volumes/{volume}:replicate": {
     POST: { query: { plan?: boolean }; answer: Operation };
@@ -2439,12 +2527,15 @@ export interface Paths {
     DELETE: { query: { plan?: boolean }; answer: Operation };
   };
   "pools": {
-    GET: { query: { limit?: number; continue?: string; q?: string; watch?: boolean }; answer: PoolList };
+    GET: { query: { limit?: number; continue?: string; q?: string; filter?: string; sort?: string; watch?: boolean }; answer: PoolList };
     POST: { query: { plan?: boolean }; body: CreatePoolRequest; answer: Operation };
   };
   "pools/{pool}": {
     GET: { answer: Pool };
     DELETE: { query: { plan?: boolean }; answer: undefined };
+  };
+  "pools:bulk": {
+    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
   };
   "pools/{pool}:extend": {
     POST: { query: { plan?: boolean }; body: ExtendPoolRequest; answer: Operation };
@@ -2497,7 +2588,7 @@ export interface Paths {
     POST: { body: ChangePasswordRequest; answer: Session };
   };
   "/v1/admins": {
-    GET: { query: { limit?: number; continue?: string; q?: string; watch?: boolean }; answer: AdminList };
+    GET: { query: { limit?: number; continue?: string; q?: string; filter?: string; sort?: string; watch?: boolean }; answer: AdminList };
     POST: { query: { plan?: boolean }; body: CreateAdminRequest; answer: AdminWithSecret };
   };
   "/v1/admins/{admin}": {
@@ -2509,14 +2600,14 @@ export interface Paths {
     POST: { query: { plan?: boolean }; answer: AdminWithSecret };
   };
   "/v1/tokens": {
-    GET: { query: { limit?: number; continue?: string; q?: string; watch?: boolean }; answer: TokenList };
+    GET: { query: { limit?: number; continue?: string; q?: string; filter?: string; sort?: string; watch?: boolean }; answer: TokenList };
     POST: { query: { plan?: boolean }; body: CreateTokenRequest; answer: TokenWithSecret };
   };
   "/v1/tokens/{token}": {
     DELETE: { query: { plan?: boolean }; answer: undefined };
   };
   "/v1/audit": {
-    GET: { query: { limit?: number; continue?: string; q?: string; watch?: boolean }; answer: AuditList };
+    GET: { query: { limit?: number; continue?: string; q?: string; filter?: string; sort?: string; watch?: boolean }; answer: AuditList };
   };
   "/healthz": {
     GET: { answer: Health };

@@ -50,7 +50,8 @@ export default function NewInstance(props: { onClose(): void }) {
   const [flavor, setFlavor] = useState<string>();
   const [errors, setErrors] = useState<Errors>({});
   const action = useCreate("instances", sender("POST", apiPath("instances")), props.onClose);
-  const image = images.find(({ id }) => id === typed.image) ?? images.find(({ complete }) => complete);
+  const image =
+    images.find(({ id }) => id === typed.image) ?? images.find(({ complete }) => complete);
   const vm = image !== undefined && isMachineImage(image);
   const fields = {
     ...typed,
