@@ -141,8 +141,9 @@ final class ImperfectServersTest {
                 resolveSite(host);
                 machines.start(host, "again", "server");
             }
-            until("the cluster accepts writes", () -> machines.writes(second, "after"));
+            // Until its API is up, each command would be a process that competes with a slow node's start.
             awaitHealthy(second);
+            until("the cluster accepts writes", () -> machines.writes(second, "after"));
         }
 
         private void awaitHealthy(LabHost master) {

@@ -22,7 +22,9 @@ import org.slf4j.LoggerFactory;
 final class CoreSupervisor {
 
     private static final Logger LOG = LoggerFactory.getLogger(CoreSupervisor.class);
-    private static final Duration READY_WITHIN = Duration.ofSeconds(15);
+    /** On a starved machine a start takes half a minute, and beginning again only prolongs it. */
+    private static final Duration READY_WITHIN = Duration.ofMinutes(1);
+
 
     /** Longer, because giving up cuts every user, and the slow side may be this starting agent. */
     private static final Duration ADOPTED_WITHIN = Duration.ofMinutes(1);
@@ -175,7 +177,7 @@ final class CoreSupervisor {
                     || Thread.currentThread().isInterrupted()) {
                 throw new DriverException("The VPN core did not become ready in time.");
             }
-            TaskRunner.pause(POLL);
+            TaskRunner.pause(POLL.plus(clock.since(begun).dividedBy(20)));
         }
     }
 }

@@ -26,7 +26,7 @@ import java.util.Set;
  */
 final class HaproxyProcess {
 
-    private static final Duration START_TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
     private static final Duration START_POLL = Duration.ofMillis(20);
 
     private final Path program;
