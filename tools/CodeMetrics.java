@@ -9,7 +9,7 @@ import static java.util.stream.Collectors.groupingBy;
 static final Map<String, String> PATHS =
         Map.of(
                 "create a user",
-                "UserEndpoints CreateUser AccessController UserLimitController Updates"
+                "UserEndpoints CreateUser UserKind AccessController UserLimitController Updates"
                         + " AssignmentUpdater Worker VpnReconciler",
                 "scale out",
                 "ElasticController Reckoning ElasticReconciler Autoscaler InstancesController"
@@ -43,6 +43,41 @@ void main(String[] arguments) throws IOException {
         lines += Files.readAllLines(file).size();
     }
     System.out.println("hand-kept lines of API schemas and console types: " + lines);
+    printLines(root);
+    for (String kind : List.of("Route", "Flavor", "Keypair")) {
+        String own = "(Create|Change|Delete)?" + kind + "(Kind|Spec|Status|View|Endpoints|Commands)?";
+        List<Path> files = types.stream().filter(type -> name(type).matches(own)).toList();
+        System.out.printf("kind %s: %d files, %d lines%n", kind, files.size(), lines(files));
+    }
+    for (String field : List.of("algorithm", "blockTorrents")) {
+        long files = types.stream()
+                .filter(type -> type.toString().matches(".*/(model|master|cli)/src/.*"))
+                .filter(type -> read(type).matches("(?s).*\\b(Algorithm>?|boolean|Boolean>?|String) " + field + "\\b.*"))
+                .count();
+        System.out.printf("field %s: declared in %d Java files%n", field, files);
+    }
+}
+
+void printLines(Path root) throws IOException {
+    Map<String, List<Path>> modules = find(root, "[a-z0-9]+/src/(main|test)/java/.*\\.java").stream()
+            .collect(groupingBy(file -> root.relativize(file).subpath(0, 3).toString()));
+    new TreeMap<>(modules).forEach((module, files) -> System.out.printf("lines in %s: %d%n", module, lines(files)));
+    System.out.println("lines of Java, without tests: " + lines(find(root, "[a-z0-9]+/src/main/java/.*\\.java")));
+    List<Path> scripts = find(root, "console/(src|mock|e2e)/.*\\.tsx?");
+    System.out.println("lines of hand-written TypeScript: "
+            + lines(scripts.stream().filter(file -> !file.endsWith("api/schema.ts")).toList()));
+}
+
+long lines(List<Path> files) {
+    return files.stream().mapToLong(file -> read(file).lines().count()).sum();
+}
+
+String read(Path file) {
+    try {
+        return Files.readString(file);
+    } catch (IOException e) {
+        throw new UncheckedIOException(e);
+    }
 }
 
 Set<Path> passed(List<Path> types, List<String> entries) throws IOException {
