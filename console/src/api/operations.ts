@@ -25,8 +25,8 @@ export type AnswerOf<P extends Path, M extends Method> = Lookup<P, M, "answer", 
 export type ItemOf<P extends Path> = AnswerOf<P, "GET"> extends { items: (infer T)[] } ? T : never;
 
 /**
- * `T`, if it has no field that `Shape` lacks. The API refuses unknown fields, but TypeScript reports
- * them only in an object literal, not in a variable or a spread.
+ * `T`, if it has no field that `Shape` lacks. The API refuses unknown fields, but TypeScript
+ * reports them only in an object literal, not in a variable or a spread.
  */
 export type Exact<T, Shape> = T & NoInfer<Known<T, Shape>>;
 

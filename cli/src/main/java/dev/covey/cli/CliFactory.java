@@ -49,6 +49,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
@@ -118,12 +119,12 @@ public final class CliFactory {
         return commands;
     }
 
-    /** Returns the classes with further commands for a kind whose usual ones are derived. */
-    private static List<Class<?>> handWritten(String kind) {
+    /** Returns the object with further commands for a kind whose usual ones are derived. */
+    private static Optional<Object> handWritten(String kind) {
         return switch (kind) {
-            case "user" -> List.of(UserCommands.class);
-            case "flavor" -> List.of(FlavorCommands.class);
-            default -> List.of();
+            case "user" -> Optional.of(new UserCommands());
+            case "flavor" -> Optional.of(new FlavorCommands());
+            default -> Optional.empty();
         };
     }
 

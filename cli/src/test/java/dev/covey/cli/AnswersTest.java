@@ -189,8 +189,8 @@ final class AnswersTest {
     void linksAreShownWithTheMeasurementsOfOtherNodes() {
         master.answer(asked -> Answer.json((asked.target().contains("metrics")
                         ? "{'items':[{'node':'b','links':[{'master':'a',"
-                                + "'address':'10.0.0.1','answers':true,"
-                                + "'carries':false,'roundTripMicros':1250,"
+                                + "'address':'10.0.0.1','reachable':true,"
+                                + "'inUse':false,'roundTripMicros':1250,"
                                 + "'late':0.25}]}]}"
                         : "{'items':[{'id':'a','name':'one','links':"
                                 + "[{'number':1,'address':'10.0.0.1',"

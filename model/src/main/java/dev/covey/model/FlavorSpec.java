@@ -1,8 +1,5 @@
 package dev.covey.model;
 
-import dev.covey.model.json.Setting;
-import dev.covey.model.json.ValueFormat;
-
 /**
  * The CPU, memory and disk size of an instance. Immutable, because scheduling decisions depend on it.
  *

@@ -1,8 +1,5 @@
 package dev.covey.model;
 
-import dev.covey.model.json.Setting;
-import dev.covey.model.json.ValueFormat;
-
 /**
  * An SSH public key for logging in to instances. Covey never sees the private key.
  *

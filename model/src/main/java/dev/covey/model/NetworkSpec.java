@@ -1,7 +1,5 @@
 package dev.covey.model;
 
-import dev.covey.model.json.Setting;
-
 /**
  * A private network that connects instances across workers.
  *

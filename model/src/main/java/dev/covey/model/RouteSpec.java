@@ -1,7 +1,5 @@
 package dev.covey.model;
 
-import dev.covey.model.json.Setting;
-
 /**
  * A named pool of inbounds, shown as one entry in a VPN user's app.
  *

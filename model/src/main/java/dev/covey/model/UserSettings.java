@@ -1,7 +1,5 @@
 package dev.covey.model;
 
-import dev.covey.model.json.Setting;
-import dev.covey.model.json.ValueFormat;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -22,18 +22,18 @@ record ApplyExecutor(ClusterInventory inventory, OutputPrinter output, InstantSo
     private static final Duration PLACEMENT_TIMEOUT = Duration.ofSeconds(30);
 
     /** Makes one change, and returns the id of the operation that goes on afterwards, if there is one. */
-    Optional<String> execute(ResourceChange change) {
+    Optional<String> execute(PlannedChange change) {
         return switch (change.action()) {
-            case ResourceChange.Create create -> create(change, create);
-            case ResourceChange.Update update -> operation(patch(change.kind(), update.view(), update.patch()));
+            case PlannedChange.Create create -> create(change, create);
+            case PlannedChange.Update update -> operation(patch(change.kind(), update.view(), update.patch()));
             // No If-Match: deleting an instance changes its volumes, and the path's id says which resource is meant.
-            case ResourceChange.Delete delete ->
+            case PlannedChange.Delete delete ->
                 operation(inventory.client().delete(inventory.path(change.kind(), delete.view())));
-            case ResourceChange.Unchanged _ -> Optional.empty();
+            case PlannedChange.Unchanged _ -> Optional.empty();
         };
     }
 
-    private Optional<String> create(ResourceChange change, ResourceChange.Create create) {
+    private Optional<String> create(PlannedChange change, PlannedChange.Create create) {
         DeclaredKind kind = change.kind();
         ApiReply reply = inventory
                 .client()

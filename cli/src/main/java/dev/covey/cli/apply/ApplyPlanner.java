@@ -29,9 +29,9 @@ final class ApplyPlanner {
     }
 
     /** Returns the changes in the order of their execution: deletions come last, and dependents first. */
-    List<ResourceChange> plan(List<ResourceManifest> manifests, boolean prune, boolean resend) {
+    List<PlannedChange> plan(List<ResourceManifest> manifests, boolean prune, boolean resend) {
         ReferenceCheck references = new ReferenceCheck(inventory, manifests, prune);
-        List<ResourceChange> changes = new ArrayList<>();
+        List<PlannedChange> changes = new ArrayList<>();
         for (ResourceManifest manifest : manifests.stream()
                 .sorted(Comparator.comparing(ResourceManifest::kind))
                 .toList()) {
@@ -51,13 +51,13 @@ final class ApplyPlanner {
         return changes;
     }
 
-    private Optional<ResourceChange> compare(ResourceManifest manifest, boolean resend) {
+    private Optional<PlannedChange> compare(ResourceManifest manifest, boolean resend) {
         Optional<JsonNode> view = inventory.find(manifest.kind(), manifest.name());
         Optional<String> unmanaged = view.flatMap(manifest.kind()::whyUnmanaged);
         if (unmanaged.isPresent()) {
             errors.add(
                     manifest.place(),
-                    "Expected a resource that files can declare, but %s %s."
+                    "%s %s, so files cannot declare it."
                             .formatted(manifest.title(), unmanaged.get()),
                     ExitCode.CONFLICT);
             return Optional.empty();
@@ -72,18 +72,18 @@ final class ApplyPlanner {
     }
 
     /** Sends the change as a dry run, which also shows whether a difference is only one of notation. */
-    private ResourceChange tried(ResourceManifest manifest, ResourceChange change) {
+    private PlannedChange tried(ResourceManifest manifest, PlannedChange change) {
         ApiClient client = inventory.client();
         try {
-            if (change.action() instanceof ResourceChange.Create create) {
+            if (change.action() instanceof PlannedChange.Create create) {
                 client.post(
                         inventory.createPath(create.request(), create.values()) + DRY_RUN, create.body(change.name()));
-            } else if (change.action() instanceof ResourceChange.Update update) {
+            } else if (change.action() instanceof PlannedChange.Update update) {
                 JsonNode plan = client.patch(inventory.path(change.kind(), update.view()) + DRY_RUN, update.patch())
                         .json();
                 if (wouldShow(change, update) && changesNothing(plan)) {
-                    return new ResourceChange(
-                            change.kind(), change.name(), new ResourceChange.Unchanged(), List.of(), change.notes());
+                    return new PlannedChange(
+                            change.kind(), change.name(), new PlannedChange.Unchanged(), List.of(), change.notes());
                 }
                 updated.add(change.kind());
             }
@@ -96,7 +96,7 @@ final class ApplyPlanner {
     }
 
     /** A dry run reports only resources that have a revision, and only the fields that the API returns. */
-    private boolean wouldShow(ResourceChange change, ResourceChange.Update update) {
+    private boolean wouldShow(PlannedChange change, PlannedChange.Update update) {
         KindSchema schema = inventory.schema(change.kind());
         return update.view().has("revision")
                 && update.patch().propertyNames().stream()
@@ -126,7 +126,7 @@ final class ApplyPlanner {
         errors.add(manifest.place(), manifest.title() + ": " + external.redacted(refusal), refusal.exit());
     }
 
-    private ResourceChange deletion(DeclaredKind kind, JsonNode view) {
+    private PlannedChange deletion(DeclaredKind kind, JsonNode view) {
         List<String> effects;
         try {
             effects = inventory
@@ -141,7 +141,7 @@ final class ApplyPlanner {
             // Not an error: an earlier change may remove the last use of the resource.
             effects = e.exit() == ExitCode.CONFLICT ? List.of("at present: " + e.getMessage()) : List.of();
         }
-        return new ResourceChange(
-                kind, view.path("name").asString(""), new ResourceChange.Delete(view), List.of(), effects);
+        return new PlannedChange(
+                kind, view.path("name").asString(""), new PlannedChange.Delete(view), List.of(), effects);
     }
 }

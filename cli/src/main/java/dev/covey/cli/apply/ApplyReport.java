@@ -15,9 +15,9 @@ final class ApplyReport {
     private ApplyReport() {}
 
     /** Returns the diff. It leaves out the unchanged resources that have no note. */
-    static List<String> diff(List<ResourceChange> changes) {
+    static List<String> diff(List<PlannedChange> changes) {
         List<String> lines = new ArrayList<>();
-        for (ResourceChange change : changes) {
+        for (PlannedChange change : changes) {
             if (change.writes() || !change.notes().isEmpty()) {
                 lines.add(sign(change) + " " + change.title());
                 change.fields().forEach(field -> lines.add("    " + line(field)));
@@ -27,16 +27,16 @@ final class ApplyReport {
         return lines.stream().map(CellFormatter::safe).toList();
     }
 
-    private static String sign(ResourceChange change) {
+    private static String sign(PlannedChange change) {
         return switch (change.action()) {
-            case ResourceChange.Create _ -> "+";
-            case ResourceChange.Update _ -> "~";
-            case ResourceChange.Delete _ -> "-";
-            case ResourceChange.Unchanged _ -> "=";
+            case PlannedChange.Create _ -> "+";
+            case PlannedChange.Update _ -> "~";
+            case PlannedChange.Delete _ -> "-";
+            case PlannedChange.Unchanged _ -> "=";
         };
     }
 
-    private static String line(ResourceChange.FieldDiff diff) {
+    private static String line(PlannedChange.FieldDiff diff) {
         return diff.field() + ": " + (diff.from().isMissingNode() ? "" : text(diff.from()) + " -> ") + text(diff.to());
     }
 
@@ -45,15 +45,15 @@ final class ApplyReport {
     }
 
     /** Returns the line that says that a change was made. */
-    static String result(ResourceChange change, Optional<String> operation) {
+    static String result(PlannedChange change, Optional<String> operation) {
         List<String> notes =
-                new ArrayList<>(change.action() instanceof ResourceChange.Delete ? List.of() : change.notes());
+                new ArrayList<>(change.action() instanceof PlannedChange.Delete ? List.of() : change.notes());
         operation.ifPresent(id -> notes.add("operation " + id + " is running"));
         return change.title() + " " + change.verb() + (change.writes() ? "d" : "")
                 + (notes.isEmpty() ? "" : " (" + String.join("; ", notes) + ")");
     }
 
-    static String summary(List<ResourceChange> changes, boolean planned) {
+    static String summary(List<PlannedChange> changes, boolean planned) {
         String format = planned
                 ? "Plan: %d to create, %d to update, %d to delete, %d unchanged."
                 : "%d created, %d updated, %d deleted, %d unchanged.";
@@ -64,17 +64,17 @@ final class ApplyReport {
                 count(changes, "unchanged"));
     }
 
-    static long count(List<ResourceChange> changes, String verb) {
+    static long count(List<PlannedChange> changes, String verb) {
         return changes.stream().filter(change -> change.verb().equals(verb)).count();
     }
 
-    static ObjectNode json(ResourceChange change, Optional<String> operation) {
+    static ObjectNode json(PlannedChange change, Optional<String> operation) {
         ObjectNode json = Json.object()
                 .put("kind", change.kind().word())
                 .put("name", change.name())
                 .put("action", change.verb());
         ArrayNode fields = json.putArray("fields");
-        for (ResourceChange.FieldDiff diff : change.fields()) {
+        for (PlannedChange.FieldDiff diff : change.fields()) {
             ObjectNode field = fields.addObject().put("field", diff.field());
             field.set("from", diff.from().isMissingNode() ? field.nullNode() : diff.from());
             field.set("to", diff.to());

@@ -77,7 +77,7 @@ final class ClusterInventory {
         if (!reaches(kind)) {
             throw new CliException(
                     ExitCode.USAGE,
-                    "Expected no --cluster with the kind '%s'. Use --server to connect to that cluster directly."
+                    "The kind '%s' does not work with --cluster. Use --server to connect to that cluster directly."
                             .formatted(kind.word()));
         }
         return switch (kind) {

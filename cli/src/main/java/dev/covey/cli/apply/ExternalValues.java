@@ -84,7 +84,7 @@ final class ExternalValues {
         if (value.isEmpty()) {
             throw new CliException(
                     ExitCode.USAGE,
-                    "Expected the environment variable %s to have a value, but it has none."
+                    "The environment variable %s has no value."
                             .formatted(CellFormatter.quoted(name)));
         }
         return value;
@@ -97,7 +97,7 @@ final class ExternalValues {
         } catch (IOException | InvalidPathException e) {
             throw new CliException(
                     ExitCode.USAGE,
-                    "Expected '%s' to be a readable text file of at most 256 KiB, but it is not."
+                    "'%s' is not a readable text file of at most 256 KiB."
                             .formatted(CellFormatter.quoted(name)));
         }
     }

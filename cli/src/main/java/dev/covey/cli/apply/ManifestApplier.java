@@ -41,7 +41,7 @@ public final class ManifestApplier {
     private final ClusterInventory inventory;
     private final OutputPrinter output;
     private final ExternalValues external;
-    private final List<ResourceChange> changes;
+    private final List<PlannedChange> changes;
 
     /** Checks all manifests and compares them with the cluster. */
     public ManifestApplier(ManifestReader files, ApiClient client, OutputPrinter output, ApplyOptions options) {
@@ -66,7 +66,7 @@ public final class ManifestApplier {
         if (first != null) {
             errors.add(
                     manifest.place(),
-                    "Expected %s once, but %s declares it too.".formatted(manifest.title(), first.place()));
+                    "%s is also declared at %s.".formatted(manifest.title(), first.place()));
         }
     }
 
@@ -83,8 +83,8 @@ public final class ManifestApplier {
 
     /** Lists the deletions, if there are any, and passes a question to {@code confirm}, which throws to refuse. */
     public void confirmDeletions(Consumer<String> confirm) {
-        List<ResourceChange> deletions = changes.stream()
-                .filter(change -> change.action() instanceof ResourceChange.Delete)
+        List<PlannedChange> deletions = changes.stream()
+                .filter(change -> change.action() instanceof PlannedChange.Delete)
                 .toList();
         if (!deletions.isEmpty()) {
             ApplyReport.diff(deletions).forEach(output::note);
@@ -97,7 +97,7 @@ public final class ManifestApplier {
     public void apply(InstantSource clock, Duration timeout) {
         ApplyExecutor executor = new ApplyExecutor(inventory, output, clock, timeout);
         List<ObjectNode> done = new ArrayList<>();
-        for (ResourceChange change : changes) {
+        for (PlannedChange change : changes) {
             Optional<String> operation;
             try {
                 operation = executor.execute(change);
@@ -112,10 +112,10 @@ public final class ManifestApplier {
         finish(done, false);
     }
 
-    private CliException stopped(ResourceChange change, CliException cause, int position) {
+    private CliException stopped(PlannedChange change, CliException cause, int position) {
         long made =
-                changes.stream().limit(position).filter(ResourceChange::writes).count();
-        long all = changes.stream().filter(ResourceChange::writes).count();
+                changes.stream().limit(position).filter(PlannedChange::writes).count();
+        long all = changes.stream().filter(PlannedChange::writes).count();
         return new CliException(
                 cause.exit(),
                 "%s: %s Made %d of %d changes. Apply again to continue."

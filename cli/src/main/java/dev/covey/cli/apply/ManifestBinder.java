@@ -72,7 +72,7 @@ final class ManifestBinder {
                 && !text(node).orElse("").isEmpty()) {
             return Optional.of(node);
         }
-        error(document.root(), "Expected the document to have a '%s', but it has none.".formatted(key));
+        error(document.root(), "The document has no '%s'.".formatted(key));
         return Optional.empty();
     }
 
@@ -91,7 +91,7 @@ final class ManifestBinder {
             if (entries.put(key, entry) != null) {
                 error(
                         entry.getKeyNode(),
-                        "Expected '%s' once, but found it again.".formatted(CellFormatter.quoted(key)));
+                        "'%s' is given twice.".formatted(CellFormatter.quoted(key)));
             }
         }
         return entries;
@@ -117,7 +117,7 @@ final class ManifestBinder {
         if (++values > MAX_VALUES) {
             throw new CliException(
                     ExitCode.USAGE,
-                    "%s: Expected at most %d values in a document, but found more."
+                    "%s: The document has more than %d values."
                             .formatted(document.place(document.root()), MAX_VALUES));
         }
         if (schema.nullable() && node.getTag().equals(Tag.NULL)) {
@@ -216,13 +216,13 @@ final class ManifestBinder {
     }
 
     private void unknown(Node node, String what, String typed, Collection<String> valid) {
-        String hint = ManifestErrors.suggestion(typed, valid, "Expected one of: " + String.join(", ", valid) + ".");
+        String hint = ManifestErrors.suggestion(typed, valid, "Use one of: " + String.join(", ", valid) + ".");
         error(node, "There is no %s '%s'. %s".formatted(what, CellFormatter.quoted(typed), hint));
     }
 
     /** Reports a value without quoting it, since it may be a secret. */
     private JsonNode wrong(String field, Node node, String expected) {
-        error(node, "Expected '%s' to be %s.".formatted(field, expected));
+        error(node, "'%s' must be %s.".formatted(field, expected));
         return NODES.nullNode();
     }
 

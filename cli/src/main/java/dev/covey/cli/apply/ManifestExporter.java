@@ -50,7 +50,7 @@ public final class ManifestExporter {
     }
 
     private static DeclaredKind kind(String word) {
-        String all = "Expected one of: " + String.join(", ", kinds()) + ".";
+        String all = "Use one of: " + String.join(", ", kinds()) + ".";
         return DeclaredKind.of(word)
                 .orElseThrow(() -> new CliException(
                         ExitCode.USAGE,

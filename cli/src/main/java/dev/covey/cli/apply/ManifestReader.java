@@ -57,7 +57,7 @@ public final class ManifestReader {
             }
         }
         if (documents.isEmpty()) {
-            throw usage("Expected at least one YAML document, but found none.");
+            throw usage("The input has no YAML document.");
         }
     }
 
@@ -85,7 +85,7 @@ public final class ManifestReader {
         } catch (IOException e) {
             // reported below, like a directory that is too large
         }
-        throw usage("Expected '%s' to be a readable directory of at most %d YAML files, but it is not."
+        throw usage("'%s' is not a readable directory of at most %d YAML files."
                 .formatted(source, MAX_FILES));
     }
 
@@ -98,7 +98,7 @@ public final class ManifestReader {
                 return text(in, MAX_BYTES);
             }
         } catch (IOException e) {
-            throw usage("Expected '%s' to be a readable text file of at most 16 MiB, but it is not."
+            throw usage("'%s' is not a readable text file of at most 16 MiB."
                     .formatted(CellFormatter.quoted(file.toString())));
         }
     }
@@ -131,9 +131,9 @@ public final class ManifestReader {
             }
         } catch (MarkedYamlEngineException e) {
             // The exception's own message quotes the line, which may hold a secret.
-            throw usage("%s: Expected valid YAML: %s.".formatted(place(file, e.getProblemMark()), e.getProblem()));
+            throw usage("%s: This is not valid YAML: %s.".formatted(place(file, e.getProblemMark()), e.getProblem()));
         } catch (YamlEngineException e) {
-            throw usage("%s: Expected valid YAML: %s.".formatted(place(file, Optional.empty()), e.getMessage()));
+            throw usage("%s: This is not valid YAML: %s.".formatted(place(file, Optional.empty()), e.getMessage()));
         }
     }
 
@@ -147,7 +147,7 @@ public final class ManifestReader {
                 depth--;
             }
             if (depth > MAX_DEPTH) {
-                throw usage("%s: Expected at most %d levels of nesting, but found more."
+                throw usage("%s: The document has more than %d levels of nesting."
                         .formatted(place(file, event.getStartMark()), MAX_DEPTH));
             }
         }

@@ -57,7 +57,7 @@ final class ReferenceCheck {
             } else if (found.filter(view -> isPruned(kind, view)).isPresent()) {
                 errors.add(
                         manifest.place(reference.field()),
-                        "Expected %s to stay, but --prune would delete it. Declare it.".formatted(title));
+                        "This needs %s, which --prune would delete. Declare it.".formatted(title));
             }
         }
         return allExist;

@@ -23,7 +23,7 @@ record ResourceDiffer(
         return inventory.schema(manifest.kind());
     }
 
-    Optional<ResourceChange> create() {
+    Optional<PlannedChange> create() {
         ObjectNode declared = manifest.fields();
         List<KindSchema.WriteRequest> requests = schema().creates();
         if (requests.isEmpty()) {
@@ -38,20 +38,20 @@ record ResourceDiffer(
             String needed = requests.stream()
                     .map(each -> "'" + String.join("' and '", missing(each)) + "'")
                     .collect(Collectors.joining(", or "));
-            errors.add(manifest.place(), "Expected %s to create %s.".formatted(needed, manifest.title()));
+            errors.add(manifest.place(), "Give %s to create %s.".formatted(needed, manifest.title()));
             return Optional.empty();
         }
         ObjectNode values = Json.object();
-        List<ResourceChange.FieldDiff> diffs = new ArrayList<>();
+        List<PlannedChange.FieldDiff> diffs = new ArrayList<>();
         declared.deepCopy().removeNulls().forEachEntry((field, value) -> {
             if (!request.get().takes(field) && !schema().isUpdatable(field) && !field.equals("cluster")) {
                 String other = request.get().body().required().getLast();
-                errors.add(manifest.place(field), "Expected no '%s' together with '%s'.".formatted(field, other));
+                errors.add(manifest.place(field), "'%s' cannot be given together with '%s'.".formatted(field, other));
             }
             values.set(field, resolved(field));
-            diffs.add(new ResourceChange.FieldDiff(field, MissingNode.getInstance(), shown(field, value)));
+            diffs.add(new PlannedChange.FieldDiff(field, MissingNode.getInstance(), shown(field, value)));
         });
-        return Optional.of(change(new ResourceChange.Create(request.get(), values), diffs, List.of()));
+        return Optional.of(change(new PlannedChange.Create(request.get(), values), diffs, List.of()));
     }
 
     private List<String> missing(KindSchema.WriteRequest request) {
@@ -69,9 +69,9 @@ record ResourceDiffer(
      *
      * @param resend whether to send the fields that the API does not return
      */
-    ResourceChange update(JsonNode view, boolean resend) {
+    PlannedChange update(JsonNode view, boolean resend) {
         ObjectNode patch = Json.object();
-        List<ResourceChange.FieldDiff> diffs = new ArrayList<>();
+        List<PlannedChange.FieldDiff> diffs = new ArrayList<>();
         List<String> skipped = new ArrayList<>();
         for (String field : manifest.fields().propertyNames()) {
             Optional<JsonNode> actual = inventory.value(manifest.kind(), view, field);
@@ -85,7 +85,7 @@ record ResourceDiffer(
                 patch.set(field, withRemovals(field, from));
                 if (differs || !readable) {
                     JsonNode to = manifest.fields().path(field);
-                    diffs.add(new ResourceChange.FieldDiff(
+                    diffs.add(new PlannedChange.FieldDiff(
                             field, ExternalValues.occurIn(to) && readable ? hidden() : from, shown(field, to)));
                 }
             } else if (!readable) {
@@ -94,7 +94,7 @@ record ResourceDiffer(
         }
         List<String> notes = skipped.isEmpty() ? List.of() : List.of("not compared: " + String.join(", ", skipped));
         return change(
-                diffs.isEmpty() ? new ResourceChange.Unchanged() : new ResourceChange.Update(view, patch),
+                diffs.isEmpty() ? new PlannedChange.Unchanged() : new PlannedChange.Update(view, patch),
                 diffs,
                 notes);
     }
@@ -135,7 +135,7 @@ record ResourceDiffer(
         String now = hidden ? "its value" : CellFormatter.quoted(actual.isMissingNode() ? "null" : actual.toString());
         errors.add(
                 manifest.place(field),
-                "Expected '%s' of %s to keep %s, because it cannot be updated. Use a new name, or delete the %s first."
+                "'%s' of %s must keep %s, because it cannot be updated. Use a new name, or delete the %s first."
                         .formatted(field, manifest.title(), now, manifest.kind().word()),
                 ExitCode.CONFLICT);
     }
@@ -152,8 +152,8 @@ record ResourceDiffer(
         return JsonNodeFactory.instance.stringNode(ExternalValues.HIDDEN);
     }
 
-    private ResourceChange change(
-            ResourceChange.Action action, List<ResourceChange.FieldDiff> diffs, List<String> notes) {
-        return new ResourceChange(manifest.kind(), manifest.name(), action, diffs, notes);
+    private PlannedChange change(
+            PlannedChange.Action action, List<PlannedChange.FieldDiff> diffs, List<String> notes) {
+        return new PlannedChange(manifest.kind(), manifest.name(), action, diffs, notes);
     }
 }

@@ -61,7 +61,7 @@ public final class ApplyCommand implements Runnable {
 
     @Override
     public void run() {
-        Duration patience = ApiRequests.parseDuration(timeout);
+        Duration maxWait = ApiRequests.parseDuration(timeout);
         ManifestApplier applier = new ManifestApplier(
                 new ManifestReader(files, System.in),
                 globalOptions.client(),
@@ -71,7 +71,7 @@ public final class ApplyCommand implements Runnable {
             applier.printPlan();
         } else {
             applier.confirmDeletions(confirm::ask);
-            applier.apply(clock, patience);
+            applier.apply(clock, maxWait);
         }
     }
 }

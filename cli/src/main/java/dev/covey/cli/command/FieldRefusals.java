@@ -1,8 +1,8 @@
 package dev.covey.cli.command;
 
 import dev.covey.cli.client.CliException;
+import dev.covey.model.KindDescription;
 import dev.covey.model.Problem;
-import dev.covey.model.json.KindDescription;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.util.List;

@@ -6,9 +6,9 @@ import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TextTable;
 import dev.covey.model.Kind;
-import dev.covey.model.json.KindDescription;
-import dev.covey.model.json.KindDescription.Column;
-import dev.covey.model.json.KindDescription.Verb;
+import dev.covey.model.KindDescription;
+import dev.covey.model.KindDescription.Column;
+import dev.covey.model.KindDescription.Verb;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -46,19 +46,20 @@ public final class KindCommands {
         return new String(resource("index.txt"), StandardCharsets.UTF_8).lines().toList();
     }
 
-    /** Returns the command for one of the {@link #names}, with the command methods of some classes added. */
-    public static CommandLine of(String name, List<Class<?>> handWritten) {
+    /** Returns the command for one of the {@link #names}, with the command methods of an object added. */
+    public static CommandLine of(String name, Optional<Object> handWritten) {
         Kind kind = Stream.of(Kind.values())
                 .filter(each -> each.word().equals(name))
                 .findFirst()
                 .orElseThrow();
         KindCommands commands = new KindCommands(kind);
-        CommandSpec group = CommandSpec.create().name(name);
+        // picocli calls a command method on the object of the parent command.
+        CommandSpec group = handWritten.map(CommandSpec::wrapWithoutInspection).orElseGet(CommandSpec::create).name(name);
         group.usageMessage().description(commands.description.summary());
         CommandLine line = new CommandLine(group).addSubcommand(commands.list()).addSubcommand(commands.show());
         commands.description.verbs().forEach(verb -> line.addSubcommand(commands.write(verb)));
         handWritten.stream()
-                .flatMap(type -> CommandLine.getCommandMethods(type, null).stream())
+                .flatMap(methods -> CommandLine.getCommandMethods(methods.getClass(), null).stream())
                 .forEach(line::addSubcommand);
         return line;
     }
@@ -76,6 +77,8 @@ public final class KindCommands {
         Runnable run = () -> action.accept(Objects.requireNonNull(options.spec), options);
         CommandSpec spec = CommandSpec.wrapWithoutInspection(run).name(name);
         spec.usageMessage().description(summary);
+        // picocli injects this only into annotated commands.
+        options.spec = spec;
         return mixin(spec, options);
     }
 

@@ -1,11 +1,11 @@
 package dev.covey.cli.command;
 
+import dev.covey.model.KindDescription;
+import dev.covey.model.KindDescription.Column;
+import dev.covey.model.KindDescription.Option;
+import dev.covey.model.KindDescription.Verb;
+import dev.covey.model.ValueFormat;
 import dev.covey.model.json.Json;
-import dev.covey.model.json.KindDescription;
-import dev.covey.model.json.KindDescription.Column;
-import dev.covey.model.json.KindDescription.Option;
-import dev.covey.model.json.KindDescription.Verb;
-import dev.covey.model.json.ValueFormat;
 import java.util.Locale;
 import tools.jackson.databind.JsonNode;
 

@@ -2,9 +2,9 @@ package dev.covey.cli.command;
 
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
+import dev.covey.model.KindDescription.Option;
+import dev.covey.model.ValueFormat;
 import dev.covey.model.json.Json;
-import dev.covey.model.json.KindDescription.Option;
-import dev.covey.model.json.ValueFormat;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.stream.Stream;

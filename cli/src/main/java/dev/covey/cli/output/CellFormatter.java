@@ -1,7 +1,7 @@
 package dev.covey.cli.output;
 
 import dev.covey.model.DisplayNames;
-import dev.covey.model.json.ValueFormat;
+import dev.covey.model.ValueFormat;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Locale;

@@ -14,11 +14,11 @@ import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.KindDescription.Column;
 import dev.covey.model.Resource;
 import dev.covey.model.RouteSpec;
 import dev.covey.model.RouteStatus;
 import dev.covey.model.Type;
-import dev.covey.model.json.KindDescription.Column;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
 

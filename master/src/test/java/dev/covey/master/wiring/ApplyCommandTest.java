@@ -300,8 +300,8 @@ final class ApplyCommandTest {
                 """.formatted(SECRET)))
                 .contains("cluster.yaml:4: There is no kind 'rout'. Did you mean 'route'?")
                 .contains("cluster.yaml:9: There is no field 'enabeld'. Did you mean 'enabled'?")
-                .contains(":10: Expected 'dataLimitBytes'", ":12: Expected 'note' once", ":14: Expected route 'fine'")
-                .contains(":19: Expected 'password' to be {fromEnv", "Found 6 errors.")
+                .contains(":10: 'dataLimitBytes' must be", ":12: 'note' is given twice", ":14: route 'fine' is also declared")
+                .contains(":19: 'password' must be {fromEnv", "Found 6 errors.")
                 .doesNotContain(SECRET);
         assertThat(refused(2, """
                 - {kind: route, name: europe}
@@ -312,7 +312,7 @@ final class ApplyCommandTest {
                 - {kind: node, name: master-2}
                 """))
                 .contains(":2: There is no route 'europa'. Did you mean 'europe'?", "COVEY_TEST_UNSET")
-                .contains(":4: keypair 'ops'", ":5: Expected 'reference', or 'url' and 'checksum'")
+                .contains(":4: keypair 'ops'", ":5: Give 'reference', or 'url' and 'checksum'")
                 .contains(":6: There is no node 'master-2'")
                 .doesNotContain(SECRET);
     }
@@ -330,7 +330,7 @@ final class ApplyCommandTest {
     void aFieldThatCannotBeUpdatedIsRefused() throws IOException {
         apply("{kind: flavor, name: small, memoryBytes: 1GiB}").succeeded();
         assertThat(refused(4, "kind: route\nname: a\n---\nkind: flavor\nname: small\nmemoryBytes: 2GiB"))
-                .contains(":6: Expected 'memoryBytes' of flavor 'small' to keep 1073741824");
+                .contains(":6: 'memoryBytes' of flavor 'small' must keep 1073741824");
     }
 
     @Test

@@ -11,7 +11,7 @@ public final class EnumNames {
 
     /** Returns the JSON name of a constant. */
     public static String of(Enum<?> value) {
-        return EnumNameIntrospector.word(value);
+        return ModelIntrospector.word(value);
     }
 
     /** Parses a name, ignoring case. The error for an unknown name lists the valid ones. */

@@ -54,7 +54,7 @@ public final class Json {
                     .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
                     .addModule(new SimpleModule().addSerializer(new OrderedSetSerializer()))
                     .addModule(SpecVariants.module())
-                    .annotationIntrospector(new EnumNameIntrospector());
+                    .annotationIntrospector(new ModelIntrospector());
         }
     }
 

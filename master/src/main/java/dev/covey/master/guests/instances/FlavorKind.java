@@ -13,10 +13,10 @@ import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.ResourceSettings;
 import dev.covey.model.FlavorSpec;
 import dev.covey.model.InstanceSpec;
+import dev.covey.model.KindDescription.Column;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Type;
-import dev.covey.model.json.KindDescription.Column;
-import dev.covey.model.json.ValueFormat;
+import dev.covey.model.ValueFormat;
 import dev.covey.runtime.resource.Resources;
 
 /** Flavors, the sizes of instances. */

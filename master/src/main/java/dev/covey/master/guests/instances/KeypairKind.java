@@ -5,9 +5,9 @@ import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.ResourceSettings;
 import dev.covey.model.KeypairSpec;
+import dev.covey.model.KindDescription.Column;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Type;
-import dev.covey.model.json.KindDescription.Column;
 
 /** SSH keys for logging in to instances. */
 public final class KeypairKind {

@@ -4,7 +4,7 @@ import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.QueryParameter;
 import dev.covey.master.platform.command.Command;
-import dev.covey.model.json.KindDescription;
+import dev.covey.model.KindDescription;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;

@@ -1,4 +1,4 @@
-package dev.covey.model.json;
+package dev.covey.model;
 
 import java.util.List;
 

@@ -1,4 +1,4 @@
-package dev.covey.model.json;
+package dev.covey.model;
 
 /** How people read and write a value that the API holds in a base unit. */
 public enum ValueFormat {

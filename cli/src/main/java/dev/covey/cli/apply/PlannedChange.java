@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param fields the differences, fit to be printed
  * @param notes what else a reader of the plan must know
  */
-record ResourceChange(DeclaredKind kind, String name, Action action, List<FieldDiff> fields, List<String> notes) {
+record PlannedChange(DeclaredKind kind, String name, Action action, List<FieldDiff> fields, List<String> notes) {
 
     /** A changed field. {@code from} is missing for a new resource. */
     record FieldDiff(String field, JsonNode from, JsonNode to) {}

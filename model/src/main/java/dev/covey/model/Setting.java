@@ -1,8 +1,5 @@
-package dev.covey.model.json;
+package dev.covey.model;
 
-import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
-import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.covey.model.Kind;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 
@@ -11,8 +8,6 @@ import java.lang.annotation.RetentionPolicy;
  * from it. The description is the component's {@code @param} tag, without the unit.
  */
 @Retention(RetentionPolicy.RUNTIME)
-@JacksonAnnotationsInside
-@JsonInclude(JsonInclude.Include.NON_ABSENT)
 public @interface Setting {
 
     /** The default value, as JSON. Without one the setting is required, unless it is optional or computed. */

@@ -1,14 +1,17 @@
 package dev.covey.model.json;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.covey.model.Setting;
 import dev.covey.model.StateEnum;
 import java.io.Serial;
 import java.util.Locale;
 import tools.jackson.databind.cfg.MapperConfig;
+import tools.jackson.databind.introspect.Annotated;
 import tools.jackson.databind.introspect.AnnotatedClass;
 import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 
-/** Tells Jackson how to name enum constants: upper camel case for states, lower camel case otherwise. */
-final class EnumNameIntrospector extends JacksonAnnotationIntrospector {
+/** Tells Jackson to omit empty settings, and to name states in upper camel case and other enum constants in lower. */
+final class ModelIntrospector extends JacksonAnnotationIntrospector {
 
     @Serial
     private static final long serialVersionUID = 1;
@@ -19,6 +22,14 @@ final class EnumNameIntrospector extends JacksonAnnotationIntrospector {
             names[i] = word(values[i]);
         }
         return names;
+    }
+
+    /** Leaves out a setting that has no value, instead of writing null. */
+    @Override
+    public JsonInclude.Value findPropertyInclusion(MapperConfig<?> config, Annotated member) {
+        return member.hasAnnotation(Setting.class)
+                ? JsonInclude.Value.empty().withValueInclusion(JsonInclude.Include.NON_ABSENT)
+                : super.findPropertyInclusion(config, member);
     }
 
     static String word(Enum<?> value) {
