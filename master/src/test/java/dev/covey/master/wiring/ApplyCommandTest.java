@@ -323,7 +323,7 @@ final class ApplyCommandTest {
         assertThat(refused(2, "kind: user\nname: a\nroutes: &r [*r]")).contains(":3:");
         assertThat(refused(2, "kind: user\nname: a\nnote: !!java.io.File x")).contains(":3:");
         assertThat(refused(2, "password: \"" + SECRET)).contains("valid YAML").doesNotContain(SECRET);
-        assertThat(refused(2, "# nothing\n---\n")).contains("at least one");
+        assertThat(refused(2, "# nothing\n---\n")).contains("no YAML document");
     }
 
     @Test
@@ -350,7 +350,7 @@ final class ApplyCommandTest {
                 .contains("user 'no' deleted", "cluster 'relay' deleted", "1 created, 0 updated, 2 deleted");
         assertThat(refused(4, "{kind: volume, name: box-root}")).contains("root disk");
         assertThat(refused(2, "[{kind: route, name: asia}, {kind: user, name: ben, routes: [europe]}]", "--prune"))
-                .contains("--prune would delete it");
+                .contains("which --prune would delete");
     }
 
     @Test

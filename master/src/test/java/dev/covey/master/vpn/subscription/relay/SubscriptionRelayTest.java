@@ -12,7 +12,7 @@ import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.StableAddress;
 import dev.covey.model.Type;
-import dev.covey.model.UserSpec;
+import dev.covey.model.UserSettings;
 import dev.covey.model.VirtualIp;
 import dev.covey.model.json.Json;
 import dev.covey.pki.ca.CertificateTemplate;
@@ -109,7 +109,7 @@ final class SubscriptionRelayTest {
         assertThat(statuses(1, 2, 3, 4)).containsOnly(200);
         fixture.change(1, user -> user.withSecrets(user.credential(), user.subscription(), "other"));
         fixture.seed.commit(new TransactionBuilder(fixture.store.view()).delete(fixture.found(2)));
-        fixture.change(3, user -> Json.read(Json.tree(user).put("enabled", false), UserSpec.class));
+        fixture.change(3, user -> user.withSettings(Json.read(Json.tree(user.settings()).put("enabled", false), UserSettings.class)));
 
         relay.dropInvalidCopies();
         masterUp = false;

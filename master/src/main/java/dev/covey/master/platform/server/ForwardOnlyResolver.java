@@ -17,10 +17,10 @@ import java.util.stream.Stream;
  * Turns off reverse DNS lookups in the whole process. Libraries ask for the names of their peers, which blocks a
  * platform thread for seconds if the peer's name server wants that. The Java runtime finds this class as a service.
  */
-public final class NamelessPeers extends InetAddressResolverProvider {
+public final class ForwardOnlyResolver extends InetAddressResolverProvider {
 
     /** For the Java runtime. */
-    public NamelessPeers() {}
+    public ForwardOnlyResolver() {}
 
     @Override
     public InetAddressResolver get(Configuration configuration) {
@@ -52,7 +52,7 @@ public final class NamelessPeers extends InetAddressResolverProvider {
      */
     private static Stream<InetAddress> routableFirst(Stream<InetAddress> addresses) {
         Map<Boolean, List<InetAddress>> routable =
-                addresses.collect(Collectors.partitioningBy(NamelessPeers::hasRoute));
+                addresses.collect(Collectors.partitioningBy(ForwardOnlyResolver::hasRoute));
         return Stream.of(true, false).flatMap(key -> routable.getOrDefault(key, List.of()).stream());
     }
 

@@ -6,7 +6,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import org.junit.jupiter.api.Test;
 
-final class NamelessPeersTest {
+final class ForwardOnlyResolverTest {
 
     @Test
     void reverseLookupsAreDisabledButForwardLookupsWork() throws UnknownHostException {
