@@ -46,7 +46,9 @@ function operation({ parameters = [], requestBody, responses }) {
     .map(({ name, required, schema }) => `${name}${required ? "" : "?"}: ${typeOf(schema, "")}`);
   const answers = Object.entries(responses)
     .filter(([status]) => status.startsWith("2"))
-    .map(([, response]) => contentOf(response));
+    .flatMap(([, response]) => contentOf(response).split(" | "))
+    // Only a dry run returns a plan, and planRemoval in src/api/client.ts sends those.
+    .filter((type) => type !== "Plan");
   return [
     ...(query.length === 0 ? [] : [`query: { ${query.join("; ")} }`]),
     ...(requestBody === undefined ? [] : [`body: ${contentOf(requestBody)}`]),
@@ -58,8 +60,11 @@ function contentOf({ content }) {
   if (content === undefined) {
     return "undefined";
   }
+  if (content["text/event-stream"]) {
+    return "ReadableStream";
+  }
   const json = content["application/json"];
-  return json ? typeOf(json.schema, "") : content["text/event-stream"] ? "ReadableStream" : "Blob";
+  return json ? typeOf(json.schema, "") : "Blob";
 }
 
 function typeOf(schema, indent) {

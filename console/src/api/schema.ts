@@ -1460,6 +1460,10 @@ export interface Plan {
     name: string;
   }[];
   effects: string[];
+  refusal?: {
+    code: string;
+    detail: string;
+  };
 }
 
 export interface Pool {
@@ -2137,8 +2141,8 @@ export interface Paths {
   };
   "/v1/clusters/{name}/{id}": {
     GET: { answer: Cluster };
-    PATCH: { query: { plan?: boolean }; body: UpdateClusterRequest; answer: Cluster };
-    DELETE: { query: { unlink?: boolean; forget?: boolean; force?: boolean; plan?: boolean }; answer: undefined };
+    PATCH: { query: { plan?: boolean }; body: UpdateClusterRequest; answer: Cluster | Operation };
+    DELETE: { query: { unlink?: boolean; forget?: boolean; force?: boolean; plan?: boolean }; answer: Operation | undefined };
   };
   "/v1/clusters/{name}/{id}:simulate": {
     POST: { body: SimulateScalingRequest; answer: Simulation };
@@ -2232,7 +2236,7 @@ export interface Paths {
     POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
   };
   "nodes/{node}:makeMaster": {
-    POST: { query: { plan?: boolean }; answer: Node };
+    POST: { query: { plan?: boolean }; answer: Node | Operation };
   };
   "masters": {
     GET: { answer: Masters };
@@ -2364,7 +2368,7 @@ export interface Paths {
     GET: { query: { path?: string }; answer: ConfigFiles };
   };
   "config-files/content": {
-    GET: { query: { path?: string; version?: string }; answer: ConfigContent };
+    GET: { query: { path?: string; version?: number | "previous" }; answer: ConfigContent };
   };
   "config-files/history": {
     GET: { query: { path?: string }; answer: ConfigHistory };
@@ -2628,6 +2632,6 @@ export interface Paths {
     GET: { answer: Blob };
   };
   "/v1/openapi.json": {
-    GET: { answer: string };
+    GET: { answer: Record<string, unknown> };
   };
 }

@@ -11,14 +11,8 @@ export type Meta = Pick<
 
 export type Permission = api.Admin["role"];
 
-/** What a removal would do (`?plan=true`). The OpenAPI document has no schema with `refusal`. */
-export interface Plan {
-  removes: PlanLine[];
-  /** Sentences about what happens besides: routes that become empty, who is connected. */
-  effects: string[];
-  /** Present when the removal would be refused. */
-  refusal?: { code: string; detail: string };
-}
+/** What a removal would do (`?plan=true`). */
+export type Plan = Pick<api.Plan, "removes" | "effects" | "refusal">;
 
 export interface PlanLine {
   kind: string;

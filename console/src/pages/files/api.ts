@@ -20,7 +20,7 @@ export function configQuery<P extends PathFor<"GET">>(path: ApiPath<P>, query?: 
 /** Fetches one version in base64. A missing or deleted file is empty. */
 export function useContent(entry: Entry | undefined) {
   const enabled = entry?.type === "file";
-  const query = { path: entry?.path ?? "", version: String(entry?.version ?? 0) };
+  const query = { path: entry?.path ?? "", version: entry?.version ?? 0 };
   const { data, error } = useQuery({
     queryKey: ["config-content", query, entry?.digest],
     queryFn: () => call(apiPath("config-files/content"), { query }),

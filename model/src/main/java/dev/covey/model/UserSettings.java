@@ -18,7 +18,7 @@ import java.util.Optional;
 public record UserSettings(
         @Setting(byDefault = "true") boolean enabled,
 
-        @Setting(byDefault = "0", option = "--limit", format = ValueFormat.TRAFFIC)
+        @Setting(byDefault = "0", option = "--limit", format = ValueFormat.TRAFFIC, min = 0)
         long dataLimitBytes,
 
         @Setting(option = "--expires", format = ValueFormat.DATE)

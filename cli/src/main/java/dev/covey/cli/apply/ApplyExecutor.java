@@ -47,10 +47,10 @@ record ApplyExecutor(ClusterInventory inventory, OutputPrinter output, InstantSo
             await(operation.get());
             operation = Optional.empty();
         }
-        // Some fields can only be set by an update, and not every create request stores labels.
+        // Some fields can only be set by an update.
         ObjectNode rest = create.values().deepCopy();
         rest.retain(rest.propertyNames().stream()
-                .filter(field -> field.equals("labels") || !create.request().takes(field))
+                .filter(field -> !create.request().takes(field))
                 .filter(inventory.schema(kind)::isUpdatable)
                 .toList());
         if (!rest.isEmpty()) {

@@ -12,6 +12,7 @@ import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.LinkedClusterForwarder;
+import dev.covey.master.platform.api.PlanView;
 import dev.covey.master.platform.api.QueryParameter;
 import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.command.CommandPreconditions;
@@ -26,11 +27,10 @@ import dev.covey.model.ClusterStatus;
 import dev.covey.model.ClusterTombstone;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.model.json.Json;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** REST endpoints for creating, reading, updating and deleting linked and elastic clusters. */
@@ -98,7 +98,8 @@ public final class FleetEndpoints {
                                                 + " rollout.",
                                         UpdateClusterRequest.class,
                                         ClusterView.class)
-                                .conditional(),
+                                .conditional()
+                                .orOperation(),
                         this::change),
                 ApiEndpoint.queries(
                         ONE + ":simulate",
@@ -120,7 +121,7 @@ public final class FleetEndpoints {
                                         "Deletes an elastic cluster, or asks a linked cluster to delete itself (202 and its operation).")
                                 .with(UNLINK, FORGET, FORCE)
                                 .conditional()
-                                .withOwnPlan(),
+                                .orOperation(),
                         this::delete));
     }
 
@@ -186,17 +187,9 @@ public final class FleetEndpoints {
         return elastic.simulate(call, executor.reader().local().require(Type.CLUSTER, id(call)));
     }
 
-    private static ObjectNode plan(Resource<ClusterSpec, ClusterStatus> cluster, boolean forget) {
+    private static PlanView plan(Resource<ClusterSpec, ClusterStatus> cluster, boolean forget) {
         boolean archived = UnlinkCluster.linked(cluster).archived();
-        ObjectNode plan = Json.object();
-        ArrayNode removes = plan.putArray("removes");
-        if (forget) {
-            removes.addObject()
-                    .put("kind", cluster.kind().word())
-                    .put("id", cluster.id())
-                    .put("name", cluster.name());
-        }
-        ArrayNode effects = plan.putArray("effects");
+        List<String> effects = new ArrayList<>();
         effects.add(UnlinkCluster.linked(cluster)
                 .tombstone()
                 .map(ClusterTombstone::notice)
@@ -206,7 +199,7 @@ public final class FleetEndpoints {
                     + " on that cluster with 'covey token delete'.");
         }
         effects.add(forget ? "It is removed from the cluster list." : "It stays in the cluster list as archived.");
-        return plan;
+        return PlanView.deletion(forget ? List.of(cluster) : List.of(), effects);
     }
 
     /** Returns the cluster id from the path. Paths under the {@code self} alias have none. */

@@ -3,6 +3,7 @@ package dev.covey.master.elastic;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.operations.StartOperation;
 import dev.covey.model.ElasticClusterSpec;
@@ -24,7 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param secrets environment and user data
  */
 public record CreateElasticCluster(
-        String cluster, String operation, String name, ObjectNode fields, ElasticSecrets secrets, StoreSealer seals)
+        String cluster, String operation, String name, LabelPatch labels, ObjectNode fields, ElasticSecrets secrets, StoreSealer seals)
         implements Command {
 
     /** The type of the operation. */
@@ -61,7 +62,7 @@ public record CreateElasticCluster(
         TransactionBuilder builder =
                 rolloutOperation(operation, name, cluster, spec).plan(context).builder();
         builder.expectUnchanged(Key.specPrefix(Kind.CLUSTER))
-                .create(ResourceMeta.first(cluster, name, context.now()), new ElasticClusterSpec(spec));
+                .create(labels.of(ResourceMeta.first(cluster, name, context.now())), new ElasticClusterSpec(spec));
         return CommandPlan.of(builder, new Key(Kind.OPERATION, operation), "name " + name);
     }
 

@@ -6,6 +6,7 @@ import dev.covey.master.elastic.openstack.CloudResourceValidator;
 import dev.covey.master.elastic.openstack.StackEffectHandler;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.api.PlanView;
 import dev.covey.master.platform.command.CommandResult;
 import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.master.platform.command.StoreSealer;
@@ -23,15 +24,14 @@ import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.ScalingPolicy;
 import dev.covey.model.Type;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Handles the {@code /v1/clusters} requests that concern elastic clusters. */
@@ -76,7 +76,9 @@ public final class ElasticClusterHandler {
             form.put("cloud", cloud.id());
             check(cloud, form);
         });
-        return executor.accept(call, new CreateElasticCluster(ids.id(), ids.id(), name, form, secrets(body), seals));
+        var labels = new LabelPatch(body.labels());
+        return executor.accept(
+                call, new CreateElasticCluster(ids.id(), ids.id(), name, labels, form, secrets(body), seals));
     }
 
     private static ElasticSecrets secrets(ElasticIdentityRequest body) {
@@ -186,13 +188,12 @@ public final class ElasticClusterHandler {
         return demand;
     }
 
-    private ObjectNode plan(Resource<ClusterSpec, ClusterStatus> cluster) {
-        ObjectNode plan = Json.object();
-        ArrayNode removes = plan.putArray("removes");
-        removed(removes, cluster);
+    private PlanView plan(Resource<ClusterSpec, ClusterStatus> cluster) {
+        List<Resource<?, ?>> removes = new ArrayList<>();
+        removes.add(cluster);
         executor.reader().local().list(Type.INSTANCE).stream()
                 .filter(i -> owner(i.spec()).equals(Optional.of(cluster.id())))
-                .forEach(i -> removed(removes, i));
+                .forEach(removes::add);
         ElasticSpec elastic = cluster.spec().elastic().orElseThrow();
         String listenerSummary = elastic.runsInCloud()
                 ? "Its cloud stack is deleted, including its address and DNS name."
@@ -200,21 +201,12 @@ public final class ElasticClusterHandler {
                         ? "Port %d is released on the workers that load-balance it."
                                 .formatted(elastic.listener().port().orElseThrow())
                         : "Users are served by the other workers of its route.";
-        plan.putArray("effects")
-                .add("Its instances are stopped and their disks are deleted.")
-                .add(listenerSummary);
-        return plan;
+        return PlanView.deletion(
+                removes, List.of("Its instances are stopped and their disks are deleted.", listenerSummary));
     }
 
     private static Optional<String> owner(InstanceSpec instance) {
         return instance.owner().map(InstanceSpec.Owner::cluster);
-    }
-
-    private static void removed(ArrayNode removes, Resource<?, ?> resource) {
-        removes.addObject()
-                .put("kind", resource.kind().word())
-                .put("id", resource.id())
-                .put("name", resource.name());
     }
 
     /**

@@ -27,6 +27,12 @@ public @interface Setting {
     /** The kind whose ids it holds, if any. Users may give names instead. */
     Kind[] refersTo() default {};
 
+    /** The smallest number that the record's constructor accepts, for the API's document. */
+    long min() default Long.MIN_VALUE;
+
+    /** The largest number that the record's constructor accepts, for the API's document. */
+    long max() default Long.MAX_VALUE;
+
     /** How people read and write it. */
     ValueFormat format() default ValueFormat.PLAIN;
 

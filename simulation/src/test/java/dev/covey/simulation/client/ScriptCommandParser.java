@@ -145,7 +145,7 @@ public final class ScriptCommandParser {
                 .put("minSize", size)
                 .put("maxSize", size);
         String name = line.at(2);
-        return new CreateElasticCluster(name, ids.id(), name, form, NO_SECRETS, SEALS);
+        return new CreateElasticCluster(name, ids.id(), name, LabelPatch.UNCHANGED, form, NO_SECRETS, SEALS);
     }
 
     private Command rollout(ScriptLine line) {

@@ -35,8 +35,7 @@ public record ClusterDeletionEndpoints(CommandExecutor executor, StoreSealer sea
                                 EndpointDoc.Payload.NONE,
                                 202,
                                 EndpointDoc.Payload.of(OperationView.class))
-                        .with(FORCE)
-                        .withOwnPlan(),
+                        .with(FORCE),
                 this::delete));
     }
 
@@ -44,7 +43,7 @@ public record ClusterDeletionEndpoints(CommandExecutor executor, StoreSealer sea
         boolean force = FORCE.isSet(call);
         return call.isDryRun()
                 ? ApiResponse.json(
-                        ClusterDeletionPlanView.of(executor.reading(call).resources(), force))
+                        ClusterDeletionPlanner.plan(executor.reading(call).resources(), force))
                 : executor.accept(call, new StartClusterDeletion(ids.id(), force, seals));
     }
 

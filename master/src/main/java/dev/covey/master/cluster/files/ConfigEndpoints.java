@@ -38,7 +38,7 @@ public final class ConfigEndpoints {
     private static final QueryParameter PATH =
             QueryParameter.text("path", "A path relative to the root of the configuration files.");
     private static final QueryParameter VERSION =
-            QueryParameter.text("version", "A version's number, or 'previous'. Default: the current one.");
+            QueryParameter.number("version", "A version's number, or 'previous'. Default: the current one.").or("previous");
 
     private final CommandExecutor executor;
     private final ConfigContentCipher cipher;

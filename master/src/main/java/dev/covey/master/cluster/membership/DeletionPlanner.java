@@ -1,56 +1,52 @@
 package dev.covey.master.cluster.membership;
 
 import dev.covey.master.platform.api.LiveState;
+import dev.covey.master.platform.api.PlanView;
 import dev.covey.master.platform.metrics.NodeMetrics;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.PluralForms;
-import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.RouteSpec;
 import dev.covey.model.RouteStatus;
 import dev.covey.model.Type;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.quorum.QuorumView;
 import dev.covey.runtime.resource.Resources;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Describes the effects of a deletion for {@code ?plan=true}, without changing anything. Not thread-safe. */
 public final class DeletionPlanner {
 
     private final Resources resources;
     private final LiveState live;
-    private final ObjectNode plan = Json.object();
-    private final ArrayNode removes = plan.putArray("removes");
-    private final ArrayNode effects = plan.putArray("effects");
+    private final List<Resource<?, ?>> removes = new ArrayList<>();
+    private final List<String> effects = new ArrayList<>();
 
     public DeletionPlanner(Resources resources, LiveState live) {
         this.resources = resources;
         this.live = live;
     }
 
-    ObjectNode node(Resource<NodeSpec, NodeStatus> node) {
+    PlanView node(Resource<NodeSpec, NodeStatus> node) {
         List<Resource<InboundSpec, InboundStatus>> inbounds = DeleteNode.inbounds(resources, node.id());
-        removes(node);
-        inbounds.forEach(this::removes);
+        removes.add(node);
+        removes.addAll(inbounds);
         emptied(inbounds);
         connected(inbounds);
         if (node.spec().mayVote()) {
             effects.add(oneLess(node));
         }
-        refusal(node);
-        return plan;
+        return PlanView.deletion(removes, effects).checkedBy(() -> checkRemovable(node));
     }
 
     /** Returns the effects of demoting a master to worker. */
-    ObjectNode master(Resource<NodeSpec, NodeStatus> node) {
+    PlanView master(Resource<NodeSpec, NodeStatus> node) {
         effects.add(
                 "Node '%s' continues as a worker; its copy of the database and its master keys".formatted(node.name())
                         + " are deleted.");
@@ -59,8 +55,7 @@ public final class DeletionPlanner {
         if (group.leader().filter(node.id()::equals).isPresent()) {
             effects.add("It is the active master and hands over to another one first.");
         }
-        refusal(node);
-        return plan;
+        return PlanView.deletion(removes, effects).checkedBy(() -> checkRemovable(node));
     }
 
     private String oneLess(Resource<NodeSpec, NodeStatus> node) {
@@ -70,30 +65,23 @@ public final class DeletionPlanner {
                 .formatted(VoterRemovalCheck.word(node.spec()), change.after(), change.before());
     }
 
-    /** Adds the reason why the removal would be rejected, if there is one. */
-    private void refusal(Resource<NodeSpec, NodeStatus> node) {
-        try {
-            DeleteNode.check(resources, node, "");
-            DeleteNode.checkEmpty(resources, node);
-            if (node.spec().mayVote()) {
-                new VoterRemovalCheck(live.quorum().view(), resources).check(node, false);
-            }
-        } catch (ProblemException e) {
-            plan.putObject("refusal")
-                    .put("code", e.problem().code())
-                    .put("detail", e.problem().message());
+    private void checkRemovable(Resource<NodeSpec, NodeStatus> node) {
+        DeleteNode.check(resources, node, "");
+        DeleteNode.checkEmpty(resources, node);
+        if (node.spec().mayVote()) {
+            new VoterRemovalCheck(live.quorum().view(), resources).check(node, false);
         }
     }
 
-    public ObjectNode inbound(Resource<InboundSpec, InboundStatus> inbound) {
-        removes(inbound);
+    public PlanView inbound(Resource<InboundSpec, InboundStatus> inbound) {
+        removes.add(inbound);
         emptied(List.of(inbound));
         connected(List.of(inbound));
-        return plan;
+        return PlanView.deletion(removes, effects);
     }
 
-    public ObjectNode route(Resource<RouteSpec, RouteStatus> route) {
-        removes(route);
+    public PlanView route(Resource<RouteSpec, RouteStatus> route) {
+        removes.add(route);
         long inbounds = resources.list(Type.INBOUND).stream()
                 .filter(i -> i.spec().route().equals(route.id()))
                 .count();
@@ -107,14 +95,7 @@ public final class DeletionPlanner {
         if (users > 0) {
             effects.add(PluralForms.count(users, "user") + " may use this route only and will be left with none.");
         }
-        return plan;
-    }
-
-    private void removes(Resource<?, ?> resource) {
-        removes.addObject()
-                .put("kind", resource.kind().word())
-                .put("id", resource.id())
-                .put("name", resource.name());
+        return PlanView.deletion(removes, effects);
     }
 
     private void emptied(List<Resource<InboundSpec, InboundStatus>> going) {

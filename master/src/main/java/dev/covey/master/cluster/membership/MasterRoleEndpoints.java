@@ -49,8 +49,7 @@ public final class MasterRoleEndpoints {
                         ALL + "/{node}",
                         AccessLevel.ADMIN,
                         EndpointDoc.noContent(TAG, "Demotes a master to worker.")
-                                .with(FORCE)
-                                .withOwnPlan(),
+                                .with(FORCE),
                         this::remove));
     }
 

@@ -78,8 +78,7 @@ public final class NodeEndpoints {
                         AccessLevel.ADMIN,
                         EndpointDoc.noContent(TAG, "Permanently removes a node and its inbounds.")
                                 .with(FORCE)
-                                .conditional()
-                                .withOwnPlan(),
+                                .conditional(),
                         this::delete),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
@@ -90,7 +89,8 @@ public final class NodeEndpoints {
                                 "Makes a standby the active master (200, Node). For a worker,"
                                         + " starts a swap that waits for its confirmation code (202,"
                                         + " Operation).",
-                                NodeView.class),
+                                NodeView.class)
+                                .orOperation(),
                         transfer::makeMaster));
     }
 

@@ -28,8 +28,10 @@ public record EndpointDoc(
         CONDITIONAL,
         /** It writes, but has no dry run. */
         NO_PLAN,
-        /** It answers a dry run itself, with a plan that explains the consequences. */
+        /** It answers a dry run with its usual response, not with a {@link PlanView}. */
         OWN_PLAN,
+        /** It may start an operation instead, and then answers 202 with that. */
+        MAY_START_OPERATION,
         /** Only nodes call it, so it is not in the public document. */
         FOR_NODES
     }
@@ -70,6 +72,11 @@ public record EndpointDoc(
     /** Returns a copy with {@link Trait#OWN_PLAN}. */
     public EndpointDoc withOwnPlan() {
         return with(Trait.OWN_PLAN);
+    }
+
+    /** Returns a copy with {@link Trait#MAY_START_OPERATION}. */
+    public EndpointDoc orOperation() {
+        return with(Trait.MAY_START_OPERATION);
     }
 
     /** Returns a copy with {@link Trait#FOR_NODES}, which has no dry run either. */

@@ -1,8 +1,11 @@
 package dev.covey.master.platform.api;
 
 import dev.covey.master.platform.command.CommandPreview;
+import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.ProblemException;
+import dev.covey.model.Resource;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import java.util.ArrayList;
@@ -16,18 +19,23 @@ import tools.jackson.databind.JsonNode;
  * What a write would change. Ids and generated secrets differ when it is sent for real.
  *
  * @param effects Sentences about what happens besides, or to settings that are no resources.
+ * @param refusal Why deleting a cluster, node or master would be refused now. Other dry runs answer with the error.
  */
 public record PlanView(
         List<PlannedResource> creates,
         List<PlannedUpdate> updates,
         List<PlannedResource> removes,
-        List<String> effects) {
+        List<String> effects,
+        @OmittedIfEmpty Optional<PlanRefusal> refusal) {
 
     private static final Set<Kind> BOOKKEEPING = Set.of(Kind.AUDIT, Kind.EVENT, Kind.SESSION);
     private static final Set<String> COUNTERS = Set.of("generation", "revision");
 
     /** A resource that would be created or removed. */
     public record PlannedResource(String kind, String id, String name) {}
+
+    /** The error that the write would return. */
+    public record PlanRefusal(String code, String detail) {}
 
     /** A resource that would change. */
     public record PlannedUpdate(String kind, String id, String name, List<FieldChange> fields) {}
@@ -42,7 +50,26 @@ public record PlanView(
 
     /** Describes a write that changes no resource. */
     static PlanView of(String effect) {
-        return new PlanView(List.of(), List.of(), List.of(), List.of(effect));
+        return deletion(List.of(), List.of(effect));
+    }
+
+    /** Describes a deletion by its consequences. */
+    public static PlanView deletion(List<? extends Resource<?, ?>> removed, List<String> effects) {
+        List<PlannedResource> removes = removed.stream()
+                .map(each -> new PlannedResource(each.kind().word(), each.id(), each.name()))
+                .toList();
+        return new PlanView(List.of(), List.of(), removes, List.copyOf(effects), Optional.empty());
+    }
+
+    /** Runs a check, and returns this plan with the check's refusal if it throws one. */
+    public PlanView checkedBy(Runnable check) {
+        try {
+            check.run();
+            return this;
+        } catch (ProblemException e) {
+            var refused = new PlanRefusal(e.problem().code(), e.problem().message());
+            return new PlanView(creates, updates, removes, effects, Optional.of(refused));
+        }
     }
 
     /** Compares the API's views before and after a command, so that no secret is shown. */
@@ -66,7 +93,7 @@ public record PlanView(
                 (before.isEmpty() ? creates : removes).add(resource);
             }
         }
-        return new PlanView(creates, updates, removes, preview.effects());
+        return new PlanView(creates, updates, removes, preview.effects(), Optional.empty());
     }
 
     private static Optional<JsonNode> view(Resources resources, Key key, LiveState live) {

@@ -1,12 +1,16 @@
 package dev.covey.master.platform.api;
 
+import java.util.List;
 import java.util.Optional;
 
 /**
  * A query parameter. An endpoint lists those that it reads in its {@link EndpointDoc}, and the router refuses all
  * others.
+ *
+ * @param range the numbers that its handler accepts
+ * @param keywords the words that it takes in place of a number
  */
-public record QueryParameter(String name, ValueType type, String description) {
+public record QueryParameter(String name, ValueType type, String description, Optional<NumberRange> range, List<String> keywords) {
 
     /** Asks for a dry run. Every write has it, unless it is {@link EndpointDoc#withoutPlan}. */
     public static final QueryParameter PLAN =
@@ -19,19 +23,32 @@ public record QueryParameter(String name, ValueType type, String description) {
         STRING
     }
 
+    /** Inclusive bounds. */
+    public record NumberRange(long min, long max) {}
+
     /** Declares a parameter that is true or false, and false by default. */
     public static QueryParameter flag(String name, String description) {
-        return new QueryParameter(name, ValueType.BOOLEAN, description);
+        return new QueryParameter(name, ValueType.BOOLEAN, description, Optional.empty(), List.of());
     }
 
     /** Declares a whole number. Its handler checks the range. */
     public static QueryParameter number(String name, String description) {
-        return new QueryParameter(name, ValueType.INTEGER, description);
+        return new QueryParameter(name, ValueType.INTEGER, description, Optional.empty(), List.of());
+    }
+
+    /** Returns a copy that documents the bounds which its handler checks. */
+    public QueryParameter between(long min, long max) {
+        return new QueryParameter(name, type, description, Optional.of(new NumberRange(min, max)), keywords);
+    }
+
+    /** Returns a copy that also takes these words. */
+    public QueryParameter or(String... words) {
+        return new QueryParameter(name, type, description, range, List.of(words));
     }
 
     /** Declares a string. */
     public static QueryParameter text(String name, String description) {
-        return new QueryParameter(name, ValueType.STRING, description);
+        return new QueryParameter(name, ValueType.STRING, description, Optional.empty(), List.of());
     }
 
     /** Returns whether a call sets this flag. Refuses values other than true and false. */

@@ -100,7 +100,7 @@ public final class KindEndpoints {
                         RequestMethod.DELETE,
                         one,
                         AccessLevel.ADMIN,
-                        kind.deletionPlan().isPresent() ? doc.withOwnPlan() : doc,
+                        doc,
                         call -> delete(kind, write, call));
             default ->
                 ApiEndpoint.writes(RequestMethod.POST, one + ":" + write.verb().name(), AccessLevel.ADMIN, doc, change);

@@ -1,6 +1,7 @@
 package dev.covey.master.platform.kinds;
 
 import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.PlanView;
 import dev.covey.master.platform.api.QueryParameter;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.command.Command;
@@ -20,7 +21,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import tools.jackson.databind.JsonNode;
 
 /**
  * The declaration of a kind of resource. {@link KindEndpoints} serves it. A kind with {@link #settings} and
@@ -36,7 +36,7 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
     private String summary = "";
     private List<Column> columns = List.of();
     private Optional<Class<? extends Record>> settings = Optional.empty();
-    private Optional<BiFunction<Resource<S, T>, ViewContext, JsonNode>> deletionPlan = Optional.empty();
+    private Optional<BiFunction<Resource<S, T>, ViewContext, PlanView>> deletionPlan = Optional.empty();
 
     /** Plans a write to a resource that exists. */
     @FunctionalInterface
@@ -129,7 +129,7 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
     }
 
     /** Answers the dry run of a deletion with its consequences, instead of with the rows that it changes. */
-    public ResourceKind<S, T> deletionPlan(BiFunction<Resource<S, T>, ViewContext, JsonNode> plan) {
+    public ResourceKind<S, T> deletionPlan(BiFunction<Resource<S, T>, ViewContext, PlanView> plan) {
         deletionPlan = Optional.of(plan);
         return this;
     }
@@ -177,7 +177,7 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
         return List.copyOf(writes.values());
     }
 
-    Optional<BiFunction<Resource<S, T>, ViewContext, JsonNode>> deletionPlan() {
+    Optional<BiFunction<Resource<S, T>, ViewContext, PlanView>> deletionPlan() {
         return deletionPlan;
     }
 

@@ -2,12 +2,16 @@ package dev.covey.master.platform.api;
 
 import dev.covey.master.platform.http.ProblemResponses;
 import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.operations.OperationView;
 import dev.covey.model.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -20,9 +24,20 @@ public final class OpenApiDocument {
             Every path under /v1/clusters/self is also available under /v1/clusters/{name}/{id}, \
             where the id selects this cluster or a linked one. Errors are problem details (RFC 9457) \
             with a stable code. Unknown parameters and fields are refused. With ?plan=true a write \
-            answers 200 with the schema that its x-covey-plan names. Reads without quorum carry \
+            answers 200 with a Plan; a bulk request, with its usual result. Reads without quorum carry \
             Covey-Stale-Seconds. x-covey-access names the role that an operation needs.\
             """;
+
+    private static final Map<String, String> ERRORS = new TreeMap<>(Map.of(
+            "400", "The request is malformed, or a value is invalid.",
+            "401", "The credentials are missing or wrong.",
+            "403", "The caller's role does not allow this.",
+            "404", "A resource that the request names does not exist.",
+            "409", "The request conflicts with the cluster's state.",
+            "412", "The resource no longer has the ETag in If-Match.",
+            "503", "The cluster cannot answer now. Try again after Retry-After.",
+            "504", "The write may have been applied. Repeat it only with the same Request-Id.",
+            "default", "Refused or failed for another reason."));
 
     private final RecordSchemas schemas = new RecordSchemas();
 
@@ -42,6 +57,7 @@ public final class OpenApiDocument {
                 .filter(endpoint -> !endpoint.doc().has(EndpointDoc.Trait.FOR_NODES))
                 .forEach(endpoint -> operation(paths, endpoint));
         ObjectNode components = document.putObject("components");
+        components.set("responses", errorResponses());
         components.set("schemas", schemas.all());
         ObjectNode schemes = components.putObject("securitySchemes");
         schemes.putObject("token").put("type", "http").put("scheme", "bearer");
@@ -62,15 +78,14 @@ public final class OpenApiDocument {
             security.addObject().putArray("session");
         }
         operation.put("x-covey-access", endpoint.access().name().toLowerCase(Locale.ROOT));
-        if (endpoint.offersPlan() && !doc.has(EndpointDoc.Trait.OWN_PLAN)) {
-            operation.set("x-covey-plan", schemas.reference(PlanView.class, false));
-        }
         parameters(operation.putArray("parameters"), endpoint);
         if (!doc.request().mediaType().isEmpty()) {
             ObjectNode body = operation.putObject("requestBody").put("required", true);
             content(body, doc.request());
         }
-        answers(operation.putObject("responses"), doc);
+        ObjectNode responses = operation.putObject("responses");
+        successes(responses, endpoint);
+        errors(responses, endpoint);
     }
 
     /** Returns a verb and the nouns of the path, such as listUsers or rollbackVolumeSnapshot. */
@@ -146,19 +161,69 @@ public final class OpenApiDocument {
                 .put("name", parameter.name())
                 .put("in", place)
                 .put("description", parameter.description());
-        added.putObject("schema").put("type", parameter.type().name().toLowerCase(Locale.ROOT));
+        ObjectNode value = Json.object().put("type", parameter.type().name().toLowerCase(Locale.ROOT));
+        parameter.range().ifPresent(range -> value.put("minimum", range.min()).put("maximum", range.max()));
+        if (parameter.keywords().isEmpty()) {
+            return added.set("schema", value);
+        }
+        ObjectNode words = added.putObject("schema").putArray("oneOf").add(value).addObject();
+        parameter.keywords().forEach(words.put("type", "string").putArray("enum")::add);
         return added;
     }
 
-    private void answers(ObjectNode answers, EndpointDoc doc) {
-        ObjectNode good = answers.putObject(String.valueOf(doc.status())).put("description", "Done.");
+    private void successes(ObjectNode responses, ApiEndpoint endpoint) {
+        EndpointDoc doc = endpoint.doc();
+        ObjectNode done = responses.putObject(String.valueOf(doc.status())).put("description", "Done.");
         if (!doc.response().mediaType().isEmpty()) {
-            content(good, doc.response());
+            content(done, doc.response());
         }
-        ObjectNode refused = answers.putObject("default").put("description", "Refused.");
-        refused.putObject("content")
+        if (doc.has(EndpointDoc.Trait.MAY_START_OPERATION)) {
+            ObjectNode started = responses.putObject("202").put("description", "An operation has started.");
+            content(started, EndpointDoc.Payload.of(OperationView.class));
+        }
+        if (endpoint.offersPlan() && !doc.has(EndpointDoc.Trait.OWN_PLAN)) {
+            ObjectNode json = responses
+                    .withObjectProperty("200")
+                    .put("description", doc.status() == 200 ? "Done, or the plan of a dry run." : "The plan of a dry run.")
+                    .withObjectProperty("content")
+                    .withObjectProperty("application/json");
+            ObjectNode plan = schemas.reference(PlanView.class, false);
+            JsonNode usual = json.replace("schema", plan);
+            if (usual != null) {
+                json.putObject("schema").putArray("oneOf").add(usual).add(plan);
+            }
+        }
+    }
+
+    private static void errors(ObjectNode responses, ApiEndpoint endpoint) {
+        for (String status : ERRORS.keySet()) {
+            if (isExpected(status, endpoint)) {
+                responses.putObject(status).put("$ref", "#/components/responses/" + status);
+            }
+        }
+    }
+
+    private static boolean isExpected(String status, ApiEndpoint endpoint) {
+        boolean writes = !endpoint.route().method().safe() && endpoint.reach() == ForwardingPolicy.ACTIVE;
+        return switch (status) {
+            case "400", "503" -> endpoint.route().template().startsWith("/v1/");
+            case "401" -> endpoint.access() != AccessLevel.PUBLIC;
+            case "403" -> endpoint.access() == AccessLevel.ADMIN;
+            case "404" -> writes || endpoint.route().template().contains("{");
+            case "409", "504" -> writes;
+            case "412" -> endpoint.doc().has(EndpointDoc.Trait.CONDITIONAL);
+            default -> true;
+        };
+    }
+
+    private ObjectNode errorResponses() {
+        ObjectNode all = Json.object();
+        ERRORS.forEach((status, description) -> all.putObject(status)
+                .put("description", description)
+                .putObject("content")
                 .putObject("application/problem+json")
-                .set("schema", schemas.reference(ProblemResponses.ProblemView.class, false));
+                .set("schema", schemas.reference(ProblemResponses.ProblemView.class, false)));
+        return all;
     }
 
     private void content(ObjectNode node, EndpointDoc.Payload payload) {
@@ -168,6 +233,15 @@ public final class OpenApiDocument {
                         "schema",
                         payload.type()
                                 .map(type -> schemas.reference(type, payload.shape()))
-                                .orElse(Json.object().put("type", "string")));
+                                .orElseGet(() -> unstructured(payload.mediaType())));
+    }
+
+    private static ObjectNode unstructured(String mediaType) {
+        return switch (mediaType) {
+            case "application/json" -> Json.object().put("type", "object").put("additionalProperties", true);
+            case "application/octet-stream", "application/gzip" ->
+                Json.object().put("type", "string").put("format", "binary");
+            default -> Json.object().put("type", "string");
+        };
     }
 }

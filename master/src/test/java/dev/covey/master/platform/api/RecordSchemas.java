@@ -201,6 +201,12 @@ public final class RecordSchemas {
             schema.put("maxItems", most.value());
         }
         Setting setting = field.getAnnotation(Setting.class);
+        if (setting != null && setting.min() != Long.MIN_VALUE) {
+            schema.put("minimum", setting.min());
+        }
+        if (setting != null && setting.max() != Long.MAX_VALUE) {
+            schema.put("maximum", setting.max());
+        }
         describe(field.getRawMember().getDeclaringClass(), field.getDeclaredName())
                 .ifPresent(text -> schema.put("description", setting == null ? text : text + unit(setting)));
     }
