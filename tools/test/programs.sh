@@ -8,7 +8,7 @@ test_packages=(nftables iproute2 openssh-server openssh-client openssl curl proc
     vim-tiny nano rsync git inotify-tools python3-jsonschema yq socat ufw fail2ban
     haproxy podman runc iptables netavark aardvark-dns busybox-static docker-registry
     qemu-system-x86 qemu-utils ovmf genisoimage dnsmasq-base xfsprogs btrfs-progs restic
-    grub-common)
+    grub-common python3-venv)
 
 install_test_packages() {
     local package missing=() packages=("${test_packages[@]}")
@@ -73,6 +73,24 @@ export_go_programs() {
     COVEY_S3_SERVER=$(find_s3_server) COVEY_PEBBLE=$(find_pebble)
     etcd=$(need_etcd) && fs=$(need_fs) || exit 1
     export COVEY_XRAY COVEY_SING_BOX COVEY_S3_SERVER COVEY_PEBBLE
+}
+
+# Installs the generator of API clients if a chosen test needs it, and tells the test where it is.
+export_client_generator() {
+    local home pins=tools/test/generated-client/requirements.txt
+    [[ $classes == *.GeneratedClientTest* ]] || return 0
+    home=$(cache_dir)/openapi-python-client-$(sha256sum <"$pins" | cut -c1-12)
+    if [ ! -e "$home/installed" ]; then
+        say "getting openapi-python-client (PyPI)"
+        if ! { python3 -m venv --clear "$home" && timeout 900 "$home/bin/pip" install -q \
+            --no-deps --no-compile --only-binary=:all: -r "$pins" </dev/null; }; then
+            rm -rf "$home"
+            say "GeneratedClientTest is skipped: it needs PyPI, and Python 3.11 or later with venv."
+            return 0
+        fi
+        touch "$home/installed"
+    fi
+    export COVEY_OPENAPI_PYTHON=$home/bin/python
 }
 
 # Builds the images that the chosen tests boot, and tells the tests where they are.

@@ -180,6 +180,7 @@ dev_test() {
     rm -rf "$results" && mkdir -p "$results" "$(cache_dir)" || exit 1
     install_test_packages
     [ -z "$classes" ] || { need_java && export_go_programs; }
+    export_client_generator
     export_guest_images
     [ $heat = no ] || need_heat || excluded_tags+='|heat'
     trap stop_jobs INT TERM HUP

@@ -69,7 +69,8 @@ affected_by_path() {
             go/fs/*) echo ConfigFilesTest ;;
             tools/gates) echo static/compiler ;;
             console/* | tools/node.sh) echo console ;;
-            docs/openapi.json) echo console OpenApiGoldenTest ;;
+            docs/openapi.json) echo console OpenApiGoldenTest GeneratedClientTest ;;
+            tools/test/generated-client/*) echo GeneratedClientTest ;;
             docs/*/*) ;;
             docs/upgrading.md) echo DocumentedCommandsTest UpgradeTest UpgradeUnderLoadTest ;;
             README.md | docs/*.md) echo DocumentedCommandsTest PainsTest StableAddressTest ;;
