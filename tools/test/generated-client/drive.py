@@ -9,6 +9,7 @@ import io
 import json
 import os
 import pkgutil
+import shutil
 import sys
 import tempfile
 import time
@@ -190,6 +191,20 @@ def pools():
         Kind("pool").delete("one")
 
 
+def repositories():
+    if not shutil.which("restic"):  # The worker needs it to open one.
+        call("bulk_backup_repositories", body=request("Bulk", action="delete", filter="name=none"))
+        return
+    with tempfile.TemporaryDirectory(dir=Path.home()) as directory:
+        kind = Kind("backup_repository", "backup_repositories")
+        made = kind.create("AddRepository", "one", to=directory, passphrase="long enough")
+        kind.update("ScheduleRepository", "one")
+        changed = write("update_backup_repository", made.id, body=request("ScheduleRepository", keepLast=5))
+        assert changed.schedule.keep_last == 5
+        assert call("list_backup_repository_backups", made.id).items == []
+        kind.delete("one")
+
+
 def clouds():
     """Adding a cloud needs one that answers."""
     assert call("get_cloud", "none", status=404).code == "not_found"
@@ -241,7 +256,7 @@ def every_kind_was_driven():
 
 def main():
     failed = False
-    steps = [nodes, simple_kinds, inbounds, images, instances, volumes, pools, clouds, clusters, access]
+    steps = [nodes, simple_kinds, inbounds, images, instances, volumes, pools, repositories, clouds, clusters, access]
     for step in steps + [other_reads, every_kind_was_driven]:
         try:
             step()

@@ -19,6 +19,7 @@ public enum Kind {
     INSTANCE("instances", InstanceSpec.class, InstanceStatus.class),
     VOLUME("volumes", VolumeSpec.class, VolumeStatus.class),
     POOL("pools", PoolSpec.class, NoStatus.class),
+    REPOSITORY("backup-repositories", RepositorySpec.class, NoStatus.class),
     CLOUD("clouds", CloudSpec.class, NoStatus.class),
     KEYPAIR("keypairs", KeypairSpec.class, NoStatus.class),
     NETWORK("networks", NetworkSpec.class, NoStatus.class),

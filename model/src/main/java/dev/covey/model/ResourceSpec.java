@@ -14,6 +14,7 @@ public sealed interface ResourceSpec
                 InstanceSpec,
                 VolumeSpec,
                 PoolSpec,
+                RepositorySpec,
                 KeypairSpec,
                 NetworkSpec,
                 SegmentSpec,

@@ -24,6 +24,8 @@ public record Type<S extends ResourceSpec, T extends ResourceStatus>(Kind kind, 
     public static final Type<VolumeSpec, VolumeStatus> VOLUME =
             new Type<>(Kind.VOLUME, VolumeSpec.class, VolumeStatus.class);
     public static final Type<PoolSpec, NoStatus> POOL = new Type<>(Kind.POOL, PoolSpec.class, NoStatus.class);
+    public static final Type<RepositorySpec, NoStatus> REPOSITORY =
+            new Type<>(Kind.REPOSITORY, RepositorySpec.class, NoStatus.class);
     public static final Type<KeypairSpec, NoStatus> KEYPAIR =
             new Type<>(Kind.KEYPAIR, KeypairSpec.class, NoStatus.class);
     public static final Type<NetworkSpec, NoStatus> NETWORK =

@@ -44,7 +44,7 @@ final class CompletionParser {
             Map.entry("TOKEN", "/v1/tokens"));
 
     /** Lists that come in one piece, and cannot be searched. */
-    private static final List<String> UNPAGED = List.of(ConfigFileClient.FILES, ApiRequests.of(RepositoryCommands.ALL));
+    private static final List<String> UNPAGED = List.of(ConfigFileClient.FILES);
 
     private final String last;
     private final Map<String, String> values = new HashMap<>();

@@ -75,7 +75,7 @@ public record InboundKind(StoreSealer seals, IdGenerator ids, SiteProbe probe) {
      *
      * @param name Its name: up to 128 printable characters.
      * @param port The TCP port that it listens on.
-     * @param masquerade HOST[:PORT] of the TLS 1.3 site that it looks like.
+     * @param masquerade HOST[:PORT] of the TLS 1.3 site that it looks like. Required to create an inbound.
      * @param route Name or id of its route; empty for none.
      * @param blockTorrents Whether it blocks BitTorrent.
      * @param allowedNetworks Private address ranges (CIDR) that every user of this inbound can reach.

@@ -466,7 +466,7 @@ public final class MasterApi implements AutoCloseable {
             NodeRequestBroker broker = dependencies.outside().broker();
             StoreSealer seals = dependencies.trust().seals();
             all.addAll(new ArchiveEndpoints(executor, broker, seals, ids).endpoints());
-            all.addAll(new RepositoryEndpoints(executor, broker, seals).endpoints());
+            all.addAll(new RepositoryEndpoints(executor, kinds, broker, seals, ids).endpoints());
             all.addAll(new InstanceBackupEndpoints(executor, broker, seals, ids).endpoints());
             return all;
         }

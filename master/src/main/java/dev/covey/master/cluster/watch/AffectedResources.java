@@ -8,6 +8,7 @@ import dev.covey.model.DomainSpec;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.RepositorySpec;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.ResourceStatus;
@@ -62,6 +63,7 @@ final class AffectedResources {
             resource(change.key()).ifPresent(key -> {
                 add(keys, key, change);
                 addNaming(keys, key, change, resources);
+                addRepository(keys, key, resources);
             });
             if (wanted.contains(Kind.USER)) {
                 counted(change.key()).ifPresent(id -> keys.add(new Key(Kind.USER, id)));
@@ -121,6 +123,17 @@ final class AffectedResources {
             resources.list(Type.USER).stream()
                     .filter(u -> u.spec().settings().routes().contains(key.id()))
                     .forEach(u -> keys.add(u.key()));
+        }
+    }
+
+    /** A repository shows the outcome of its latest operations, and when the next one starts. */
+    private void addRepository(Set<Key> keys, Key key, Resources resources) {
+        if (key.kind() == Kind.OPERATION && wanted.contains(Kind.REPOSITORY)) {
+            resources
+                    .get(Type.OPERATION, key.id())
+                    .map(operation -> operation.spec().parameters().get(RepositorySpec.PARAMETER))
+                    .flatMap(name -> resources.named(Type.REPOSITORY, name))
+                    .ifPresent(repository -> keys.add(repository.key()));
         }
     }
 

@@ -7,17 +7,18 @@ import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.operations.OperationHistory;
 import dev.covey.model.BackupSchedule;
 import dev.covey.model.InstanceStatus;
+import dev.covey.model.Key;
+import dev.covey.model.NoStatus;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.OperationStatus;
+import dev.covey.model.RepositorySchedule;
+import dev.covey.model.RepositorySpec;
 import dev.covey.model.Resource;
-import dev.covey.model.SealedSecret;
 import dev.covey.model.Type;
 import dev.covey.model.WorkerInstanceSpec;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.StoreView;
 import dev.covey.wire.v1.ArchiveRequest;
 import dev.covey.wire.v1.NodeRequest;
 import dev.covey.wire.v1.RepositoryAccess;
@@ -35,50 +36,19 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * A place for backups of instances, in the row {@code backup-repository/NAME}.
- *
- * @param to a directory or {@code s3://BUCKET/PREFIX}
- * @param node id of the only worker that uses it; empty if every worker can
- * @param instanceIds by the names in the schedule, so that it follows a renamed instance
- * @param since when the schedule was last changed
- */
-record BackupRepository(
-        String name,
-        String to,
-        String node,
-        SealedSecret passphrase,
-        Optional<BackupSchedule.BucketAccess> bucket,
-        RepositorySchedule schedule,
-        Map<String, String> instanceIds,
-        Instant since) {
-    static final String PREFIX = "backup-repository/";
+/** A repository for backups of instances: how workers open it, and what its operations say about it. */
+record BackupRepository(Key key, String name, RepositorySpec spec) {
 
-    /** The parameter of operations that names their repository. */
-    static final String PARAMETER = "repository";
-
-    static List<BackupRepository> all(StoreView view) {
-        return view.list(PREFIX).stream()
-                .map(row -> Json.read(row.value(), BackupRepository.class))
-                .toList();
+    static BackupRepository of(Resource<RepositorySpec, NoStatus> resource) {
+        return new BackupRepository(resource.key(), resource.name(), resource.spec());
     }
 
-    static Optional<BackupRepository> of(StoreView view, String name) {
-        return view.get(PREFIX + name).map(row -> Json.read(row.value(), BackupRepository.class));
-    }
-
-    static BackupRepository find(Resources resources, String name) {
-        return of(resources.view(), name)
-                .orElseThrow(() -> CommandPreconditions.conflict(
-                        "no_repository", "There is no backup repository '%s'.".formatted(name)));
-    }
-
-    /** Returns a copy with another schedule, whose names mean the instances that have them now. */
-    BackupRepository with(RepositorySchedule other, Resources resources, Instant now) {
+    /** Returns its spec with another schedule, whose names mean the instances that have them now. */
+    RepositorySpec with(RepositorySchedule other, Resources resources, Instant now) {
         Map<String, String> ids = new TreeMap<>();
         other.instances()
                 .forEach(each -> resources.named(Type.INSTANCE, each).ifPresent(found -> ids.put(each, found.id())));
-        return new BackupRepository(name, to, node, passphrase, bucket, other, ids, now);
+        return spec.scheduled(other, ids, now);
     }
 
     /**
@@ -87,25 +57,25 @@ record BackupRepository(
      */
     Optional<Resource<WorkerInstanceSpec, InstanceStatus>> instance(Resources resources, String scheduledName) {
         return resources
-                .get(Type.WORKER_INSTANCE, instanceIds.getOrDefault(scheduledName, ""))
+                .get(Type.WORKER_INSTANCE, spec.instanceIds().getOrDefault(scheduledName, ""))
                 .or(() -> resources.named(Type.WORKER_INSTANCE, scheduledName));
     }
 
     /** Returns the schedule with the names that its instances have now. */
     RepositorySchedule currentSchedule(Resources resources) {
-        return schedule.naming(
+        return spec.schedule().naming(
                 each -> instance(resources, each).map(Resource::name).orElse(each));
     }
 
     /** Returns what a worker needs to open it, with the secrets. */
     RepositoryAccess access(StoreSealer seals) {
         RepositoryAccess.Builder access =
-                RepositoryAccess.newBuilder().setLocation(to).setPassphrase(seals.open(PREFIX + name, passphrase));
-        bucket.ifPresent(s3 -> access.setLocation("s3:%s/%s"
-                        .formatted(s3.endpoint().replaceFirst("/$", ""), to.substring(BackupSchedule.BUCKET.length())))
+                RepositoryAccess.newBuilder().setLocation(spec.to()).setPassphrase(seals.open(key.specRow(), spec.passphrase()));
+        spec.bucket().ifPresent(s3 -> access.setLocation("s3:%s/%s"
+                        .formatted(s3.endpoint().replaceFirst("/$", ""), spec.to().substring(BackupSchedule.BUCKET.length())))
                 .setRegion(s3.region())
                 .setAccessKey(s3.accessKey())
-                .setSecretKey(seals.open(PREFIX + name, s3.secretKey())));
+                .setSecretKey(seals.open(key.specRow(), s3.secretKey())));
         return access.build();
     }
 
@@ -131,7 +101,7 @@ record BackupRepository(
     Stream<Resource<NodeSpec, NodeStatus>> workers(Resources resources) {
         return resources.list(Type.NODE).stream()
                 .filter(each ->
-                        each.spec().worker() && (node.isEmpty() || each.id().equals(node)))
+                        each.spec().worker() && (spec.node().isEmpty() || each.id().equals(spec.node())))
                 .filter(each -> each.status()
                         .filter(status -> status.state() == NodeStatus.State.READY)
                         .isPresent());
@@ -159,7 +129,7 @@ record BackupRepository(
     /** Returns its operations of the types that match. */
     OperationHistory history(Resources resources, Predicate<Resource<OperationSpec, OperationStatus>> wanted) {
         return OperationHistory.of(
-                resources, each -> name.equals(each.spec().parameters().get(PARAMETER)) && wanted.test(each));
+                resources, each -> name.equals(each.spec().parameters().get(RepositorySpec.PARAMETER)) && wanted.test(each));
     }
 
     /** Returns the operation that is using it. restic deletes and checks only while it is alone. */
@@ -196,13 +166,13 @@ record BackupRepository(
      */
     Optional<Instant> next(Resources resources, RepositoryJob.Action action) {
         boolean check = action == RepositoryJob.Action.VERIFY;
-        Duration interval = Duration.ofHours(check ? schedule.verifyEveryHours() : schedule.everyHours());
+        Duration interval = Duration.ofHours(check ? spec.schedule().verifyEveryHours() : spec.schedule().everyHours());
         OperationHistory history = scheduled(resources, action);
         Instant due = history.newest()
                 .filter(BackupRepository::succeeded)
                 .map(last -> last.meta().createdAt().plus(interval))
-                .orElse(since);
-        return history.next(since, due, Duration.ofHours(check ? 24 : 1)).filter(_ -> interval.isPositive());
+                .orElse(spec.since());
+        return history.next(spec.since(), due, Duration.ofHours(check ? 24 : 1)).filter(_ -> interval.isPositive());
     }
 
     private static boolean succeeded(Resource<OperationSpec, OperationStatus> operation) {

@@ -29,6 +29,9 @@ import dev.covey.model.FieldChecks;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.RepositorySchedule;
+import dev.covey.model.RepositorySpec;
+import dev.covey.model.Type;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.ArchiveRequest;
@@ -125,7 +128,7 @@ public record InstanceBackupEndpoints(
     }
 
     private BackupRepository repository(ApiCall call) {
-        return BackupRepository.find(executor.reader().local(), call.variable("repository"));
+        return BackupRepository.of(executor.reader().local().find(Type.REPOSITORY, call.variable("repository")));
     }
 
     private ApiResponse list(ApiCall call) {
@@ -174,9 +177,9 @@ public record InstanceBackupEndpoints(
     }
 
     private ApiResponse start(ApiCall call, RepositoryJob.Action action, Map<String, String> more) {
-        String name = call.variable("repository");
+        String name = repository(call).name();
         Map<String, String> parameters = new HashMap<>(more);
-        parameters.put(BackupRepository.PARAMETER, name);
+        parameters.put(RepositorySpec.PARAMETER, name);
         return executor.accept(
                 call,
                 new CheckedOperation(
@@ -193,7 +196,7 @@ public record InstanceBackupEndpoints(
 
     /** Refuses while an operation of these types uses a repository. */
     static void requireIdle(Resources resources, String name, Predicate<String> types) {
-        BackupRepository.find(resources, name).unfinished(resources, types).ifPresent(operation -> {
+        BackupRepository.of(resources.find(Type.REPOSITORY, name)).unfinished(resources, types).ifPresent(operation -> {
             throw CommandPreconditions.conflict(
                     "repository_busy",
                     "Repository '%s' is busy. Try again later.".formatted(name)
@@ -211,8 +214,8 @@ public record InstanceBackupEndpoints(
                         RepositoryJob.RESTORE,
                         "restore",
                         Map.of(
-                                BackupRepository.PARAMETER,
-                                call.variable("repository"),
+                                RepositorySpec.PARAMETER,
+                                repository(call).name(),
                                 RepositoryJob.BACKUP,
                                 backup.getId(),
                                 InstanceCopyJob.MACHINE,

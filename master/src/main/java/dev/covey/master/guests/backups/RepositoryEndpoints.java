@@ -1,5 +1,6 @@
 package dev.covey.master.guests.backups;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.guests.archives.InstanceManifest;
 import dev.covey.master.guests.instances.NodeRequestBroker;
 import dev.covey.master.platform.api.AccessLevel;
@@ -7,40 +8,48 @@ import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
-import dev.covey.master.platform.api.ReadResult;
+import dev.covey.master.platform.api.ResourceHeader;
+import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.master.platform.command.CommandResult;
+import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.master.platform.http.RequestMethod;
-import dev.covey.master.platform.http.ResourceList;
+import dev.covey.master.platform.kinds.KindEndpoints;
+import dev.covey.master.platform.kinds.ResourceChange;
+import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.model.BackupSchedule;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.InstanceSpec;
+import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.NoStatus;
 import dev.covey.model.ProblemException;
+import dev.covey.model.RepositorySchedule;
+import dev.covey.model.RepositorySpec;
 import dev.covey.model.Resource;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.Type;
-import dev.covey.model.json.Json;
+import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
-import dev.covey.runtime.store.StoreView;
 import dev.covey.wire.v1.RepositoryRequest;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** The REST endpoints that add, schedule and remove repositories for backups of instances. */
-public record RepositoryEndpoints(CommandExecutor executor, NodeRequestBroker broker, StoreSealer seals) {
-    static final String TAG = "backups";
+public record RepositoryEndpoints(
+        CommandExecutor executor, KindEndpoints kinds, NodeRequestBroker broker, StoreSealer seals, IdGenerator ids) {
+    static final String TAG = Kind.REPOSITORY.plural();
     static final String ALL = ApiEndpoint.SELF + "/backup-repositories";
     static final String ONE = ALL + "/{repository}";
 
@@ -59,6 +68,7 @@ public record RepositoryEndpoints(CommandExecutor executor, NodeRequestBroker br
      * @param region For a bucket: its region.
      * @param accessKey For a bucket: the id of the access key.
      * @param secretKey For a bucket: the secret key.
+     * @param labels Labels to set.
      */
     record AddRepositoryRequest(
             String name,
@@ -69,7 +79,8 @@ public record RepositoryEndpoints(CommandExecutor executor, NodeRequestBroker br
             Optional<String> endpoint,
             Optional<String> region,
             Optional<String> accessKey,
-            Optional<String> secretKey) {
+            Optional<String> secretKey,
+            Map<String, Optional<String>> labels) {
 
         AddRepositoryRequest {
             name = DisplayNames.normalized(name);
@@ -92,6 +103,7 @@ public record RepositoryEndpoints(CommandExecutor executor, NodeRequestBroker br
      * @param keepDaily Keeps the last backup of so many days that have one.
      * @param keepWeekly Keeps the last backup of so many weeks that have one.
      * @param keepMonthly Keeps the last backup of so many months that have one.
+     * @param labels Labels to set; null removes one.
      */
     record ScheduleRepositoryRequest(
             Optional<Integer> everyHours,
@@ -101,7 +113,22 @@ public record RepositoryEndpoints(CommandExecutor executor, NodeRequestBroker br
             Optional<Integer> keepHourly,
             Optional<Integer> keepDaily,
             Optional<Integer> keepWeekly,
-            Optional<Integer> keepMonthly) {}
+            Optional<Integer> keepMonthly,
+            Map<String, Optional<String>> labels) {
+
+        boolean setsSchedule() {
+            return Stream.of(
+                            everyHours,
+                            verifyEveryHours,
+                            instances,
+                            keepLast,
+                            keepHourly,
+                            keepDaily,
+                            keepWeekly,
+                            keepMonthly)
+                    .anyMatch(Optional::isPresent);
+        }
+    }
 
     /**
      * A repository for backups of instances.
@@ -110,42 +137,66 @@ public record RepositoryEndpoints(CommandExecutor executor, NodeRequestBroker br
      * @param error Why the latest backup failed; empty if it did not.
      * @param verifyError Why the latest check failed; empty if it did not.
      */
-    record RepositoryView(
-            String name,
+    public record RepositoryView(
+            @JsonUnwrapped ResourceHeader header,
             String to,
             String nodeName,
             RepositorySchedule schedule,
             @OmittedIfEmpty Optional<Instant> nextAt,
             String error,
-            String verifyError) {}
+            String verifyError) {
 
-    /** Writes or deletes a repository's row, unless it changes first. */
-    private record WriteRepository(String verb, String name, Function<CommandContext, Optional<BackupRepository>> next)
-            implements Command {
+        /** Returns the view of a repository, without its secrets. */
+        public static RepositoryView of(Resource<?, ?> resource, RepositorySpec spec, ViewContext context) {
+            var repository = new BackupRepository(resource.key(), resource.name(), spec);
+            Resources resources = context.resources();
+            return new RepositoryView(
+                    ResourceHeader.of(resource),
+                    spec.to(),
+                    resources.get(Type.NODE, spec.node()).map(Resource::name).orElse(spec.node()),
+                    repository.currentSchedule(resources),
+                    repository.next(resources, RepositoryJob.Action.SAVE),
+                    repository.error(resources, RepositoryJob.Action.SAVE),
+                    repository.error(resources, RepositoryJob.Action.VERIFY));
+        }
+    }
+
+    /** Stores a repository that a worker has opened. */
+    private record CreateRepository(BackupRepository repository, LabelPatch labels) implements Command {
         @Override
         public Kind kind() {
-            return Kind.CLUSTER;
+            return Kind.REPOSITORY;
+        }
+
+        @Override
+        public String verb() {
+            return "create";
         }
 
         @Override
         public CommandPlan plan(CommandContext context) {
-            TransactionBuilder builder = context.newTransaction().expectUnchanged(BackupRepository.PREFIX);
-            String row = BackupRepository.PREFIX + name;
-            next.apply(context)
-                    .ifPresentOrElse(value -> builder.put(row, Json.bytes(value)), () -> builder.delete(row));
-            return CommandPlan.of(builder, context.resources().needOwnCluster().key(), "repository " + name);
+            FieldChecks.maxCount(
+                    "repositories", context.resources().list(Type.REPOSITORY).size() + 1, MAX_REPOSITORIES);
+            TransactionBuilder builder = context.newTransaction()
+                    .expectUnchanged(Key.specPrefix(Kind.REPOSITORY))
+                    .create(
+                            labels.of(ResourceMeta.first(repository.key().id(), repository.name(), context.now())),
+                            repository.with(RepositorySchedule.DEFAULT, context.resources(), context.now()));
+            return CommandPlan.of(builder, repository.key(), "name " + repository.name());
         }
     }
 
-    /** Returns the endpoints. */
+    /** Returns the endpoints. Creating is hand-written, because a worker opens the repository first. */
     public List<ApiEndpoint> endpoints() {
-        return List.of(
-                ApiEndpoint.reads(
-                        ALL,
-                        AccessLevel.VIEWER,
-                        EndpointDoc.lists(
-                                TAG, "Lists the repositories for backups of instances.", RepositoryView.class),
-                        this::list),
+        return kinds.of(
+                ResourceKind.of(Type.REPOSITORY, RepositoryView.class)
+                        .update(
+                                "Changes a repository's schedule, retention and labels.",
+                                ScheduleRepositoryRequest.class,
+                                body -> (old, change) -> update(old, body, change))
+                        .delete(
+                                "Removes a repository from the cluster. Its backups stay where they are.",
+                                RepositoryEndpoints::delete),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
                         ALL,
@@ -155,75 +206,26 @@ public record RepositoryEndpoints(CommandExecutor executor, NodeRequestBroker br
                                 "Creates a repository, or opens an existing one.",
                                 AddRepositoryRequest.class,
                                 RepositoryView.class),
-                        this::add),
-                ApiEndpoint.writes(
-                        RequestMethod.PATCH,
-                        ONE,
-                        AccessLevel.ADMIN,
-                        EndpointDoc.takes(
-                                TAG,
-                                "Changes a repository's schedule and retention.",
-                                ScheduleRepositoryRequest.class,
-                                RepositoryView.class),
-                        this::schedule),
-                ApiEndpoint.writes(
-                        RequestMethod.DELETE,
-                        ONE,
-                        AccessLevel.ADMIN,
-                        EndpointDoc.noContent(
-                                TAG, "Removes a repository from the cluster. Its backups stay where they" + " are."),
-                        this::remove));
-    }
-
-    private ApiResponse list(ApiCall call) {
-        ReadResult result = executor.reading(call);
-        StoreView view = result.resources().view();
-        return result.mark(ApiResponse.json(new ResourceList<>(
-                BackupRepository.all(view).stream()
-                        .map(each -> view(result.resources(), each))
-                        .toList(),
-                view.revision())));
-    }
-
-    private static RepositoryView view(Resources resources, BackupRepository repository) {
-        return new RepositoryView(
-                repository.name(),
-                repository.to(),
-                resources.get(Type.NODE, repository.node()).map(Resource::name).orElse(repository.node()),
-                repository.currentSchedule(resources),
-                repository.next(resources, RepositoryJob.Action.SAVE),
-                repository.error(resources, RepositoryJob.Action.SAVE),
-                repository.error(resources, RepositoryJob.Action.VERIFY));
-    }
-
-    private ApiResponse respond(int status, ApiCall call, WriteRepository command) {
-        CommandResult result = executor.execute(call, command);
-        Resources resources = executor.reader().local();
-        return CommandExecutor.withWriteHeaders(
-                ApiResponse.json(status, view(resources, BackupRepository.find(resources, command.name()))),
-                call,
-                result);
+                        this::add));
     }
 
     private ApiResponse add(ApiCall call) {
         var body = call.body(AddRepositoryRequest.class);
         Resources resources = executor.reader().local();
         BackupRepository repository = describe(resources, body);
+        var command = new CreateRepository(repository, new LabelPatch(body.labels()));
         // Opening a repository creates it, so a dry run cannot check that.
-        if (BackupRepository.of(resources.view(), body.name()).isEmpty() && !call.isDryRun()) {
-            requireNew(resources, repository);
+        if (resources.named(Type.REPOSITORY, body.name()).isEmpty() && !call.isDryRun()) {
+            CommandPlan _ = executor.dryRun(call, call.caller().actor(), command::plan);
             broker.ask(
                             repository.worker(resources),
                             repository.request(RepositoryRequest.newBuilder().setOpen(true), seals))
                     .close();
-            if (body.shared().orElse(false) && repository.bucket().isEmpty()) {
+            if (body.shared().orElse(false) && repository.spec().bucket().isEmpty()) {
                 requireShared(resources, repository);
             }
         }
-        return respond(201, call, new WriteRepository("add-repository", body.name(), context -> {
-            requireNew(context.resources(), repository);
-            return Optional.of(repository.with(RepositorySchedule.DEFAULT, context.resources(), context.now()));
-        }));
+        return executor.create(call, command);
     }
 
     /** One more worker is enough to notice a directory that is only local. */
@@ -245,19 +247,10 @@ public record RepositoryEndpoints(CommandExecutor executor, NodeRequestBroker br
                         "not_shared",
                         "Every worker must mount %s, and '%s' cannot open the repository. %s"
                                 .formatted(
-                                        repository.to(),
+                                        repository.spec().to(),
                                         other.name(),
                                         e.problem().message()));
             }
-        }
-    }
-
-    private static void requireNew(Resources resources, BackupRepository repository) {
-        List<BackupRepository> all = BackupRepository.all(resources.view());
-        FieldChecks.maxCount("repositories", all.size() + 1, MAX_REPOSITORIES);
-        if (all.stream().anyMatch(other -> other.name().equals(repository.name()))) {
-            throw CommandPreconditions.conflict(
-                    "already_exists", "There is already a repository '%s'.".formatted(repository.name()));
         }
     }
 
@@ -273,7 +266,8 @@ public record RepositoryEndpoints(CommandExecutor executor, NodeRequestBroker br
                 body.passphrase().length() >= 8 && InstanceSpec.isText(body.passphrase()),
                 "passphrase",
                 "must have at least 8 characters.");
-        String row = BackupRepository.PREFIX + body.name();
+        Key key = new Key(Kind.REPOSITORY, ids.id());
+        String row = key.specRow();
         Optional<BackupSchedule.BucketAccess> bucket = Optional.empty();
         if (body.to().startsWith(BackupSchedule.BUCKET)) {
             FieldChecks.require(
@@ -293,8 +287,7 @@ public record RepositoryEndpoints(CommandExecutor executor, NodeRequestBroker br
                     body.accessKey().orElseThrow(),
                     seals.seal(row, body.secretKey().orElseThrow())));
         }
-        return new BackupRepository(
-                body.name(),
+        var spec = new RepositorySpec(
                 body.to(),
                 node(resources, body, bucket.isPresent()),
                 seals.seal(row, body.passphrase()),
@@ -302,6 +295,7 @@ public record RepositoryEndpoints(CommandExecutor executor, NodeRequestBroker br
                 RepositorySchedule.DEFAULT,
                 Map.of(),
                 Instant.EPOCH);
+        return new BackupRepository(key, body.name(), spec);
     }
 
     private static String node(Resources resources, AddRepositoryRequest body, boolean bucket) {
@@ -326,18 +320,20 @@ public record RepositoryEndpoints(CommandExecutor executor, NodeRequestBroker br
         return workers.getFirst().id();
     }
 
-    private ApiResponse schedule(ApiCall call) {
-        var body = call.body(ScheduleRepositoryRequest.class);
-        String name = call.variable("repository");
-        return respond(
-                200,
-                call,
-                new WriteRepository(
-                        "schedule-repository", name, context -> Optional.of(scheduled(context, name, body))));
+    private static CommandPlan update(
+            Resource<RepositorySpec, NoStatus> old, ScheduleRepositoryRequest body, ResourceChange change) {
+        // A change of labels must not restart the schedule.
+        RepositorySpec spec =
+                body.setsSchedule() ? scheduled(change.context(), BackupRepository.of(old), body) : old.spec();
+        ResourceMeta meta = new LabelPatch(body.labels()).of(old.meta());
+        if (!spec.equals(old.spec()) || !meta.equals(old.meta())) {
+            change.builder().update(old, meta.next(), spec);
+        }
+        return change.plan("name " + old.name());
     }
 
-    private static BackupRepository scheduled(CommandContext context, String name, ScheduleRepositoryRequest body) {
-        BackupRepository repository = BackupRepository.find(context.resources(), name);
+    private static RepositorySpec scheduled(
+            CommandContext context, BackupRepository repository, ScheduleRepositoryRequest body) {
         RepositorySchedule old = repository.currentSchedule(context.resources());
         // A deleted instance may stay in the schedule, to be restored later.
         UnaryOperator<String> checked = each -> old.instances().contains(each)
@@ -359,11 +355,9 @@ public record RepositoryEndpoints(CommandExecutor executor, NodeRequestBroker br
                 context.now());
     }
 
-    private ApiResponse remove(ApiCall call) {
-        String name = call.variable("repository");
-        return executor.finish(call, new WriteRepository("remove-repository", name, context -> {
-            InstanceBackupEndpoints.requireIdle(context.resources(), name, _ -> true);
-            return Optional.empty();
-        }));
+    private static CommandPlan delete(Resource<RepositorySpec, NoStatus> repository, ResourceChange change) {
+        InstanceBackupEndpoints.requireIdle(change.resources(), repository.name(), _ -> true);
+        change.builder().delete(repository);
+        return change.plan("name " + repository.name());
     }
 }

@@ -13,6 +13,8 @@ import dev.covey.model.InstanceStatus;
 import dev.covey.model.PluralForms;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.RepositorySchedule;
+import dev.covey.model.RepositorySpec;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.WorkerInstanceSpec;
@@ -82,7 +84,7 @@ public final class RepositoryJob implements OperationJob {
                             .once(
                                     job,
                                     "reader",
-                                    () -> repository.node().isEmpty()
+                                    () -> repository.spec().node().isEmpty()
                                             ? InstanceCopyJob.worker(job, "")
                                             : repository.worker(job.resources()));
                     return Optional.of(repository.source(worker, job.parameter(BACKUP), seals));
@@ -94,7 +96,7 @@ public final class RepositoryJob implements OperationJob {
     }
 
     private static BackupRepository repository(JobContext job) {
-        return BackupRepository.find(job.resources(), job.parameter(BackupRepository.PARAMETER));
+        return BackupRepository.of(job.resources().find(Type.REPOSITORY, job.parameter(RepositorySpec.PARAMETER)));
     }
 
     @Override
@@ -152,7 +154,7 @@ public final class RepositoryJob implements OperationJob {
         }
         if (!saved.isEmpty()) {
             job.stage(RETAIN);
-            RepositorySchedule rules = repository.schedule();
+            RepositorySchedule rules = repository.spec().schedule();
             ask(
                     job,
                     repository,
@@ -187,7 +189,7 @@ public final class RepositoryJob implements OperationJob {
             List<String> ids = List.of(job.parameter(INSTANCES).split(",", -1));
             return all.filter(instance -> ids.contains(instance.id())).toList();
         }
-        if (repository.schedule().instances().isEmpty()) {
+        if (repository.spec().schedule().instances().isEmpty()) {
             return all.filter(instance ->
                             InstanceManifest.obstacle(resources, instance).isEmpty())
                     .toList();
@@ -235,7 +237,7 @@ public final class RepositoryJob implements OperationJob {
                         .sum())
                 .build();
         var sink = new ArchiveTransfer.End(
-                repository.node().isEmpty() ? source.node() : repository.worker(job.resources()),
+                repository.spec().node().isEmpty() ? source.node() : repository.worker(job.resources()),
                 ArchiveRequest.newBuilder()
                         .setSave(ArchiveRequest.BackupSink.newBuilder()
                                 .setRepository(repository.access(seals))

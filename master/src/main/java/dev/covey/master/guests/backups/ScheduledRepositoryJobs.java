@@ -2,6 +2,10 @@ package dev.covey.master.guests.backups;
 
 import dev.covey.master.platform.operations.DueOperation;
 import dev.covey.master.platform.operations.RecurringOperation;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.RepositorySpec;
+import dev.covey.model.Type;
 import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.StoreRow;
@@ -25,30 +29,32 @@ public final class ScheduledRepositoryJobs implements RecurringOperation {
 
     @Override
     public Set<String> inputs() {
-        return Set.of(BackupRepository.PREFIX);
+        return Set.of(Key.specPrefix(Kind.REPOSITORY));
     }
 
     @Override
     public Collection<String> keys(StoreView view) {
-        return view.list(BackupRepository.PREFIX).stream().map(StoreRow::id).toList();
+        return view.list(Key.specPrefix(Kind.REPOSITORY)).stream().map(StoreRow::id).toList();
     }
 
     @Override
     public Optional<Run> next(String key, ReconcileContext context) {
         Resources resources = new Resources(context.untrackedView());
-        return BackupRepository.of(context.view(), key)
+        return new Resources(context.view())
+                .get(Type.REPOSITORY, key)
+                .map(BackupRepository::of)
                 .filter(repository ->
                         repository.unfinished(resources, _ -> true).isEmpty())
                 // If both are due at the same time, the backup goes first.
                 .flatMap(repository -> Stream.of(RepositoryJob.Action.SAVE, RepositoryJob.Action.VERIFY)
-                        .flatMap(action -> run(key, repository, action, resources).stream())
+                        .flatMap(action -> run(repository, action, resources).stream())
                         .reduce((save, verify) -> verify.at().isBefore(save.at()) ? verify : save));
     }
 
-    private static Optional<Run> run(
-            String name, BackupRepository repository, RepositoryJob.Action action, Resources resources) {
+    private static Optional<Run> run(BackupRepository repository, RepositoryJob.Action action, Resources resources) {
+        String name = repository.name();
         var operation =
-                new DueOperation(action.type, name, Map.of(BackupRepository.PARAMETER, name, SCHEDULED, "true"));
+                new DueOperation(action.type, name, Map.of(RepositorySpec.PARAMETER, name, SCHEDULED, "true"));
         return repository.next(resources, action).map(at -> {
             String cause = "%s %s %s"
                     .formatted(name, at, repository.scheduled(resources, action).before());

@@ -29,6 +29,7 @@ public final class KindLookup {
             case INSTANCE -> Type.INSTANCE;
             case VOLUME -> Type.VOLUME;
             case POOL -> Type.POOL;
+            case REPOSITORY -> Type.REPOSITORY;
             case CLOUD -> Type.CLOUD;
             case KEYPAIR -> Type.KEYPAIR;
             case NETWORK -> Type.NETWORK;

@@ -107,6 +107,16 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
                 flags);
     }
 
+    /** Declares what updating a resource does, for a kind without {@link #settings}. */
+    public <R extends Record> ResourceKind<S, T> update(
+            String sentence, Class<R> request, Function<R, Edit<S, T>> edit) {
+        return write(
+                KindWrite.UPDATE,
+                sentence,
+                request,
+                write -> edit(KindWrite.UPDATE, write, edit.apply(write.body(request))));
+    }
+
     /** Declares what deleting a resource does. */
     public ResourceKind<S, T> delete(String sentence, Edit<S, T> edit) {
         return write(KindWrite.DELETE, sentence, write -> edit(KindWrite.DELETE, write, edit));

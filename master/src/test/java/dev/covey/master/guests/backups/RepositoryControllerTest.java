@@ -6,12 +6,12 @@ import dev.covey.master.platform.operations.OperationScheduler;
 import dev.covey.model.Kind;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.OperationStatus;
+import dev.covey.model.RepositorySchedule;
+import dev.covey.model.RepositorySpec;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.resource.ResourceSeeder;
-import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,8 +28,7 @@ final class RepositoryControllerTest {
     private final EngineFixture engine = new EngineFixture(new OperationScheduler(new ScheduledRepositoryJobs()));
 
     private void schedule(int everyHours, int verifyEveryHours) {
-        var repository = new BackupRepository(
-                "local",
+        var repository = new RepositorySpec(
                 "/mnt/backups",
                 "",
                 ResourceSeeder.sealed("passphrase"),
@@ -37,8 +36,7 @@ final class RepositoryControllerTest {
                 new RepositorySchedule(everyHours, verifyEveryHours, List.of(), 1, 0, 0, 0, 0),
                 Map.of(),
                 engine.clock.instant());
-        engine.seed.commit(new TransactionBuilder(engine.store.view())
-                .put(BackupRepository.PREFIX + "local", Json.bytes(repository)));
+        engine.seed.create("local", repository);
         engine.settle();
     }
 

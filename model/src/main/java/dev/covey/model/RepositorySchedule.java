@@ -1,7 +1,5 @@
-package dev.covey.master.guests.backups;
+package dev.covey.model;
 
-import dev.covey.model.BackupSchedule;
-import dev.covey.model.FieldChecks;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -15,7 +13,7 @@ import java.util.function.UnaryOperator;
  * @param keepLast The newest backups of each instance.
  * @param keepHourly The last backup of each of so many hours that have one; likewise the others.
  */
-record RepositorySchedule(
+public record RepositorySchedule(
         int everyHours,
         int verifyEveryHours,
         List<String> instances,
@@ -24,10 +22,13 @@ record RepositorySchedule(
         int keepDaily,
         int keepWeekly,
         int keepMonthly) {
-    static final RepositorySchedule DEFAULT = new RepositorySchedule(0, 0, List.of(), 3, 0, 7, 4, 6);
-    static final int MAX_INSTANCES = 200;
+    /** The schedule of a new repository: on demand only. */
+    public static final RepositorySchedule DEFAULT = new RepositorySchedule(0, 0, List.of(), 3, 0, 7, 4, 6);
 
-    RepositorySchedule {
+    /** The most instances that a schedule or a request can name. */
+    public static final int MAX_INSTANCES = 200;
+
+    public RepositorySchedule {
         FieldChecks.range("everyHours", everyHours, 0, BackupSchedule.MAX_HOURS);
         FieldChecks.range("verifyEveryHours", verifyEveryHours, 0, BackupSchedule.MAX_HOURS);
         instances = instances.stream().distinct().toList();
@@ -40,7 +41,7 @@ record RepositorySchedule(
     }
 
     /** Returns a copy with other names for its instances. */
-    RepositorySchedule naming(UnaryOperator<String> name) {
+    public RepositorySchedule naming(UnaryOperator<String> name) {
         return new RepositorySchedule(
                 everyHours,
                 verifyEveryHours,
