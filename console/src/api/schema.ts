@@ -31,6 +31,7 @@ export interface AddRepositoryRequest {
   region?: string | null;
   accessKey?: string | null;
   secretKey?: string | null;
+  labels?: Record<string, string | null>;
 }
 
 export interface Address {
@@ -1533,7 +1534,12 @@ export interface Replication {
 }
 
 export interface Repository {
+  id: string;
   name: string;
+  generation: number;
+  createdAt: string;
+  labels: Record<string, string>;
+  revision: number;
   to: string;
   nodeName: string;
   schedule: {
@@ -1612,6 +1618,7 @@ export interface ScheduleRepositoryRequest {
   keepDaily?: number | null;
   keepWeekly?: number | null;
   keepMonthly?: number | null;
+  labels?: Record<string, string | null>;
 }
 
 export interface Session {
@@ -2560,12 +2567,16 @@ export interface Paths {
     PUT: { query: { offset?: number }; body: Blob; answer: ImportProgress };
   };
   "backup-repositories": {
-    GET: { answer: RepositoryList };
+    GET: { query: { limit?: number; continue?: string; q?: string; filter?: string; sort?: string; watch?: boolean }; answer: RepositoryList };
     POST: { query: { plan?: boolean }; body: AddRepositoryRequest; answer: Repository };
   };
   "backup-repositories/{repository}": {
+    GET: { answer: Repository };
     PATCH: { query: { plan?: boolean }; body: ScheduleRepositoryRequest; answer: Repository };
     DELETE: { query: { plan?: boolean }; answer: undefined };
+  };
+  "backup-repositories:bulk": {
+    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
   };
   "backup-repositories/{repository}/backups": {
     GET: { answer: InstanceBackupList };

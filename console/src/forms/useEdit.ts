@@ -3,6 +3,7 @@ import { callUnchecked } from "~/api/client";
 import type { BodyOf, Exact, PathFor, QueryOf } from "~/api/operations";
 import type { ApiPath } from "~/api/paths";
 import type { Meta } from "~/api/types/shared";
+import type { Operation } from "~/api/types/work";
 import { useLive } from "~/live/hooks";
 import type { KindName, Kinds } from "~/live/store";
 import { tell } from "~/ui/toasts";
@@ -15,11 +16,13 @@ export interface Edit<B = unknown, Q = unknown> {
   overwrite(): void;
 }
 
+const isOperation = (answer: object): answer is Operation => "attempt" in answer;
+
 /**
  * Patches a resource with `If-Match` set to the revision at which the form was opened. An unchanged
  * form just closes.
  */
-export function useEdit<K extends KindName, P extends PathFor<"PATCH", Kinds[K]>>(
+export function useEdit<K extends KindName, P extends PathFor<"PATCH", Kinds[K] | Operation>>(
   kind: K,
   resource: Kinds[K] & Meta,
   path: ApiPath<P>,
@@ -31,7 +34,7 @@ export function useEdit<K extends KindName, P extends PathFor<"PATCH", Kinds[K]>
   const query = useRef<unknown>(undefined);
   const send = useCallback(
     (body: unknown, requestId: string) =>
-      callUnchecked<Kinds[K]>(path, {
+      callUnchecked<Kinds[K] | Operation>(path, {
         method: "PATCH",
         query: query.current,
         body,
@@ -41,9 +44,14 @@ export function useEdit<K extends KindName, P extends PathFor<"PATCH", Kinds[K]>
     [path],
   );
   const done = useCallback(
-    (next: Kinds[K]) => {
-      store.put(kind, next);
-      tell(`${next.name} is changed`);
+    (next: Kinds[K] | Operation) => {
+      if (isOperation(next)) {
+        store.put("operations", next);
+        tell("The change is being rolled out");
+      } else {
+        store.put(kind, next);
+        tell(`${next.name} is changed`);
+      }
       onClose();
     },
     [store, kind, onClose],

@@ -166,7 +166,7 @@ public final class OpenApiDocument {
         if (parameter.keywords().isEmpty()) {
             return added.set("schema", value);
         }
-        ObjectNode words = added.putObject("schema").putArray("oneOf").add(value).addObject();
+        ObjectNode words = added.putObject("schema").putArray("anyOf").add(value).addObject();
         parameter.keywords().forEach(words.put("type", "string").putArray("enum")::add);
         return added;
     }
@@ -190,7 +190,7 @@ public final class OpenApiDocument {
             ObjectNode plan = schemas.reference(PlanView.class, false);
             JsonNode usual = json.replace("schema", plan);
             if (usual != null) {
-                json.putObject("schema").putArray("oneOf").add(usual).add(plan);
+                json.putObject("schema").putArray("anyOf").add(usual).add(plan);
             }
         }
     }
