@@ -31,6 +31,7 @@ export interface AddRepositoryRequest {
   region?: string | null;
   accessKey?: string | null;
   secretKey?: string | null;
+  labels?: Record<string, string | null>;
 }
 
 export interface Address {
@@ -1460,6 +1461,10 @@ export interface Plan {
     name: string;
   }[];
   effects: string[];
+  refusal?: {
+    code: string;
+    detail: string;
+  };
 }
 
 export interface Pool {
@@ -1529,7 +1534,12 @@ export interface Replication {
 }
 
 export interface Repository {
+  id: string;
   name: string;
+  generation: number;
+  createdAt: string;
+  labels: Record<string, string>;
+  revision: number;
   to: string;
   nodeName: string;
   schedule: {
@@ -1608,6 +1618,7 @@ export interface ScheduleRepositoryRequest {
   keepDaily?: number | null;
   keepWeekly?: number | null;
   keepMonthly?: number | null;
+  labels?: Record<string, string | null>;
 }
 
 export interface Session {
@@ -2137,8 +2148,8 @@ export interface Paths {
   };
   "/v1/clusters/{name}/{id}": {
     GET: { answer: Cluster };
-    PATCH: { query: { plan?: boolean }; body: UpdateClusterRequest; answer: Cluster };
-    DELETE: { query: { unlink?: boolean; forget?: boolean; force?: boolean; plan?: boolean }; answer: undefined };
+    PATCH: { query: { plan?: boolean }; body: UpdateClusterRequest; answer: Cluster | Operation };
+    DELETE: { query: { unlink?: boolean; forget?: boolean; force?: boolean; plan?: boolean }; answer: Operation | undefined };
   };
   "/v1/clusters/{name}/{id}:simulate": {
     POST: { body: SimulateScalingRequest; answer: Simulation };
@@ -2232,7 +2243,7 @@ export interface Paths {
     POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
   };
   "nodes/{node}:makeMaster": {
-    POST: { query: { plan?: boolean }; answer: Node };
+    POST: { query: { plan?: boolean }; answer: Node | Operation };
   };
   "masters": {
     GET: { answer: Masters };
@@ -2364,7 +2375,7 @@ export interface Paths {
     GET: { query: { path?: string }; answer: ConfigFiles };
   };
   "config-files/content": {
-    GET: { query: { path?: string; version?: string }; answer: ConfigContent };
+    GET: { query: { path?: string; version?: number | "previous" }; answer: ConfigContent };
   };
   "config-files/history": {
     GET: { query: { path?: string }; answer: ConfigHistory };
@@ -2556,12 +2567,16 @@ export interface Paths {
     PUT: { query: { offset?: number }; body: Blob; answer: ImportProgress };
   };
   "backup-repositories": {
-    GET: { answer: RepositoryList };
+    GET: { query: { limit?: number; continue?: string; q?: string; filter?: string; sort?: string; watch?: boolean }; answer: RepositoryList };
     POST: { query: { plan?: boolean }; body: AddRepositoryRequest; answer: Repository };
   };
   "backup-repositories/{repository}": {
+    GET: { answer: Repository };
     PATCH: { query: { plan?: boolean }; body: ScheduleRepositoryRequest; answer: Repository };
     DELETE: { query: { plan?: boolean }; answer: undefined };
+  };
+  "backup-repositories:bulk": {
+    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
   };
   "backup-repositories/{repository}/backups": {
     GET: { answer: InstanceBackupList };
@@ -2628,6 +2643,6 @@ export interface Paths {
     GET: { answer: Blob };
   };
   "/v1/openapi.json": {
-    GET: { answer: string };
+    GET: { answer: Record<string, unknown> };
   };
 }
