@@ -97,3 +97,6 @@ export function checkMatch(call: Call, row: Row): void {
 export function page(world: World, rows: Row[]): Reply {
   return ok({ items: rows, revision: world.revision });
 }
+
+/** Answers the dry run of a deletion. */
+export const planned = (plan: object) => ok({ creates: [], updates: [], ...plan });

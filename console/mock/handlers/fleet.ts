@@ -1,4 +1,4 @@
-import { type Handler, checkName, refused, need, ok } from "../answers.ts";
+import { type Handler, checkName, refused, need, planned } from "../answers.ts";
 import { stage } from "../seed/story.ts";
 import { createElastic } from "./elastic.ts";
 import { createNode } from "./nodes.ts";
@@ -56,7 +56,7 @@ export const letGo: Handler = ({ world, query }, _, id) => {
   const row = need(world, "clusters", id ?? "");
   if (row["elastic"] !== undefined) {
     if (query.get("plan") === "true") {
-      return ok({
+      return planned({
         removes: [{ kind: "cluster", id: row.id, name: row.name }],
         effects: ["Its instances end, and what is on their disks is deleted."],
       });
@@ -66,7 +66,7 @@ export const letGo: Handler = ({ world, query }, _, id) => {
   }
   const forget = query.get("forget") === "true";
   if (query.get("plan") === "true") {
-    return ok({
+    return planned({
       removes: forget ? [{ kind: "cluster", id: row.id, name: row.name }] : [],
       effects: [
         "Its nodes go on, with their users and their own console; nothing is changed there.",
@@ -86,7 +86,7 @@ export const letGo: Handler = ({ world, query }, _, id) => {
 /** Plans the deletion of the cluster itself, or starts it and waits for the code. */
 export const deleteSelf: Handler = ({ world, query, actor }) => {
   if (query.get("plan") === "true") {
-    return ok({
+    return planned({
       removes: world.rows("nodes").map(({ id, name }) => ({ kind: "node", id, name })),
       effects: ["A final backup is written to /var/backups/covey."],
     });

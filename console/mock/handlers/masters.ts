@@ -1,4 +1,4 @@
-import { type Handler, type Reply, Refusal, need, ok } from "../answers.ts";
+import { type Handler, type Reply, Refusal, need, ok, planned } from "../answers.ts";
 import { stage } from "../seed/story.ts";
 import { view } from "../views.ts";
 import type { Row, World } from "../world.ts";
@@ -36,7 +36,7 @@ export const remove: Handler = ({ world, query }, id = "") => {
         "are deleted there.",
       "The cluster has one master less; it may lose 0 more instead of 1.",
     ];
-    return ok({ removes: [], effects, ...(refusal ? { refusal } : {}) });
+    return planned({ removes: [], effects, ...(refusal ? { refusal } : {}) });
   }
   if (refusal && query.get("force") !== "true") {
     throw new Refusal(409, refusal.code, refusal.detail);

@@ -8,6 +8,7 @@ import {
   refused,
   need,
   ok,
+  planned,
   page,
 } from "../answers.ts";
 import type { Row, World } from "../world.ts";
@@ -127,7 +128,7 @@ export const deleteNode: Handler = ({ world, query, actor }, id = "") => {
       }
     : undefined;
   if (query.get("plan") === "true") {
-    return ok({
+    return planned({
       removes: [
         { kind: "node", id: row.id, name: row.name },
         ...inbounds.map((i) => ({ kind: "inbound", id: i.id, name: i.name })),

@@ -15,8 +15,7 @@ const SCHEDULE = {
 };
 
 interface Stored {
-  view: {
-    name: string;
+  view: ReturnType<typeof header> & {
     to: unknown;
     nodeName: unknown;
     schedule: object;
@@ -26,7 +25,7 @@ interface Stored {
   backups: ReturnType<typeof backup>[];
 }
 
-/** Repositories are not resources, so they are stored outside the world's rows. */
+/** The console does not watch repositories, so they are stored outside the world's rows. */
 const STORED = new WeakMap<World, Map<string, Stored>>();
 
 function all(world: World): Map<string, Stored> {
@@ -37,11 +36,16 @@ function all(world: World): Map<string, Stored> {
   return known;
 }
 
+function header(world: World, name: string) {
+  const createdAt = world.now().toISOString();
+  return { id: name, name, generation: 1, createdAt, labels: {}, revision: world.revision };
+}
+
 function nightly(world: World): Stored {
   const schedule = { ...SCHEDULE, everyHours: 24 };
   return {
     view: {
-      name: "nightly",
+      ...header(world, "nightly"),
       to: "s3://aurora-backups/guests",
       nodeName: "",
       schedule,
@@ -73,7 +77,7 @@ function backup(world: World, id: string, instanceName: string, daysAgo: number)
 function one(world: World, name: string): Stored {
   const found = all(world).get(name);
   if (found === undefined) {
-    throw new Refusal(409, "no_repository", `There is no backup repository '${name}'.`);
+    throw new Refusal(404, "not_found", `There is no backup repository '${name}'.`);
   }
   return found;
 }
@@ -84,7 +88,7 @@ export const list: Handler = ({ world }) =>
 export const add: Handler = ({ world, body }) => {
   const name = String(body["name"]);
   const view = {
-    name,
+    ...header(world, name),
     to: body["to"],
     nodeName: body["node"] ?? "",
     schedule: SCHEDULE,

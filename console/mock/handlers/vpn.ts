@@ -9,6 +9,7 @@ import {
   invalid,
   need,
   ok,
+  planned,
   page,
 } from "../answers.ts";
 import { view } from "../views.ts";
@@ -80,7 +81,7 @@ export const changeInbound: Handler = (call, id = "") => {
 export const deleteInbound: Handler = ({ world, query, actor }, id = "") => {
   const row = need(world, "inbounds", id);
   if (query.get("plan") === "true") {
-    return ok({
+    return planned({
       removes: [{ kind: "inbound", id: row.id, name: row.name }],
       effects: effects(world, row),
     });
@@ -179,7 +180,7 @@ export const deleteRoute: Handler = ({ world, query }, id = "") => {
   const inbounds = world.rows("inbounds").filter((i) => i["route"] === row.id);
   if (query.get("plan") === "true") {
     const text = `${inbounds.length} inbounds stay, in no route: no user is sent to them.`;
-    return ok({
+    return planned({
       removes: [{ kind: "route", id: row.id, name: row.name }],
       effects: inbounds.length > 0 ? [text] : [],
     });
