@@ -61,7 +61,6 @@
     <archunit.version>1.5.0</archunit.version>
     <awaitility.version>4.3.0</awaitility.version>
     <commons-compress.version>1.28.0</commons-compress.version>
-    <docker-java.version>3.7.1</docker-java.version>
   </properties>
 
   <dependencyManagement>
@@ -108,8 +107,6 @@
       <dependency><groupId>org.shredzone.acme4j</groupId><artifactId>acme4j-client</artifactId><version>${acme4j.version}</version></dependency>
       <!-- Without what finds programs for attachments. -->
       <dependency><groupId>org.eclipse.angus</groupId><artifactId>smtp</artifactId><version>${angus-mail.version}</version><exclusions><exclusion><groupId>org.eclipse.angus</groupId><artifactId>angus-activation</artifactId></exclusion></exclusions></dependency>
-      <dependency><groupId>com.github.docker-java</groupId><artifactId>docker-java-core</artifactId><version>${docker-java.version}</version></dependency>
-      <dependency><groupId>com.github.docker-java</groupId><artifactId>docker-java-transport-zerodep</artifactId><version>${docker-java.version}</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><version>${commons-compress.version}</version></dependency>
       <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>${junit.version}</version></dependency>
       <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-console</artifactId><version>${junit.version}</version></dependency>

@@ -12,8 +12,7 @@
     <dependency><groupId>dev.covey</groupId><artifactId>covey-pki</artifactId></dependency>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-wire</artifactId></dependency>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-model</artifactId></dependency>
-    <dependency><groupId>com.github.docker-java</groupId><artifactId>docker-java-core</artifactId></dependency>
-    <dependency><groupId>com.github.docker-java</groupId><artifactId>docker-java-transport-zerodep</artifactId></dependency>
+    <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5</artifactId></dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-runtime</artifactId><type>test-jar</type></dependency>

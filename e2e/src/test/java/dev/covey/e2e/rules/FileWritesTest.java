@@ -35,7 +35,7 @@ final class FileWritesTest {
                     """,
             "sockets, locks, logs and other files that end with a process",
             """
-                    HaproxyProcess CoreProcess EventSocket ConfigSocketServer DockerClientWarmup
+                    HaproxyProcess CoreProcess EventSocket ConfigSocketServer
                     EngineSocket QemuMachine GuestNetwork HostsFiles ManagedDaemon ProcessWatchdog
                     WatchdogFeed DirectoryLock PackageBuilder HealthServer EmbeddedHttpServer
                     SocketDirectory EtcdProcess PeerLink LogArchive VersionSwitch

@@ -46,7 +46,7 @@ final class LibraryFenceTest {
                 fence("io.nayuki.", 2, "master", "cli", "node"),
                 fence("io.micrometer.", 1, "master", "node"),
                 fence("picocli.", ANY, "cli", "node"),
-                fence("org.apache.hc.", 1, "cli.client"),
+                fence("org.apache.hc.", 2, "cli.client", "agent.guests.docker"),
                 fence("org.jline.", 1, "cli"),
                 fence("ch.qos.logback.", ANY, "node"),
                 fence("org.slf4j.", ANY, "runtime", "store", "wire", "master", "agent", "node"),

@@ -2,7 +2,6 @@ package dev.covey.node.process;
 
 import dev.covey.agent.guests.archives.ArchiveTasks;
 import dev.covey.agent.guests.docker.ContainerMigration;
-import dev.covey.agent.guests.docker.DockerClientWarmup;
 import dev.covey.agent.guests.instances.AssignmentHistory;
 import dev.covey.agent.guests.instances.BootSequence;
 import dev.covey.agent.guests.instances.DiskQuotaEnforcer;
@@ -85,8 +84,7 @@ final class GuestComponent implements AutoCloseable {
         this.context = context;
         this.desired = desired;
         this.report = report;
-        engines = stack.add(
-                GuestEngines.of(context.directory(), context.node(), context.clock(), context.ids(), context.tasks()));
+        engines = GuestEngines.of(context.directory(), context.node(), context.clock(), context.ids(), context.tasks());
         exits = new ExitInspector(new OomKillLog(context.clock()), time::millis);
         marks = new InstanceMarks(memory("instance-marks"));
         sampler = new InstanceLoadSampler(new ControlGroups(Path.of("/sys/fs/cgroup")), context.clock());
@@ -146,12 +144,6 @@ final class GuestComponent implements AutoCloseable {
      * @param connected whether a master acknowledges this node's heartbeats
      */
     void start(Capacity machine, SingletonLeases leases, BooleanSupplier connected) {
-        if (System.getenv("COVEY_TRAIN") != null) {
-            Path socket = context.directory().ready().resolveSibling("rehearsal.sock");
-            context.tasks()
-                    .execute(() -> DockerClientWarmup.run(
-                            socket, engines.names(), engines.storage(), context.tasks(), context.clock()));
-        }
         context.tasks().executeHeavy(exits.oomKills()::follow);
         engines.storage().mounts().recover();
         DiskQuotaEnforcer disks = new DiskQuotaEnforcer(desired, engines.docker());

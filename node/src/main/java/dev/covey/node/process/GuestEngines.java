@@ -14,7 +14,6 @@ import dev.covey.node.directory.NodeFile;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
-import java.io.IOException;
 
 /** Creates the engines and the storage of a worker's instances. Nothing runs until they are used. */
 record GuestEngines(
@@ -23,8 +22,7 @@ record GuestEngines(
         VolumeStore volumes,
         DockerEngine.Storage storage,
         DockerEngine docker,
-        QemuEngine qemu)
-        implements AutoCloseable {
+        QemuEngine qemu) {
 
     static GuestEngines of(DataDirectory directory, NodeFile node, Clock clock, IdGenerator ids, TaskRunner tasks) {
         String id = node.nodeId();
@@ -41,10 +39,5 @@ record GuestEngines(
         volumes.register(new MachineSnapshots(qemu));
         volumes.register(storage.mounts());
         return new GuestEngines(names, logs, volumes, storage, docker, qemu);
-    }
-
-    @Override
-    public void close() throws IOException {
-        docker.close();
     }
 }

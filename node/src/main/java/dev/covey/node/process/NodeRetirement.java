@@ -92,8 +92,8 @@ public final class NodeRetirement {
         if (!containers && !Files.exists(directory.guests())) {
             return; // no instance was ever assigned to this node
         }
-        try (TaskRunner tasks = new TaskRunner("retirement");
-                GuestEngines engines = GuestEngines.of(directory, node, Clock.system(), IdGenerator.secure(), tasks)) {
+        try (TaskRunner tasks = new TaskRunner("retirement")) {
+            GuestEngines engines = GuestEngines.of(directory, node, Clock.system(), IdGenerator.secure(), tasks);
             stopAll(engines.qemu(), delete);
             if (containers) {
                 stopAll(engines.docker(), delete);

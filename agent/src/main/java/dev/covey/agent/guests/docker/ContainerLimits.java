@@ -1,32 +1,31 @@
 package dev.covey.agent.guests.docker;
 
-import com.github.dockerjava.api.model.Capability;
-import com.github.dockerjava.api.model.HostConfig;
 import dev.covey.model.ContainerPrivileges;
+import dev.covey.model.json.Json;
 import dev.covey.wire.v1.InstanceItem;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The resource limits and capabilities of a new container. */
 final class ContainerLimits {
     private ContainerLimits() {}
 
-    static HostConfig of(InstanceItem instance) {
+    /** Returns them as the API's {@code HostConfig}. */
+    static ObjectNode of(InstanceItem instance) {
+        ObjectNode host = Json.object()
+                .put("Memory", instance.getMemoryBytes())
+                .put("NanoCpus", instance.getCpuMillis() * 1_000_000L)
+                .put("PidsLimit", processes(instance));
         // Engines differ in their defaults, so each capability is added or dropped explicitly.
-        return HostConfig.newHostConfig()
-                .withMemory(instance.getMemoryBytes())
-                .withNanoCPUs(instance.getCpuMillis() * 1_000_000L)
-                .withPidsLimit(processes(instance))
-                .withCapAdd(capabilities(instance, true))
-                .withCapDrop(capabilities(instance, false));
+        ArrayNode added = host.putArray("CapAdd");
+        ArrayNode dropped = host.putArray("CapDrop");
+        for (String name : ContainerPrivileges.DROPPED_BY_DEFAULT) {
+            (instance.getCapabilitiesList().contains(name) ? added : dropped).add(name);
+        }
+        return host;
     }
 
     static long processes(InstanceItem instance) {
         return instance.getMaxProcesses() > 0 ? instance.getMaxProcesses() : ContainerPrivileges.DEFAULT.maxProcesses();
-    }
-
-    private static Capability[] capabilities(InstanceItem instance, boolean requested) {
-        return ContainerPrivileges.DROPPED_BY_DEFAULT.stream()
-                .filter(name -> instance.getCapabilitiesList().contains(name) == requested)
-                .map(Capability::valueOf)
-                .toArray(Capability[]::new);
     }
 }

@@ -1,6 +1,5 @@
 package dev.covey.agent.guests.docker;
 
-import com.github.dockerjava.api.command.InspectContainerResponse;
 import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.guests.volumes.DiskFiles;
 import dev.covey.model.json.Json;
@@ -16,12 +15,11 @@ import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.regex.Pattern;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Turns a container's own files into an image, so that they outlive the container when its settings change or it
@@ -40,27 +38,20 @@ public record ContainerRoots(DockerConnection access, String repository) {
     /** Returns the configuration of a container's image as JSON, such as its entry point. */
     public byte[] configuration(String instance) throws InstanceException {
         return access.call("to inspect the container", docker -> {
-            String image = docker.inspectContainerCmd(DockerConnection.name(instance))
-                    .exec()
-                    .getImageId();
-            // The client's own type lacks some fields, such as the stop signal.
-            Object config = docker.inspectImageCmd(image).exec().getRawValues().get("Config");
-            return Json.bytes(Objects.requireNonNullElse(config, Map.of()));
+            String image = docker.inspect(instance).required("Image").asString();
+            JsonNode config = docker.inspectImage(image).path("Config");
+            return Json.bytes(config.isObject() ? config : Json.object());
         });
     }
 
     /** Writes a container's files as a tar file, without those in Covey's volumes. */
     public void export(String instance, Path file) throws InstanceException {
-        String name = DockerConnection.name(instance);
         access.call("to save the container's files", docker -> {
-            List<String> anonymous = Objects.requireNonNullElse(
-                            docker.inspectContainerCmd(name).exec().getMounts(),
-                            List.<InspectContainerResponse.Mount>of())
-                    .stream()
-                    .filter(mount -> mount.getName() != null && !mount.getName().isEmpty())
-                    .map(mount -> Objects.requireNonNull(mount.getDestination())
-                            .getPath()
-                            .replaceAll("^/+|/+$", ""))
+            List<String> anonymous = docker.inspect(instance)
+                    .path("Mounts")
+                    .valueStream()
+                    .filter(mount -> !mount.path("Name").asString("").isEmpty())
+                    .map(mount -> mount.required("Destination").asString().replaceAll("^/+|/+$", ""))
                     .sorted()
                     .toList();
             Files.deleteIfExists(file);
@@ -70,10 +61,10 @@ public record ContainerRoots(DockerConnection access, String repository) {
                 tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
                 tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
                 tar.setAddPaxHeadersForNonAsciiNames(true);
-                append(docker.exportContainerCmd(name).exec(), "", anonymous, tar);
+                append(docker.container("GET", instance, "/export"), "", anonymous, tar);
                 for (String path : anonymous) {
                     append(
-                            docker.copyArchiveFromContainerCmd(name, "/" + path).exec(),
+                            docker.container("GET", instance, "/archive").query("path", "/" + path),
                             path + "/",
                             anonymous.stream()
                                     .filter(other -> other.startsWith(path + "/"))
@@ -90,8 +81,10 @@ public record ContainerRoots(DockerConnection access, String repository) {
      *
      * @param directory where its first entry belongs; empty to keep all names
      */
-    private static void append(InputStream archive, String directory, List<String> excluded, TarArchiveOutputStream to)
+    private static void append(
+            EngineRequest request, String directory, List<String> excluded, TarArchiveOutputStream to)
             throws IOException {
+        InputStream archive = request.timeout(EngineRequest.COPY_TIMEOUT).open();
         try (TarArchiveInputStream from = new TarArchiveInputStream(new BufferedInputStream(archive))) {
             TarArchiveEntry entry = from.getNextEntry();
             // Docker names the first entry after the directory, and Podman names it "/".
@@ -128,8 +121,7 @@ public record ContainerRoots(DockerConnection access, String repository) {
     void load(String instance, Path file, byte[] configuration) throws InstanceException {
         access.call("to import the container's files", docker -> {
             try (InputStream in = archive(file, image(instance), configuration)) {
-                docker.tagImageCmd(DockerEngine.loadArchive(docker, in), repository, instance)
-                        .exec();
+                docker.load(in, repository, instance);
             }
             return null;
         });

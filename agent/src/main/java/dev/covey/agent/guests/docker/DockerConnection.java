@@ -1,25 +1,24 @@
 package dev.covey.agent.guests.docker;
 
-import com.github.dockerjava.api.DockerClient;
-import com.github.dockerjava.api.exception.DockerException;
-import com.github.dockerjava.core.DefaultDockerClientConfig;
-import com.github.dockerjava.core.DockerClientImpl;
-import com.github.dockerjava.zerodep.ZerodepDockerHttpClient;
 import dev.covey.agent.guests.instances.InstanceException;
+import dev.covey.model.json.Json;
 import java.io.IOException;
-import java.net.URI;
+import java.io.InputStream;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
-/** Connects to the local Podman or Docker on first use and translates its errors. Thread-safe. */
-final class DockerConnection implements AutoCloseable {
+/** Calls the local Podman or Docker, with a connection for each request, and translates its errors. Thread-safe. */
+final class DockerConnection {
 
-    private static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(5);
+    private static final Pattern LOADED = Pattern.compile("Loaded image(?:\\(s\\)|s)?(?: ID)?: *([^,\\s]+)");
 
     private final EngineSocket socket;
-    private @Nullable DockerClient client;
-    private @Nullable URI at;
 
     DockerConnection(EngineSocket socket) {
         this.socket = socket;
@@ -34,7 +33,7 @@ final class DockerConnection implements AutoCloseable {
         return socket.isAvailable();
     }
 
-    /** Returns the path of the engine's socket. */
+    /** Returns the path of the engine's socket, starting Podman's service if necessary. */
     synchronized Path socket() throws IOException {
         try {
             return Path.of(socket.get().getPath());
@@ -46,7 +45,7 @@ final class DockerConnection implements AutoCloseable {
     /** An operation on the Docker API. */
     @FunctionalInterface
     interface ApiCall<T extends @Nullable Object> {
-        T run(DockerClient client) throws IOException;
+        T run(DockerConnection docker) throws IOException;
     }
 
     /**
@@ -56,54 +55,73 @@ final class DockerConnection implements AutoCloseable {
      */
     <T extends @Nullable Object> T call(String what, ApiCall<T> call) throws InstanceException {
         try {
-            return call.run(client());
-        } catch (DockerException e) {
-            throw failed(what, String.valueOf(e.getMessage()).strip(), e);
+            return call.run(this);
         } catch (IOException | RuntimeException e) {
-            throw failed(what, String.valueOf(e.getMessage()), e);
+            throw new InstanceException("Failed %s: %s.".formatted(what, e.getMessage()), e);
         }
     }
 
-    private static InstanceException failed(String what, String why, Exception cause) {
-        return new InstanceException("Failed %s: %s.".formatted(what, why), cause);
+    /** Starts a request. Its path names no API version, so the engine uses its newest. */
+    EngineRequest request(String method, String path) {
+        return new EngineRequest(this, method, path);
     }
 
-    private synchronized DockerClient client() throws IOException {
+    /** Starts a request about an instance's container. */
+    EngineRequest container(String method, String instance, String action) {
+        return request(method, "/containers/" + name(instance) + action);
+    }
+
+    /** Starts a request for the running containers of a node. */
+    EngineRequest containersOf(String node) {
+        return request("GET", "/containers/json")
+                .query("filters", Json.text(Map.of("label", List.of(DockerEngine.NODE + "=" + node))));
+    }
+
+    /** Starts a request for the last lines of a container's log. */
+    EngineRequest log(String instance, int lines) {
+        return container("GET", instance, "/logs")
+                .query("tail", lines)
+                .query("stdout", true)
+                .query("stderr", true);
+    }
+
+    JsonNode inspect(String instance) throws IOException {
+        return container("GET", instance, "/json").json();
+    }
+
+    JsonNode inspectImage(String image) throws IOException {
+        return request("GET", "/images/" + image + "/json").json();
+    }
+
+    Optional<String> imageId(String image) throws IOException {
         try {
-            URI now = socket.get();
-            DockerClient known = client;
-            if (known != null && now.equals(at)) {
-                return known;
-            }
-            closeClient();
-            var settings = DefaultDockerClientConfig.createDefaultConfigBuilder()
-                    .withDockerHost(now.toString())
-                    .withDockerTlsVerify(false)
-                    .build();
-            known = DockerClientImpl.getInstance(
-                    settings,
-                    new ZerodepDockerHttpClient.Builder()
-                            .dockerHost(now)
-                            .responseTimeout(RESPONSE_TIMEOUT)
-                            .build());
-            client = known;
-            at = now;
-            return known;
-        } catch (InstanceException e) {
-            throw new IOException(e.getMessage(), e);
+            return Optional.of(inspectImage(image).required("Id").asString());
+        } catch (EngineRequest.Refused e) {
+            e.rethrowUnless(404);
+            return Optional.empty();
         }
     }
 
-    private void closeClient() throws IOException {
-        DockerClient known = client;
-        client = null;
-        if (known != null) {
-            known.close();
-        }
+    void removeImage(String image) throws IOException {
+        request("DELETE", "/images/" + image).send();
     }
 
-    @Override
-    public synchronized void close() throws IOException {
-        closeClient();
+    /** Loads an image archive and tags its image. */
+    void load(InputStream archive, String repository, String tag) throws IOException {
+        AtomicReference<String> image = new AtomicReference<>("");
+        request("POST", "/images/load")
+                .tar(archive)
+                .timeout(EngineRequest.COPY_TIMEOUT)
+                .progress(news -> LOADED.matcher(news.path("stream").asString(""))
+                        .results()
+                        .findFirst()
+                        .ifPresent(loaded -> image.set(loaded.group(1))));
+        if ("".equals(image.get())) {
+            throw new IOException("the archive contains no image");
+        }
+        request("POST", "/images/" + image.get() + "/tag")
+                .query("repo", repository)
+                .query("tag", tag)
+                .send();
     }
 }

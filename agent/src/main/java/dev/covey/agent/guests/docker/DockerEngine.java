@@ -1,21 +1,5 @@
 package dev.covey.agent.guests.docker;
 
-import com.github.dockerjava.api.DockerClient;
-import com.github.dockerjava.api.command.CreateContainerCmd;
-import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
-import com.github.dockerjava.api.command.LoadImageCallback;
-import com.github.dockerjava.api.exception.ConflictException;
-import com.github.dockerjava.api.exception.NotFoundException;
-import com.github.dockerjava.api.exception.NotModifiedException;
-import com.github.dockerjava.api.model.Bind;
-import com.github.dockerjava.api.model.Container;
-import com.github.dockerjava.api.model.ContainerConfig;
-import com.github.dockerjava.api.model.ExposedPort;
-import com.github.dockerjava.api.model.HostConfig;
-import com.github.dockerjava.api.model.Image;
-import com.github.dockerjava.api.model.PortBinding;
-import com.github.dockerjava.api.model.Ports;
-import com.github.dockerjava.api.model.Volume;
 import dev.covey.agent.guests.instances.InstanceEngine;
 import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.guests.instances.InstanceOperations;
@@ -26,6 +10,7 @@ import dev.covey.agent.guests.volumes.VolumeMounts;
 import dev.covey.agent.guests.volumes.VolumeStore;
 import dev.covey.agent.platform.host.ControlGroups;
 import dev.covey.model.InstanceExit;
+import dev.covey.model.json.Json;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
@@ -43,17 +28,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Runs instances on Podman or Docker through the Docker Engine API, version 1.41 or later. It labels containers with
  * the node's id and leaves all others on the machine alone.
  */
-public final class DockerEngine implements InstanceEngine, AutoCloseable {
+public final class DockerEngine implements InstanceEngine {
 
     private static final Logger LOG = LoggerFactory.getLogger(DockerEngine.class);
 
@@ -66,7 +51,6 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
     private static final String REPOSITORY = "localhost/covey-";
 
     private static final int STOPPED_WITHIN_SECONDS = 10;
-    private static final Pattern LOADED = Pattern.compile("Loaded image(?:\\(s\\)|s)?(?: ID)?: *([^,\\s]+)");
 
     private final String node;
     private final String repository;
@@ -74,6 +58,7 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
     private final DockerNetworks networks;
     private final LogArchive logs;
     private final Storage storage;
+    private final Clock clock;
     private final AppliedSettings applied;
     private final ContainerRoots roots;
 
@@ -103,6 +88,7 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
             Map<String, String> environment,
             Clock clock) {
         this.storage = storage;
+        this.clock = clock;
         this.applied = new AppliedSettings(storage.directory());
         this.node = node;
         this.logs = logs;
@@ -131,14 +117,12 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
     public Map<String, Container> containers() throws InstanceException {
         return access.call("to list containers", docker -> {
             Map<String, Container> all = new HashMap<>();
-            for (var each : docker.listContainersCmd()
-                    .withShowAll(true)
-                    .withLabelFilter(Map.of(NODE, node))
-                    .exec()) {
-                String instance = each.getLabels().getOrDefault(INSTANCE, "");
+            for (JsonNode each : docker.containersOf(node).query("all", true).json()) {
+                String id = each.required("Id").asString();
                 // The engine pauses a container while it takes a snapshot.
-                boolean running = "running".equals(each.getState()) || "paused".equals(each.getState());
-                all.put(instance, running ? new Container(each.getId(), true, 0) : exited(docker, each.getId()));
+                String state = each.path("State").asString("");
+                boolean running = state.equals("running") || state.equals("paused");
+                all.put(instanceOf(each), running ? new Container(id, true, 0) : exited(docker, id));
             }
             return all;
         });
@@ -148,27 +132,28 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
     public Map<String, Long> written() throws InstanceException {
         return access.call("to measure the disk usage of containers", docker -> {
             Map<String, Long> all = new HashMap<>();
-            for (var each : docker.listContainersCmd()
-                    .withShowSize(true)
-                    .withLabelFilter(Map.of(NODE, node))
-                    .exec()) {
-                Long bytes = each.getSizeRw();
-                if (bytes != null) {
-                    all.put(each.getLabels().getOrDefault(INSTANCE, ""), bytes);
+            for (JsonNode each : docker.containersOf(node).query("size", true).json()) {
+                if (each.hasNonNull("SizeRw")) {
+                    all.put(instanceOf(each), each.path("SizeRw").asLong());
                 }
             }
             return all;
         });
     }
 
-    private static Container exited(DockerClient docker, String container) {
-        ContainerState state = docker.inspectContainerCmd(container).exec().getState();
-        Long code = state.getExitCodeLong();
+    private static String instanceOf(JsonNode container) {
+        return container.path("Labels").path(INSTANCE).asString("");
+    }
+
+    private static Container exited(DockerConnection docker, String container) throws IOException {
+        JsonNode state = docker.request("GET", "/containers/" + container + "/json")
+                .json()
+                .required("State");
         return new Container(
                 container,
                 false,
-                code == null ? 0 : code.intValue(),
-                Boolean.TRUE.equals(state.getOOMKilled())
+                state.path("ExitCode").asInt(0),
+                state.path("OOMKilled").asBoolean(false)
                         ? InstanceExit.ExitReason.OUT_OF_MEMORY
                         : InstanceExit.ExitReason.EXITED);
     }
@@ -185,15 +170,7 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
 
     private boolean exists(String image) throws InstanceException {
         return access.call(
-                "to look up an image", docker -> imageId(docker, image).isPresent());
-    }
-
-    private static Optional<String> imageId(DockerClient docker, String image) {
-        try {
-            return Optional.ofNullable(docker.inspectImageCmd(image).exec().getId());
-        } catch (NotFoundException e) {
-            return Optional.empty();
-        }
+                "to look up an image", docker -> docker.imageId(image).isPresent());
     }
 
     /** Returns the instance's own root image if it has one, unless another image was assigned. */
@@ -215,20 +192,10 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
             try (InputStream in = layout.equals("root")
                     ? new RootArchive(content, digest, image(digest)).open()
                     : Files.newInputStream(content)) {
-                docker.tagImageCmd(loadArchive(docker, in), repository, digest).exec();
+                docker.load(in, repository, digest);
                 return null;
             }
         });
-    }
-
-    /** Loads an image archive and returns a name of its image. */
-    static String loadArchive(DockerClient docker, InputStream in) throws IOException {
-        String said = docker.loadImageAsyncCmd(in).exec(new LoadImageCallback()).awaitMessage();
-        Matcher loaded = LOADED.matcher(said);
-        if (!loaded.find()) {
-            throw new IOException("the archive contains no image: " + said.strip());
-        }
-        return loaded.group(1);
     }
 
     @Override
@@ -249,26 +216,11 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
             access.call("to delete the old disk", docker -> removeRoot(docker, instance.getId()));
         }
         applied.save(instance);
-        Ports bindings = new Ports();
-        instance.getPortsList()
-                .forEach(port -> bindings.add(
-                        new PortBinding(Ports.Binding.bindPort(port.getOutside()), ExposedPort.tcp(port.getInside()))));
-        HostConfig limits = ContainerLimits.of(instance).withPortBindings(bindings);
         access.call("to create the container", docker -> {
-            var make = docker.createContainerCmd(image)
-                    .withName(DockerConnection.name(instance.getId()))
-                    .withHostName(HostsFiles.host(instance.getName()))
-                    .withLabels(Map.of(NODE, node, INSTANCE, instance.getId()))
-                    .withEnv(instance.getEnvironmentList())
-                    .withExposedPorts(List.copyOf(bindings.getBindings().keySet()))
-                    .withHostConfig(limits);
-            if (instance.hasNetwork()) {
-                networks.attach(docker, instance.getNetwork(), limits);
-                make.withIpv4Address(instance.getNetwork().getAddress());
-            }
-            bindVolumes(instance, limits);
-            command(docker, instance, image, make);
-            make.exec();
+            docker.request("POST", "/containers/create")
+                    .query("name", DockerConnection.name(instance.getId()))
+                    .body(settings(docker, instance, image))
+                    .send();
             if (bootstrap) {
                 copyBootstrapFiles(docker, instance);
             }
@@ -276,12 +228,32 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
         });
     }
 
-    private void bindVolumes(InstanceItem instance, HostConfig container) throws IOException {
-        List<Bind> binds = new ArrayList<>(List.of(container.getBinds()));
-        for (VolumeItem volume : instance.getVolumesList()) {
-            binds.add(new Bind(storage.mounts().mountPoint(volume).toString(), new Volume(volume.getPath())));
+    private ObjectNode settings(DockerConnection docker, InstanceItem instance, String image) throws IOException {
+        ObjectNode container = Json.object().put("Image", image).put("Hostname", HostsFiles.host(instance.getName()));
+        container.putObject("Labels").put(NODE, node).put(INSTANCE, instance.getId());
+        container.putObject("Volumes");
+        instance.getEnvironmentList().forEach(container.putArray("Env")::add);
+        ObjectNode host = ContainerLimits.of(instance);
+        container.set("HostConfig", host);
+        ObjectNode exposed = container.putObject("ExposedPorts");
+        ObjectNode bindings = host.putObject("PortBindings");
+        for (var port : instance.getPortsList()) {
+            String inside = port.getInside() + "/tcp";
+            exposed.putObject(inside);
+            bindings.withArrayProperty(inside)
+                    .addObject()
+                    .put("HostIp", "")
+                    .put("HostPort", String.valueOf(port.getOutside()));
         }
-        container.withBinds(binds);
+        ArrayNode binds = host.putArray("Binds");
+        if (instance.hasNetwork()) {
+            networks.attach(docker, instance.getNetwork(), container);
+        }
+        for (VolumeItem volume : instance.getVolumesList()) {
+            binds.add(storage.mounts().mountPoint(volume) + ":" + volume.getPath() + ":rw");
+        }
+        command(docker, instance, image, container);
+        return container;
     }
 
     @Override
@@ -306,7 +278,7 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
     @Override
     public void rebuild(InstanceItem instance) throws InstanceException {
         String id = instance.getId();
-        Optional<String> previous = access.call("to look up an image", docker -> imageId(docker, roots.image(id)));
+        Optional<String> previous = access.call("to look up an image", docker -> docker.imageId(roots.image(id)));
         if (hasAssignedImage(instance)) {
             Path file = storage.directory().resolve(id + ".tar");
             try {
@@ -318,8 +290,9 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
         }
         access.call("to replace the container", docker -> {
             removeContainer(docker, id);
-            previous.filter(old -> !Optional.of(old).equals(imageId(docker, roots.image(id))))
-                    .ifPresent(old -> remove(docker, old));
+            if (previous.isPresent() && !previous.equals(docker.imageId(roots.image(id)))) {
+                remove(docker, previous.get());
+            }
             return null;
         });
         create(instance);
@@ -332,39 +305,38 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
         create(instance);
     }
 
-    private void command(DockerClient docker, InstanceItem instance, String image, CreateContainerCmd make) {
+    private static void command(DockerConnection docker, InstanceItem instance, String image, ObjectNode container)
+            throws IOException {
         InstanceBootstrapFiles bootstrapFiles = new InstanceBootstrapFiles(instance);
         if (bootstrapFiles.hasScript()) {
-            ContainerConfig own = docker.inspectImageCmd(image).exec().getConfig();
-            List<String> usual = new ArrayList<>(words(own == null ? null : own.getEntrypoint()));
-            usual.addAll(
-                    instance.getCommandCount() > 0
-                            ? instance.getCommandList()
-                            : words(own == null ? null : own.getCmd()));
-            make.withEntrypoint(bootstrapFiles.entrypoint()).withCmd(usual);
-        } else if (instance.getCommandCount() > 0) {
-            make.withCmd(instance.getCommandList());
+            JsonNode own = docker.inspectImage(image).path("Config");
+            bootstrapFiles.entrypoint().forEach(container.putArray("Entrypoint")::add);
+            ArrayNode usual = container.putArray("Cmd");
+            own.path("Entrypoint").forEach(usual::add);
+            if (instance.getCommandCount() == 0) {
+                own.path("Cmd").forEach(usual::add);
+            }
+        }
+        for (String word : instance.getCommandList()) {
+            container.withArrayProperty("Cmd").add(word);
         }
     }
 
-    private static List<String> words(String @Nullable [] said) {
-        return said == null ? List.of() : List.of(said);
-    }
-
     /** Deletes the container if copying fails, so that the next attempt creates it again. */
-    private static void copyBootstrapFiles(DockerClient docker, InstanceItem instance) throws IOException {
+    private static void copyBootstrapFiles(DockerConnection docker, InstanceItem instance) throws IOException {
         InstanceBootstrapFiles bootstrapFiles = new InstanceBootstrapFiles(instance);
         if (bootstrapFiles.isEmpty()) {
             return;
         }
-        String name = DockerConnection.name(instance.getId());
         try {
-            docker.copyArchiveToContainerCmd(name)
-                    .withTarInputStream(new ByteArrayInputStream(bootstrapFiles.archive()))
-                    .withRemotePath("/")
-                    .exec();
-        } catch (RuntimeException e) {
-            docker.removeContainerCmd(name).withForce(true).exec();
+            docker.container("PUT", instance.getId(), "/archive")
+                    .query("path", "/")
+                    .query("noOverwriteDirNonDir", false)
+                    .query("copyUIDGID", false)
+                    .tar(new ByteArrayInputStream(bootstrapFiles.archive()))
+                    .send();
+        } catch (IOException | RuntimeException e) {
+            docker.container("DELETE", instance.getId(), "").query("force", true).send();
             throw e;
         }
     }
@@ -373,15 +345,12 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
     public void start(InstanceItem instance) throws InstanceException {
         resized.remove(instance.getId());
         access.call("to start the container", docker -> {
-            String name = DockerConnection.name(instance.getId());
             try {
-                storage.mounts()
-                        .whileMounted(
-                                instance.getVolumesList(),
-                                () -> docker.startContainerCmd(name).exec());
-                networks.pinMacAddresses(docker, name);
-            } catch (NotModifiedException e) {
-                return null; // already running
+                EngineRequest start = docker.container("POST", instance.getId(), "/start");
+                storage.mounts().whileMounted(instance.getVolumesList(), start::send);
+                networks.pinMacAddresses(docker, instance.getId());
+            } catch (EngineRequest.Refused e) {
+                e.rethrowUnless(304); // already running
             }
             return null;
         });
@@ -417,9 +386,7 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
     private boolean limit(InstanceItem instance, long memoryBytes) throws InstanceException {
         String container = access.call(
                 "to inspect the container",
-                docker -> docker.inspectContainerCmd(DockerConnection.name(instance.getId()))
-                        .exec()
-                        .getId());
+                docker -> docker.inspect(instance.getId()).required("Id").asString());
         try {
             new ControlGroups(Path.of("/sys/fs/cgroup")).limit(container, instance.getCpuMillis(), memoryBytes);
             return true;
@@ -448,12 +415,14 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
     @Override
     public void stop(String instance, int timeoutSeconds) throws InstanceException {
         access.call("to stop the container", docker -> {
+            int seconds = timeoutSeconds > 0 ? timeoutSeconds : STOPPED_WITHIN_SECONDS;
             try {
-                docker.stopContainerCmd(DockerConnection.name(instance))
-                        .withTimeout(timeoutSeconds > 0 ? timeoutSeconds : STOPPED_WITHIN_SECONDS)
-                        .exec();
-            } catch (NotModifiedException e) {
-                return null; // already stopped
+                docker.container("POST", instance, "/stop")
+                        .query("t", seconds)
+                        .timeout(EngineRequest.TIMEOUT.plusSeconds(seconds))
+                        .send();
+            } catch (EngineRequest.Refused e) {
+                e.rethrowUnless(304); // already stopped
             }
             return null;
         });
@@ -469,23 +438,24 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
         resized.remove(instance);
     }
 
-    private void removeContainer(DockerClient docker, String instance) throws IOException {
+    private void removeContainer(DockerConnection docker, String instance) throws IOException {
         try {
-            var _ = docker.inspectContainerCmd(DockerConnection.name(instance)).exec();
-            LogCollector.archive(docker, instance, logs);
-            docker.removeContainerCmd(DockerConnection.name(instance))
-                    .withForce(true)
-                    .withRemoveVolumes(true)
-                    .exec();
-        } catch (NotFoundException e) {
-            return; // already deleted
+            var _ = docker.inspect(instance);
+            LogCollector.archive(docker, instance, logs, clock);
+            docker.container("DELETE", instance, "")
+                    .query("v", true)
+                    .query("force", true)
+                    .send();
+        } catch (EngineRequest.Refused e) {
+            e.rethrowUnless(404); // already deleted
+            return;
         }
         networks.prune(docker);
     }
 
     /** Returns whether the instance had a root image. */
-    private boolean removeRoot(DockerClient docker, String instance) {
-        boolean present = imageId(docker, roots.image(instance)).isPresent();
+    private boolean removeRoot(DockerConnection docker, String instance) throws IOException {
+        boolean present = docker.imageId(roots.image(instance)).isPresent();
         if (present) {
             remove(docker, roots.image(instance));
         }
@@ -495,8 +465,9 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
     @Override
     public void keepImages(Set<String> digests) throws InstanceException {
         access.call("to delete images", docker -> {
-            for (Image each : docker.listImagesCmd().exec()) {
-                for (String tag : tags(each)) {
+            for (JsonNode each : docker.request("GET", "/images/json").json()) {
+                for (JsonNode name : each.path("RepoTags")) {
+                    String tag = name.asString();
                     boolean ours = tag.startsWith(repository + ":");
                     if (ours && !digests.contains(tag.substring(repository.length() + 1))) {
                         remove(docker, tag);
@@ -507,21 +478,12 @@ public final class DockerEngine implements InstanceEngine, AutoCloseable {
         });
     }
 
-    private static void remove(DockerClient docker, String image) {
+    private static void remove(DockerConnection docker, String image) throws IOException {
         try {
-            docker.removeImageCmd(image).exec();
-        } catch (ConflictException e) {
+            docker.removeImage(image);
+        } catch (EngineRequest.Refused e) {
+            e.rethrowUnless(409);
             LOG.info("{} is still in use", image);
         }
-    }
-
-    private static List<String> tags(Image image) {
-        String[] tags = image.getRepoTags();
-        return tags == null ? List.of() : List.of(tags);
-    }
-
-    @Override
-    public void close() throws IOException {
-        access.close();
     }
 }

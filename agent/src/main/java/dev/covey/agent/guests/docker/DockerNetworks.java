@@ -1,29 +1,22 @@
 package dev.covey.agent.guests.docker;
 
-import com.github.dockerjava.api.DockerClient;
-import com.github.dockerjava.api.exception.DockerException;
-import com.github.dockerjava.api.model.AccessMode;
-import com.github.dockerjava.api.model.Bind;
-import com.github.dockerjava.api.model.Container;
-import com.github.dockerjava.api.model.ContainerNetwork;
-import com.github.dockerjava.api.model.HostConfig;
-import com.github.dockerjava.api.model.Network;
-import com.github.dockerjava.api.model.SELContext;
-import com.github.dockerjava.api.model.Volume;
 import dev.covey.agent.guests.network.BridgeGateway;
 import dev.covey.agent.guests.network.BridgeNames;
 import dev.covey.agent.guests.network.HostPrograms;
 import dev.covey.agent.guests.network.HostsFiles;
 import dev.covey.model.PrivateSubnet;
+import dev.covey.model.json.Json;
 import dev.covey.wire.v1.NetworkAttachmentItem;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Creates and deletes the bridge networks of one node's containers. */
 record DockerNetworks(String node, HostsFiles files, HostPrograms programs) {
@@ -34,45 +27,51 @@ record DockerNetworks(String node, HostsFiles files, HostPrograms programs) {
     private static final String MTU = "1420";
 
     /** Configures a new container to join a network, creating the network if necessary. */
-    void attach(DockerClient docker, NetworkAttachmentItem attachment, HostConfig container) throws IOException {
+    void attach(DockerConnection docker, NetworkAttachmentItem attachment, ObjectNode container) throws IOException {
         String bridge = ensureNetwork(docker, attachment);
         container
-                .withNetworkMode(bridge)
-                .withBinds(new Bind(
-                        files.file(bridge).toString(), new Volume("/etc/hosts"), AccessMode.ro, SELContext.shared));
+                .withObjectProperty("HostConfig")
+                .put("NetworkMode", bridge)
+                .withArrayProperty("Binds")
+                .add(files.file(bridge) + ":/etc/hosts:ro,z");
+        container
+                .putObject("NetworkingConfig")
+                .putObject("EndpointsConfig")
+                .putObject(bridge)
+                .putObject("IPAMConfig")
+                .put("IPv4Address", attachment.getAddress());
     }
 
     /** Creates the network if it is missing and returns its name. */
-    private String ensureNetwork(DockerClient docker, NetworkAttachmentItem attachment) {
+    private String ensureNetwork(DockerConnection docker, NetworkAttachmentItem attachment) throws IOException {
         String name = BridgeNames.name(node, attachment.getNetwork());
-        boolean there = docker.listNetworksCmd().withNameFilter(name).exec().stream()
-                .anyMatch(network -> network.getName().equals(name));
+        boolean there = docker.request("GET", "/networks")
+                .query("filters", Json.text(Map.of("name", List.of(name))))
+                .json()
+                .valueStream()
+                .anyMatch(network -> network.path("Name").asString("").equals(name));
         if (!there) {
             PrivateSubnet range = PrivateSubnet.parse(attachment.getRange());
-            docker.createNetworkCmd()
-                    .withName(name)
-                    .withDriver("bridge")
-                    .withLabels(Map.of(DockerEngine.NODE, node))
-                    .withOptions(Map.of("com.docker.network.bridge.name", name, "com.docker.network.driver.mtu", MTU))
-                    .withIpam(new Network.Ipam()
-                            .withConfig(new Network.Ipam.Config()
-                                    .withSubnet(range.toString())
-                                    .withGateway(range.gateway())))
-                    .exec();
+            ObjectNode network = Json.object().put("Name", name).put("Driver", "bridge");
+            network.putObject("Labels").put(DockerEngine.NODE, node);
+            network.putObject("Options")
+                    .put("com.docker.network.bridge.name", name)
+                    .put("com.docker.network.driver.mtu", MTU);
+            network.putObject("IPAM")
+                    .putArray("Config")
+                    .addObject()
+                    .put("Subnet", range.toString())
+                    .put("Gateway", range.gateway());
+            docker.request("POST", "/networks/create").body(network).send();
         }
         return name;
     }
 
     /** Pins the MAC addresses of a container's bridges; see {@link BridgeGateway#pinMacAddress}. */
-    void pinMacAddresses(DockerClient docker, String container) throws IOException {
-        var networks = docker.inspectContainerCmd(container)
-                .exec()
-                .getNetworkSettings()
-                .getNetworks();
-        for (ContainerNetwork each : networks.values()) {
-            String gateway = each.getGateway();
-            if (gateway != null
-                    && !gateway.isEmpty()
+    void pinMacAddresses(DockerConnection docker, String instance) throws IOException {
+        for (JsonNode each : docker.inspect(instance).at("/NetworkSettings/Networks")) {
+            String gateway = each.path("Gateway").asString("");
+            if (!gateway.isEmpty()
                     && !new BridgeGateway(InetAddress.getByName(gateway), programs).pinMacAddress()) {
                 LOG.warn(
                         "Instances may lose connections when others start: cannot set the MAC"
@@ -83,15 +82,15 @@ record DockerNetworks(String node, HostsFiles files, HostPrograms programs) {
     }
 
     /** Deletes the networks that no container uses. */
-    void prune(DockerClient docker) throws IOException {
+    void prune(DockerConnection docker) throws IOException {
         Set<String> used = used(docker);
-        for (Network network : docker.listNetworksCmd().exec()) {
-            String name = network.getName();
-            if (node.equals(network.getLabels().get(DockerEngine.NODE)) && !used.contains(name)) {
+        for (JsonNode network : docker.request("GET", "/networks").json()) {
+            String name = network.required("Name").asString();
+            if (node.equals(network.path("Labels").path(DockerEngine.NODE).asString("")) && !used.contains(name)) {
                 try {
-                    docker.removeNetworkCmd(name).exec();
+                    docker.request("DELETE", "/networks/" + name).send();
                     files.forget(name);
-                } catch (DockerException e) {
+                } catch (EngineRequest.Refused e) {
                     LOG.debug("network {} is in use", name, e);
                 }
             }
@@ -99,16 +98,12 @@ record DockerNetworks(String node, HostsFiles files, HostPrograms programs) {
     }
 
     /** Includes stopped containers: Docker would delete their network and then fail to start them. */
-    private Set<String> used(DockerClient docker) {
-        return docker
-                .listContainersCmd()
-                .withShowAll(true)
-                .withLabelFilter(Map.of(DockerEngine.NODE, node))
-                .exec()
-                .stream()
-                .map(Container::getNetworkSettings)
-                .filter(Objects::nonNull)
-                .flatMap(settings -> settings.getNetworks().keySet().stream())
+    private Set<String> used(DockerConnection docker) throws IOException {
+        return docker.containersOf(node)
+                .query("all", true)
+                .json()
+                .valueStream()
+                .flatMap(container -> container.at("/NetworkSettings/Networks").propertyNames().stream())
                 .collect(Collectors.toSet());
     }
 }

@@ -1,16 +1,9 @@
 package dev.covey.agent.guests.docker;
 
-import com.github.dockerjava.api.DockerClient;
-import com.github.dockerjava.api.async.ResultCallback;
-import com.github.dockerjava.api.command.PullImageCmd;
-import com.github.dockerjava.api.exception.NotFoundException;
-import com.github.dockerjava.api.model.AuthConfig;
-import com.github.dockerjava.api.model.Frame;
-import com.github.dockerjava.api.model.PullResponseItem;
-import com.github.dockerjava.api.model.StreamType;
 import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.guests.instances.InstanceOperations;
 import dev.covey.agent.guests.instances.LogArchive;
+import dev.covey.model.json.Json;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.v1.Pull;
 import dev.covey.wire.v1.ReadLog;
@@ -19,38 +12,47 @@ import dev.covey.wire.v1.Size;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.time.Duration;
 import java.util.Arrays;
+import java.util.Base64;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reads logs, runs commands and exports images through the Docker Engine API. */
 record DockerOperations(DockerConnection access, LogArchive logs, TaskRunner tasks) implements InstanceOperations {
 
     private static final long POLL_MILLIS = 500;
     private static final int CHUNK_BYTES = 16 << 10;
+    private static final String DEFAULT_REGISTRY = "https://index.docker.io/v1/";
+
+    /** A followed log may be silent for as long as its reader stays. */
+    private static final Duration FOLLOW_TIMEOUT = Duration.ofDays(365);
 
     @Override
     public void readLog(String instance, ReadLog what, Output out) throws InstanceException {
         access.call("to read the instance's log", docker -> {
             // Report a missing container before the stream starts.
             try {
-                var _ = docker.inspectContainerCmd(DockerConnection.name(instance))
-                        .exec();
-            } catch (NotFoundException e) {
+                var _ = docker.inspect(instance);
+            } catch (EngineRequest.Refused e) {
+                e.rethrowUnless(404);
                 readArchivedLog(instance, what.getLines(), out);
                 return null;
             }
             out.begun();
-            var ask = docker.logContainerCmd(DockerConnection.name(instance))
-                    .withStdOut(true)
-                    .withStdErr(true)
-                    .withTail(what.getLines())
-                    .withFollowStream(what.getFollow());
-            CountDownLatch ended = new CountDownLatch(1);
-            try (LogForwarder forwarder = new LogForwarder(out, ended)) {
-                ask.exec(forwarder);
-                awaitExit(ended, out);
+            EngineRequest ask = docker.log(instance, what.getLines()).cancelWhen(out::isDisconnected);
+            if (what.getFollow()) {
+                ask.query("follow", true).timeout(FOLLOW_TIMEOUT);
+            }
+            try (InputStream log = ask.open()) {
+                ExecStream.copyFrames(log, out::output, out::errors);
+            } catch (IOException e) {
+                if (!out.isDisconnected()) {
+                    throw e;
+                }
             }
             return null;
         });
@@ -80,21 +82,28 @@ record DockerOperations(DockerConnection access, LogArchive logs, TaskRunner tas
             } finally {
                 ended.countDown();
             }
-            Long code = docker.inspectExecCmd(id).exec().getExitCodeLong();
-            return code == null ? 0 : code.intValue();
+            return docker.request("GET", "/exec/" + id + "/json")
+                    .json()
+                    .path("ExitCode")
+                    .asInt(0);
         });
     }
 
     @Override
     public void save(String instance, OutputStream to) throws InstanceException {
         access.call("to take a snapshot of the instance", docker -> {
-            String image = docker.commitCmd(DockerConnection.name(instance))
-                    .withPause(true)
-                    .exec();
-            try (InputStream content = docker.saveImageCmd(image).exec()) {
+            String image = docker.request("POST", "/commit")
+                    .query("container", DockerConnection.name(instance))
+                    .query("pause", true)
+                    .body(Json.object())
+                    .timeout(EngineRequest.COPY_TIMEOUT)
+                    .json()
+                    .required("Id")
+                    .asString();
+            try (InputStream content = export(docker, image)) {
                 content.transferTo(to);
             } finally {
-                docker.removeImageCmd(image).exec();
+                docker.removeImage(image);
             }
             return null;
         });
@@ -104,50 +113,55 @@ record DockerOperations(DockerConnection access, LogArchive logs, TaskRunner tas
     public void pull(Pull what, OutputStream to) throws InstanceException {
         String reference = what.getReference();
         access.call("to pull " + reference, docker -> {
-            Optional<String> before = id(docker, reference);
-            PullImageCmd pull = docker.pullImageCmd(reference);
+            Optional<String> before = docker.imageId(reference);
+            EngineRequest pull = docker.request("POST", "/images/create").query("fromImage", reference);
             if (!what.getUser().isEmpty()) {
-                pull.withAuthConfig(
-                        new AuthConfig().withUsername(what.getUser()).withPassword(what.getPassword()));
+                byte[] login = Json.bytes(Map.of(
+                        "username", what.getUser(), "password", what.getPassword(), "serveraddress", DEFAULT_REGISTRY));
+                pull.header("X-Registry-Auth", Base64.getUrlEncoder().encodeToString(login));
             }
-            pull.exec(new PullCallback()).await();
+            pull.timeout(EngineRequest.COPY_TIMEOUT).progress(_ -> {});
             String image =
-                    id(docker, reference).orElseThrow(() -> new IOException("the image is missing after the pull"));
-            try (InputStream content = docker.saveImageCmd(image).exec()) {
+                    docker.imageId(reference).orElseThrow(() -> new IOException("the image is missing after the pull"));
+            try (InputStream content = export(docker, image)) {
                 content.transferTo(to);
             } finally {
                 if (before.isEmpty()) {
-                    docker.removeImageCmd(reference).exec();
+                    docker.removeImage(reference);
                 }
             }
             return null;
         });
     }
 
-    private static Optional<String> id(DockerClient docker, String reference) {
-        try {
-            return Optional.ofNullable(docker.inspectImageCmd(reference).exec().getId());
-        } catch (NotFoundException e) {
-            return Optional.empty();
-        }
+    private static InputStream export(DockerConnection docker, String image) throws IOException {
+        return docker.request("GET", "/images/" + image + "/get")
+                .timeout(EngineRequest.COPY_TIMEOUT)
+                .open();
     }
 
-    private static String createExec(DockerClient docker, String instance, RunCommand what) {
-        return docker.execCreateCmd(DockerConnection.name(instance))
-                .withCmd(what.getCommandList().toArray(String[]::new))
-                .withTty(what.hasTerminal())
-                .withAttachStdin(true)
-                .withAttachStdout(true)
-                .withAttachStderr(true)
-                .exec()
-                .getId();
+    private static String createExec(DockerConnection docker, String instance, RunCommand what) throws IOException {
+        ObjectNode exec = Json.object()
+                .put("Tty", what.hasTerminal())
+                .put("AttachStdin", true)
+                .put("AttachStdout", true)
+                .put("AttachStderr", true);
+        what.getCommandList().forEach(exec.putArray("Cmd")::add);
+        return docker.container("POST", instance, "/exec")
+                .body(exec)
+                .json()
+                .required("Id")
+                .asString();
     }
 
     /** Resizing fails if the command has just exited. */
-    private static void resize(DockerClient docker, String id, Size size) {
+    private static void resize(DockerConnection docker, String id, Size size) {
         try {
-            docker.resizeExecCmd(id).withSize(size.getRows(), size.getColumns()).exec();
-        } catch (RuntimeException e) {
+            docker.request("POST", "/exec/" + id + "/resize")
+                    .query("h", size.getRows())
+                    .query("w", size.getColumns())
+                    .send();
+        } catch (IOException e) {
             // A wrong terminal size is not worth an error.
         }
     }
@@ -176,65 +190,6 @@ record DockerOperations(DockerConnection access, LogArchive logs, TaskRunner tas
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
-        }
-    }
-
-    /** Waits for an image pull. The engine reports errors among its progress messages. */
-    private static final class PullCallback extends ResultCallback.Adapter<PullResponseItem> {
-        private volatile String error = "";
-
-        @Override
-        public void onNext(PullResponseItem news) {
-            if (news.getErrorDetail() != null) {
-                error = String.valueOf(news.getErrorDetail().getMessage());
-            }
-        }
-
-        void await() throws IOException {
-            try {
-                awaitCompletion();
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new IOException("interrupted", e);
-            }
-            if (!error.isEmpty()) {
-                throw new IOException(error);
-            }
-        }
-    }
-
-    /**
-     * Forwards a container's log.
-     *
-     * @see ResultCallback.Adapter#awaitCompletion which closes the connection on timeout
-     */
-    private static final class LogForwarder extends ResultCallback.Adapter<Frame> {
-        private final Output out;
-        private final CountDownLatch ended;
-
-        LogForwarder(Output out, CountDownLatch ended) {
-            this.out = out;
-            this.ended = ended;
-        }
-
-        @Override
-        public void onNext(Frame frame) {
-            try {
-                if (frame.getStreamType() == StreamType.STDERR) {
-                    out.errors(frame.getPayload());
-                } else {
-                    out.output(frame.getPayload());
-                }
-            } catch (IOException e) {
-                onError(e);
-            }
-        }
-
-        /** Also called by the library, at the end and after an error. */
-        @Override
-        public void close() throws IOException {
-            super.close();
-            ended.countDown();
         }
     }
 }

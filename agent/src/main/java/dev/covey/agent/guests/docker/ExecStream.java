@@ -15,7 +15,7 @@ import java.nio.file.Path;
 
 /**
  * Streams the input and output of a command in a container (Docker Engine API 1.41, "Hijacking" and "Stream format").
- * It exists because docker-java cannot signal the end of input. Input and output may each use their own thread.
+ * The connection stops being HTTP, and its input ends before its output. Each may use its own thread.
  */
 final class ExecStream implements AutoCloseable {
 
@@ -81,6 +81,18 @@ final class ExecStream implements AutoCloseable {
             }
             return;
         }
+        copyFrames(response, out::output, out::errors);
+    }
+
+    /** Receives the chunks of one stream. */
+    @FunctionalInterface
+    interface Chunks {
+        void accept(byte[] bytes) throws IOException;
+    }
+
+    /** Splits the frames of a command or a log into standard output and standard error. */
+    static void copyFrames(InputStream frames, Chunks output, Chunks errors) throws IOException {
+        DataInputStream response = new DataInputStream(frames);
         for (int kind = response.read(); kind >= 0; kind = response.read()) {
             response.skipNBytes(3);
             for (int left = response.readInt(); left > 0; ) {
@@ -89,11 +101,7 @@ final class ExecStream implements AutoCloseable {
                     throw new EOFException("the output ended unexpectedly");
                 }
                 left -= some.length;
-                if (kind == ERRORS) {
-                    out.errors(some);
-                } else {
-                    out.output(some);
-                }
+                (kind == ERRORS ? errors : output).accept(some);
             }
         }
     }
