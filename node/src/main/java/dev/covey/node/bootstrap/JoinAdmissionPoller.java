@@ -4,6 +4,7 @@ import dev.covey.model.HostPort;
 import dev.covey.model.JoinRequest;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.pki.tls.NodeHttpsClient;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;
@@ -63,7 +64,7 @@ final class JoinAdmissionPoller {
                 request.put("clockMillis", clock.millis());
                 return client.ask(master, "/v1/join", request);
             } catch (IOException e) {
-                why = JoinClient.reason(e);
+                why = NodeHttpsClient.reason(e);
                 failures++;
             } catch (ProblemException e) {
                 why = e.problem().message();

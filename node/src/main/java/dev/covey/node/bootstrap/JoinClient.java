@@ -6,13 +6,12 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
 import dev.covey.pki.join.JoinString;
+import dev.covey.pki.tls.NodeHttpsClient;
 import dev.covey.pki.tls.PinnedTrustManager;
 import dev.covey.pki.tls.TlsContexts;
 import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.InetAddress;
-import java.net.URI;
 import java.net.UnknownHostException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -92,11 +91,11 @@ final class JoinClient {
     private Optional<String> fault(HostPort master, Duration longest) {
         for (int attempt = 1; ; attempt++) {
             try {
-                var _ = exchange(HttpRequest.newBuilder(uri(master, "/healthz")).GET(), longest);
+                var _ = exchange(NodeHttpsClient.request(master, "/healthz"), longest);
                 return Optional.empty();
             } catch (IOException e) {
                 if (attempt == MAX_HANDSHAKES || !wasDropped(e)) {
-                    return Optional.of(reason(e));
+                    return Optional.of(NodeHttpsClient.reason(e));
                 }
             }
         }
@@ -116,17 +115,13 @@ final class JoinClient {
             return ask(master, path, body);
         } catch (IOException e) {
             throw new ProblemException(new Problem.Failed(
-                    "join_failed", "No response from %s: %s. Try again.".formatted(master, reason(e))));
+                    "join_failed", "No response from %s: %s. Try again.".formatted(master, NodeHttpsClient.reason(e))));
         }
     }
 
     /** Sends a request. An {@code IOException} means that the outcome is unknown. */
     JsonNode ask(HostPort master, String path, JsonNode body) throws IOException {
-        HttpResponse<byte[]> answer = exchange(
-                HttpRequest.newBuilder(uri(master, path))
-                        .header("Content-Type", "application/json")
-                        .POST(HttpRequest.BodyPublishers.ofByteArray(Json.bytes(body))),
-                LONGEST);
+        HttpResponse<byte[]> answer = exchange(NodeHttpsClient.post(master, path, Json.bytes(body)), LONGEST);
         JsonNode reply = Json.readTree(answer.body());
         if (answer.statusCode() >= 400) {
             throw refused(answer.statusCode(), reply);
@@ -150,34 +145,9 @@ final class JoinClient {
 
     private HttpResponse<byte[]> exchange(HttpRequest.Builder request, Duration longest) throws IOException {
         var trust = new PinnedTrustManager(string.authorityDigest(), clock);
-        try (HttpClient client = HttpClient.newBuilder()
-                .sslContext(TlsContexts.context(null, trust))
-                .sslParameters(TlsContexts.clusterClient())
-                .connectTimeout(longest)
-                .build()) {
-            var answer = client.send(
-                    request.timeout(longest).build(),
-                    HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), LARGEST_REPLY));
-            return answer;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
+        try (var client = new NodeHttpsClient(TlsContexts.context(null, trust), longest, null)) {
+            return client.send(
+                    request.version(HttpClient.Version.HTTP_2), NodeHttpsClient.atMost(LARGEST_REPLY), longest);
         }
-    }
-
-    /** Builds the URI from the IP address, because a host name would override the cluster's SNI name. */
-    private static URI uri(HostPort master, String path) throws UnknownHostException {
-        String address = InetAddress.getByName(master.host()).getHostAddress();
-        return URI.create("https://" + new HostPort(address, master.port()) + path);
-    }
-
-    /** Why a connection failed, in words. */
-    static String reason(Exception e) {
-        String plain = switch (e) {
-            case UnknownHostException _ -> "its name does not resolve";
-            case Exception _ when e.getMessage() != null -> e.getMessage();
-            default -> "no connection";
-        };
-        return TlsContexts.problem(e).map(Problem::message).orElse(plain);
     }
 }

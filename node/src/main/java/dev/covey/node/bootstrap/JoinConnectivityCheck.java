@@ -10,6 +10,7 @@ import dev.covey.model.ShellWords;
 import dev.covey.node.bootstrap.ParallelCalls.Call;
 import dev.covey.node.preflight.AddressDetector;
 import dev.covey.pki.join.DialProof;
+import dev.covey.pki.tls.NodeHttpsClient;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
@@ -174,7 +175,7 @@ final class JoinConnectivityCheck {
         } catch (SocketTimeoutException e) {
             return Optional.of("it does not answer");
         } catch (IOException | IllegalArgumentException e) {
-            return Optional.of(JoinClient.reason(e));
+            return Optional.of(NodeHttpsClient.reason(e));
         }
     }
 

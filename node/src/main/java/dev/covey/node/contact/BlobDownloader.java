@@ -1,18 +1,13 @@
 package dev.covey.node.contact;
 
+import dev.covey.pki.tls.NodeHttpsClient;
 import dev.covey.runtime.blob.BlobStore;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /**
  * Downloads images and packages from masters in chunks. Blocks; safe from any thread.
@@ -22,6 +17,7 @@ import java.util.concurrent.TimeoutException;
 public record BlobDownloader(KnownMasters masters, String collection, BlobStore blobs) {
 
     private static final Duration PART_WITHIN = Duration.ofMinutes(2);
+    private static final int MAX_PART_BYTES = 64 << 20;
     private static final int OK = 200;
     private static final int UNKNOWN = 404;
 
@@ -32,14 +28,17 @@ public record BlobDownloader(KnownMasters masters, String collection, BlobStore 
      */
     public void fetch(String digest, long bytes) throws IOException, InterruptedException {
         List<String> why = new ArrayList<>();
-        try (HttpClient client = masters.client()) {
+        try (NodeHttpsClient client = masters.client()) {
             for (KnownMasters.Known master : masters.all()) {
                 try {
                     if (fetch(client, master, digest, bytes)) {
                         return;
                     }
                 } catch (IOException e) {
-                    why.add(master.https() + ": " + KnownMasters.reason(e));
+                    if (Thread.interrupted()) {
+                        throw new InterruptedException();
+                    }
+                    why.add(master.https() + ": " + NodeHttpsClient.reason(e));
                 }
             }
         }
@@ -47,11 +46,11 @@ public record BlobDownloader(KnownMasters masters, String collection, BlobStore 
     }
 
     /** False if that master does not have it. */
-    private boolean fetch(HttpClient client, KnownMasters.Known master, String digest, long bytes)
-            throws IOException, InterruptedException {
+    private boolean fetch(NodeHttpsClient client, KnownMasters.Known master, String digest, long bytes)
+            throws IOException {
         for (long here = blobs.receivedBytes(digest); here < bytes; ) {
-            String path = collection + digest + "?offset=" + here;
-            HttpResponse<byte[]> part = part(client, KnownMasters.uri(master.https(), path));
+            var request = NodeHttpsClient.request(master.https(), collection + digest + "?offset=" + here);
+            HttpResponse<byte[]> part = client.send(request, NodeHttpsClient.atMost(MAX_PART_BYTES), PART_WITHIN);
             if (part.statusCode() == UNKNOWN) {
                 return false;
             }
@@ -61,19 +60,5 @@ public record BlobDownloader(KnownMasters masters, String collection, BlobStore 
             here = blobs.append(digest, bytes, here, ByteBuffer.wrap(part.body()));
         }
         return true;
-    }
-
-    /** Downloads one chunk with a timeout that, unlike the client's own, also covers the body. */
-    private static HttpResponse<byte[]> part(HttpClient client, URI from) throws IOException, InterruptedException {
-        var asked =
-                client.sendAsync(HttpRequest.newBuilder(from).GET().build(), HttpResponse.BodyHandlers.ofByteArray());
-        try {
-            return asked.get(PART_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException e) {
-            boolean _ = asked.cancel(true);
-            throw new IOException("no answer", e);
-        } catch (ExecutionException e) {
-            throw e.getCause() instanceof IOException io ? io : new IOException(e.getCause());
-        }
     }
 }

@@ -1,18 +1,13 @@
 package dev.covey.node.contact;
 
 import dev.covey.model.HostPort;
-import dev.covey.model.Problem;
 import dev.covey.model.json.Json;
 import dev.covey.pki.identity.NodeIdentity;
 import dev.covey.pki.tls.MasterTrustManager;
+import dev.covey.pki.tls.NodeHttpsClient;
 import dev.covey.pki.tls.TlsContexts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,12 +78,7 @@ public final class EpochClient {
         var trust = new MasterTrustManager(
                 identity::authorities,
                 id -> masters.stream().anyMatch(master -> master.id().equals(id)));
-        try (HttpClient client = HttpClient.newBuilder()
-                .sslContext(TlsContexts.context(null, trust))
-                .sslParameters(TlsContexts.clusterClient())
-                .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(CONNECT)
-                .build()) {
+        try (var client = new NodeHttpsClient(TlsContexts.context(null, trust), CONNECT, null)) {
             List<CompletableFuture<EpochReply>> asked = new ArrayList<>();
             for (MasterAddress each : masters) {
                 asked.add(ask(client, each, 0, new ArrayList<>()));
@@ -98,7 +88,7 @@ public final class EpochClient {
     }
 
     private static CompletableFuture<EpochReply> ask(
-            HttpClient client, MasterAddress masterAddress, int index, List<String> why) {
+            NodeHttpsClient client, MasterAddress masterAddress, int index, List<String> why) {
         if (index >= masterAddress.endpoints().size()) {
             return CompletableFuture.completedFuture(
                     new EpochReply.NoAnswer(masterAddress.id(), String.join("; ", why)));
@@ -123,21 +113,13 @@ public final class EpochClient {
     private static String reason(Throwable failure) {
         Throwable inner = failure.getCause();
         Throwable cause = failure instanceof CompletionException && inner != null ? inner : failure;
-        return switch (cause) {
-            case HttpTimeoutException _ -> "no answer";
-            case IOException io -> KnownMasters.reason(io);
-            default -> TlsContexts.problem(failure).map(Problem::message).orElse("no answer");
-        };
+        return NodeHttpsClient.reason(cause);
     }
 
-    private static CompletableFuture<HttpResponse<byte[]>> get(HttpClient client, HostPort at) {
+    private static CompletableFuture<HttpResponse<byte[]>> get(NodeHttpsClient client, HostPort at) {
         try {
-            // Use the IP address: a host name would override the cluster's SNI name.
-            String address = InetAddress.getByName(at.host()).getHostAddress();
-            URI uri = URI.create("https://" + new HostPort(address, at.port()) + "/v1/epoch");
-            return client.sendAsync(
-                    HttpRequest.newBuilder(uri).timeout(ANSWER).GET().build(),
-                    HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), LARGEST));
+            return client.start(
+                    NodeHttpsClient.request(at, "/v1/epoch").timeout(ANSWER), NodeHttpsClient.atMost(LARGEST));
         } catch (IOException e) {
             return CompletableFuture.failedFuture(e);
         }

@@ -9,6 +9,7 @@ import dev.covey.pki.identity.IdentityDirectory;
 import dev.covey.pki.identity.NodeIdentity;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.pki.tls.HttpsTrustManager;
+import dev.covey.pki.tls.NodeHttpsClient;
 import dev.covey.pki.tls.ReloadableCredentials;
 import dev.covey.pki.tls.ReloadingKeyManager;
 import dev.covey.pki.tls.TlsContexts;
@@ -16,9 +17,6 @@ import dev.covey.wire.MastersList;
 import dev.covey.wire.v1.Master;
 import dev.covey.wire.v1.Masters;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -115,42 +113,18 @@ public final class KnownMasters {
 
     /** Sends a request without a body to one master, under this node's certificate. */
     public HttpResponse<byte[]> send(Known master, String method, String path) throws IOException {
-        try (HttpClient client = client()) {
-            return client.send(
-                    HttpRequest.newBuilder(uri(master.https(), path))
-                            .timeout(ANSWER)
-                            .method(method, HttpRequest.BodyPublishers.noBody())
-                            .build(),
-                    HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), LARGEST_ANSWER));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
+        try (NodeHttpsClient client = client()) {
+            var request = NodeHttpsClient.request(master.https(), path)
+                    .method(method, HttpRequest.BodyPublishers.noBody());
+            return client.send(request, NodeHttpsClient.atMost(LARGEST_ANSWER), ANSWER);
         }
     }
 
     /** Creates a client that presents this node's certificate. */
-    HttpClient client() {
+    NodeHttpsClient client() {
         NodeIdentity identity = identity();
         var trust = HttpsTrustManager.ofServers(identity::authorities, clock);
         var keys = new ReloadingKeyManager(new ReloadableCredentials(identity.credentials()));
-        return HttpClient.newBuilder()
-                .sslContext(TlsContexts.context(keys, trust))
-                .sslParameters(TlsContexts.clusterClient())
-                .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(CONNECT)
-                .build();
-    }
-
-    /** Builds the URI from the IP address, because a host name would override the cluster's SNI name. */
-    public static URI uri(HostPort master, String path) throws IOException {
-        String address = InetAddress.getByName(master.host()).getHostAddress();
-        return URI.create("https://" + new HostPort(address, master.port()) + path);
-    }
-
-    /** Describes a connection failure for users. */
-    public static String reason(IOException e) {
-        return TlsContexts.problem(e)
-                .map(Problem::message)
-                .orElseGet(() -> e.getMessage() == null ? "no connection" : e.getMessage());
+        return new NodeHttpsClient(TlsContexts.context(keys, trust), CONNECT, null);
     }
 }

@@ -3,6 +3,7 @@ package dev.covey.node.contact;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
+import dev.covey.pki.tls.NodeHttpsClient;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -41,7 +42,7 @@ public final class LeaveClient {
                 }
                 faults.add(master.https() + ": " + problem.path("detail").asString(""));
             } catch (IOException e) {
-                faults.add(master.https() + ": " + KnownMasters.reason(e));
+                faults.add(master.https() + ": " + NodeHttpsClient.reason(e));
             }
         }
         throw new ProblemException(new Problem.Unavailable(

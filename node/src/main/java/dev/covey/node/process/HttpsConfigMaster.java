@@ -9,24 +9,14 @@ import dev.covey.model.files.ConfigProtocol;
 import dev.covey.model.json.Json;
 import dev.covey.node.contact.KnownMasters;
 import dev.covey.node.directory.NodeFile;
-import dev.covey.pki.tls.MasterTrustManager;
-import dev.covey.pki.tls.ReloadingKeyManager;
-import dev.covey.pki.tls.TlsContexts;
+import dev.covey.pki.tls.NodeHttpsClient;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.link.ForwardedService;
 import java.io.IOException;
-import java.net.ConnectException;
-import java.net.http.HttpClient;
-import java.net.http.HttpConnectTimeoutException;
-import java.net.http.HttpRequest;
+import java.io.InterruptedIOException;
 import java.net.http.HttpResponse;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
 
@@ -50,13 +40,14 @@ final class HttpsConfigMaster implements ConfigMaster, AutoCloseable {
     private final NodeContext context;
     private final MasterLinks links;
     private final Supplier<String> sessionMaster;
-    private final Map<String, HttpClient> clients = new ConcurrentHashMap<>();
+    private final MasterClients clients;
     private volatile boolean unreachable;
 
     /** Creates a client; {@code sessionMaster} names the master of the agent's session, if any. */
     HttpsConfigMaster(NodeContext context, MasterLinks links, Supplier<String> sessionMaster) {
         this.context = context;
         this.links = links;
+        this.clients = new MasterClients(context, CONNECT_TIMEOUT);
         this.sessionMaster = sessionMaster;
     }
 
@@ -86,33 +77,14 @@ final class HttpsConfigMaster implements ConfigMaster, AutoCloseable {
 
     private Optional<KnownMasters.Known> active() {
         String id = sessionMaster.get();
-        clients.keySet().stream()
-                .filter(other -> !id.isEmpty() && !other.equals(id))
-                .forEach(this::discard);
+        clients.discardIf(other -> !id.isEmpty() && !other.equals(id));
         return new KnownMasters(context.directory(), context.clock())
                 .all().stream().filter(master -> master.id().equals(id)).findFirst();
     }
 
-    private HttpClient newClient(String master) {
-        NodeKeyStore keys = context.store();
-        return HttpClient.newBuilder()
-                .sslContext(TlsContexts.context(
-                        new ReloadingKeyManager(keys.member()),
-                        new MasterTrustManager(keys::authorities, master::equals)))
-                .sslParameters(TlsContexts.clusterClient())
-                .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(CONNECT_TIMEOUT)
-                .executor(context.tasks()::deliver)
-                .build();
-    }
-
-    private void discard(String master) {
-        Optional.ofNullable(clients.remove(master)).ifPresent(HttpClient::shutdownNow);
-    }
-
     @Override
     public void close() {
-        clients.keySet().forEach(this::discard);
+        clients.discardIf(_ -> true);
     }
 
     /** One request and what is known about its attempts. */
@@ -147,21 +119,18 @@ final class HttpsConfigMaster implements ConfigMaster, AutoCloseable {
                     case "unavailable", "busy" -> {}
                     case "unknown", "internal" -> mayBeApplied |= write;
                     // The connection may be older than this node's key.
-                    case "not_a_member" -> discard(master.id());
+                    case "not_a_member" -> clients.discardIf(master.id()::equals);
                     default ->
                         throw refusal(
                                 response.statusCode(),
                                 code,
                                 problem.path("detail").asString(""));
                 }
-            } catch (IOException | ExecutionException | TimeoutException e) {
-                mayBeApplied |= write
-                        && !(e.getCause() instanceof ConnectException
-                                || e.getCause() instanceof HttpConnectTimeoutException);
-                discard(master.id());
-            } catch (InterruptedException e) {
+            } catch (InterruptedIOException e) {
                 mayBeApplied |= write;
-                Thread.currentThread().interrupt();
+            } catch (IOException e) {
+                mayBeApplied |= write && !NodeHttpsClient.wasNotSent(e);
+                clients.discardIf(master.id()::equals);
             }
             return Optional.empty();
         }
@@ -175,24 +144,15 @@ final class HttpsConfigMaster implements ConfigMaster, AutoCloseable {
                             : new Problem.Failed(code, detail));
         }
 
-        private HttpResponse<byte[]> send(KnownMasters.Known master)
-                throws IOException, ExecutionException, TimeoutException, InterruptedException {
+        private HttpResponse<byte[]> send(KnownMasters.Known master) throws IOException {
             NodeFile node = context.node();
             HostPort address = master.id().equals(node.nodeId())
                     ? node.localEndpoint(node.ports().https())
                     : links.to(master.id(), ForwardedService.API, master.https());
-            HttpRequest request = HttpRequest.newBuilder(KnownMasters.uri(address, path))
+            var request = NodeHttpsClient.post(address, path, body)
                     .timeout(write ? TRANSFER_TIMEOUT : HEADER_TIMEOUT)
-                    .header("Content-Type", "application/json")
-                    .header(ApiCall.REQUEST_ID, id)
-                    .POST(HttpRequest.BodyPublishers.ofByteArray(body))
-                    .build();
-            return clients.computeIfAbsent(master.id(), HttpsConfigMaster.this::newClient)
-                    .sendAsync(
-                            request,
-                            HttpResponse.BodyHandlers.limiting(
-                                    HttpResponse.BodyHandlers.ofByteArray(), MAX_REPLY_BYTES))
-                    .get(TRANSFER_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+                    .header(ApiCall.REQUEST_ID, id);
+            return clients.of(master.id()).send(request, NodeHttpsClient.atMost(MAX_REPLY_BYTES), TRANSFER_TIMEOUT);
         }
     }
 }

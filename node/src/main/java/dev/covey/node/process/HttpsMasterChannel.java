@@ -2,14 +2,11 @@ package dev.covey.node.process;
 
 import dev.covey.master.vpn.subscription.relay.MasterChannel;
 import dev.covey.node.contact.KnownMasters;
-import dev.covey.pki.tls.MasterTrustManager;
-import dev.covey.pki.tls.ReloadingKeyManager;
-import dev.covey.pki.tls.TlsContexts;
+import dev.covey.pki.tls.NodeHttpsClient;
 import dev.covey.wire.link.ForwardedService;
 import java.io.IOException;
-import java.net.URI;
+import java.io.InterruptedIOException;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Comparator;
@@ -18,9 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,12 +43,13 @@ final class HttpsMasterChannel implements MasterChannel, AutoCloseable {
     private final NodeContext context;
     private final MasterLinks links;
     private final KnownMasters masters;
-    private final Map<String, HttpClient> clients = new ConcurrentHashMap<>();
+    private final MasterClients clients;
     private final Map<String, Long> failedAt = new ConcurrentHashMap<>();
 
     HttpsMasterChannel(NodeContext context, MasterLinks links) {
         this.context = context;
         this.links = links;
+        this.clients = new MasterClients(context, CONNECTION_TIMEOUT);
         this.masters = new KnownMasters(context.directory(), context.clock());
     }
 
@@ -74,11 +69,7 @@ final class HttpsMasterChannel implements MasterChannel, AutoCloseable {
     private List<KnownMasters.Known> candidates() {
         List<KnownMasters.Known> all = masters.all();
         List<String> ids = all.stream().map(KnownMasters.Known::id).toList();
-        clients.forEach((id, client) -> {
-            if (!ids.contains(id)) {
-                discard(id, client);
-            }
-        });
+        clients.discardIf(id -> !ids.contains(id));
         long now = context.clock().nanos();
         failedAt.values().removeIf(at -> now - at > FAILURE_MEMORY.toNanos());
         Map<String, Long> failures = new HashMap<>(failedAt);
@@ -92,58 +83,38 @@ final class HttpsMasterChannel implements MasterChannel, AutoCloseable {
     }
 
     private Optional<byte[]> attempt(KnownMasters.Known master, String path, byte[] json) {
-        HttpClient client = clients.computeIfAbsent(master.id(), this::newClient);
+        NodeHttpsClient client = clients.of(master.id());
         try {
-            URI uri = KnownMasters.uri(links.to(master.id(), ForwardedService.API, master.https()), path);
-            HttpRequest request = HttpRequest.newBuilder(uri)
-                    .timeout(CONNECTION_TIMEOUT)
-                    .header("Content-Type", "application/json")
-                    .POST(HttpRequest.BodyPublishers.ofByteArray(json))
-                    .build();
-            var body = HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), MAX_REPLY_BYTES);
-            HttpResponse<byte[]> response = client.sendAsync(request, body)
+            var request = NodeHttpsClient.post(links.to(master.id(), ForwardedService.API, master.https()), path, json)
+                    .version(HttpClient.Version.HTTP_2)
+                    .timeout(CONNECTION_TIMEOUT);
+            var pending = client.start(request, NodeHttpsClient.atMost(MAX_REPLY_BYTES))
                     .whenComplete((_, failure) -> {
                         if (failure != null) {
-                            discard(master.id(), client);
+                            clients.discard(master.id(), client);
                         }
-                    })
-                    .get(ATTEMPT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-            if (response.statusCode() == 403) {
+                    });
+            Optional<HttpResponse<byte[]>> response = NodeHttpsClient.await(pending, ATTEMPT_TIMEOUT);
+            if (response.isEmpty()) {
+                LOG.debug("Master {} is late with {}", master.id(), path);
+                failedAt.put(master.id(), context.clock().nanos());
+            } else if (response.get().statusCode() == 403) {
                 // The connection may be older than this node's key.
                 throw new IOException("the node's certificate was refused");
             }
-            return response.statusCode() == 200 ? Optional.of(response.body()) : Optional.empty();
-        } catch (IOException | ExecutionException | TimeoutException e) {
+            return response.filter(reply -> reply.statusCode() == 200).map(HttpResponse::body);
+        } catch (InterruptedIOException e) {
+            return Optional.empty();
+        } catch (IOException e) {
             LOG.debug("Master {} did not answer {}", master.id(), path, e);
             failedAt.put(master.id(), context.clock().nanos());
-            if (!(e instanceof TimeoutException)) {
-                discard(master.id(), client);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            clients.discard(master.id(), client);
+            return Optional.empty();
         }
-        return Optional.empty();
-    }
-
-    private HttpClient newClient(String master) {
-        NodeKeyStore store = context.store();
-        var trust = new MasterTrustManager(store::authorities, master::equals);
-        return HttpClient.newBuilder()
-                .sslContext(TlsContexts.context(new ReloadingKeyManager(store.member()), trust))
-                .sslParameters(TlsContexts.clusterClient())
-                .version(HttpClient.Version.HTTP_2)
-                .executor(context.tasks()::deliver)
-                .build();
-    }
-
-    /** A client would keep using a connection whose other end has lost power. */
-    private void discard(String master, HttpClient client) {
-        clients.remove(master, client);
-        client.shutdownNow();
     }
 
     @Override
     public void close() {
-        clients.forEach(this::discard);
+        clients.discardIf(_ -> true);
     }
 }

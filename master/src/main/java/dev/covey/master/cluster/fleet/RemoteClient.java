@@ -8,16 +8,14 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.RemoteCluster;
 import dev.covey.model.json.Json;
+import dev.covey.pki.tls.NodeHttpsClient;
 import dev.covey.pki.tls.TlsContexts;
 import dev.covey.pki.token.BearerTokens;
 import dev.covey.pki.x509.TrustBundle;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
-import java.net.URI;
-import java.net.UnknownHostException;
-import java.net.http.HttpClient;
-import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
@@ -28,13 +26,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLHandshakeException;
 import tools.jackson.databind.JsonNode;
@@ -57,7 +51,7 @@ public final class RemoteClient {
     private final InstantSource time;
     private final Executor threads;
     private final Duration longest;
-    private final Map<RemoteTrust, HttpClient> clients = new ConcurrentHashMap<>();
+    private final Map<RemoteTrust, NodeHttpsClient> clients = new ConcurrentHashMap<>();
 
     /** The address that answered last, by the addresses that a cluster was linked with. */
     private final Map<List<HostPort>, HostPort> preferred = new ConcurrentHashMap<>();
@@ -98,15 +92,12 @@ public final class RemoteClient {
                     RemoteResponse response = send(access, address, request);
                     preferred.put(access.addresses(), address);
                     return response;
-                } catch (HttpConnectTimeoutException
-                        | ConnectException
-                        | SSLHandshakeException
-                        | UnknownHostException e) {
-                    why.add(address + ": " + reason(e, access));
-                } catch (HttpTimeoutException e) {
-                    throw silent(request, address);
                 } catch (IOException e) {
-                    sent = true;
+                    boolean reached = !NodeHttpsClient.wasNotSent(e);
+                    if (reached && (e instanceof HttpTimeoutException || e instanceof InterruptedIOException)) {
+                        throw silent(request, address);
+                    }
+                    sent |= reached;
                     why.add(address + ": " + reason(e, access));
                 }
             }
@@ -161,11 +152,8 @@ public final class RemoteClient {
 
     private static List<HostPort> await(FutureTask<List<HostPort>> answer) {
         try {
-            return answer.get(LOCATE.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return List.of();
-        } catch (ExecutionException | TimeoutException e) {
+            return NodeHttpsClient.await(answer, LOCATE).orElse(List.of());
+        } catch (IOException e) {
             return List.of();
         }
     }
@@ -173,10 +161,7 @@ public final class RemoteClient {
     private List<HostPort> locate(RemoteClusterAccess access, HostPort node) {
         byte[] body = Json.bytes(new DiscoveryEndpoints.LocateMastersRequest(BearerTokens.hash(access.token())));
         try {
-            HttpRequest request = HttpRequest.newBuilder(uri(access, node, ClusterAddresses.LOCATE_PATH))
-                    .header("Content-Type", "application/json")
-                    .POST(HttpRequest.BodyPublishers.ofByteArray(body))
-                    .build();
+            var request = NodeHttpsClient.post(resolve(access, node), ClusterAddresses.LOCATE_PATH, body);
             JsonNode answer =
                     send(trust(access).withAnyNode(true), request, LOCATE).json();
             return Json.read(answer, DiscoveryEndpoints.MasterLocationsView.class)
@@ -196,7 +181,7 @@ public final class RemoteClient {
                 .toList();
         clients.forEach((trust, client) -> {
             if (!needed.contains(trust.withAnyNode(false)) && clients.remove(trust, client)) {
-                client.shutdown();
+                client.drain();
             }
         });
     }
@@ -207,49 +192,27 @@ public final class RemoteClient {
 
     private RemoteResponse send(RemoteClusterAccess access, HostPort address, RemoteRequest request)
             throws IOException {
-        return send(trust(access), request.request(uri(access, address, request.path()), access.token()), longest);
+        return send(trust(access), request.request(resolve(access, address), access.token()), longest);
     }
 
-    private RemoteResponse send(RemoteTrust trust, HttpRequest request, Duration timeout) throws IOException {
-        CompletableFuture<HttpResponse<RemoteResponse.Content>> coming =
-                clients.computeIfAbsent(trust, this::client).sendAsync(request, RemoteResponse.handler());
-        try {
-            HttpResponse<RemoteResponse.Content> answer = coming.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
-            return new RemoteResponse(answer.statusCode(), answer.headers()::firstValue, answer.body());
-        } catch (TimeoutException e) {
-            throw new HttpTimeoutException("no complete response in " + timeout.toSeconds() + " s");
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new HttpTimeoutException("interrupted");
-        } catch (ExecutionException e) {
-            throw e.getCause() instanceof IOException io ? io : new IOException(e.getCause());
-        } finally {
-            coming.cancel(true); // aborts an unfinished response
-        }
+    private RemoteResponse send(RemoteTrust trust, HttpRequest.Builder request, Duration timeout) throws IOException {
+        HttpResponse<RemoteResponse.Content> answer =
+                clients.computeIfAbsent(trust, this::client).send(request, RemoteResponse.handler(), timeout);
+        return new RemoteResponse(answer.statusCode(), answer.headers()::firstValue, answer.body());
     }
 
-    private HttpClient client(RemoteTrust trust) {
-        return HttpClient.newBuilder()
-                .sslContext(TlsContexts.context(null, trust.manager(time)))
-                .sslParameters(TlsContexts.clusterClient())
-                .version(HttpClient.Version.HTTP_1_1)
-                .followRedirects(HttpClient.Redirect.NEVER)
-                .connectTimeout(CONNECT)
-                .executor(threads)
-                .build();
+    private NodeHttpsClient client(RemoteTrust trust) {
+        return new NodeHttpsClient(TlsContexts.context(null, trust.manager(time)), CONNECT, threads);
     }
 
-    /**
-     * Uses the IP address, because a host name would override the cluster's SNI name. A cluster cannot name an address
-     * of this machine unless an administrator linked it at one.
-     */
-    private static URI uri(RemoteClusterAccess access, HostPort to, String path) throws IOException {
+    /** A cluster cannot name an address of this machine unless an administrator linked it at one. */
+    private static HostPort resolve(RemoteClusterAccess access, HostPort to) throws IOException {
         InetAddress address = InetAddress.getByName(to.host());
         if (isLocal(address)
                 && access.addresses().stream().noneMatch(given -> given.host().equals(to.host()))) {
             throw new ConnectException("the address is local to this machine");
         }
-        return URI.create("https://" + new HostPort(address.getHostAddress(), to.port()) + path);
+        return new HostPort(address.getHostAddress(), to.port());
     }
 
     private static boolean isLocal(InetAddress address) {
@@ -262,16 +225,12 @@ public final class RemoteClient {
                 .isPresent()) {
             return "its CA does not have the SHA-256 digest %s, so nothing was sent".formatted(access.caDigest());
         }
-        String text = switch (e) {
-            case SSLHandshakeException _
-            when e.getCause() instanceof CertificateException -> "it is not a master of this cluster";
-            case UnknownHostException _ -> "its name does not resolve";
-            case HttpConnectTimeoutException _ -> "the connection timed out";
-            case IOException _ when e.getMessage() != null -> e.getMessage();
-            default -> "no connection";
-        };
-        String fullMessage = TlsContexts.problem(e).map(Problem::message).orElse(text);
-        return DisplayNames.prefix(fullMessage, MAX_REASON);
+        boolean foreign = e instanceof SSLHandshakeException
+                && e.getCause() instanceof CertificateException
+                && TlsContexts.problem(e).isEmpty();
+        return foreign
+                ? "it is not a master of this cluster"
+                : DisplayNames.prefix(NodeHttpsClient.reason(e), MAX_REASON);
     }
 
     private static ProblemException silent(RemoteRequest request, HostPort address) {

@@ -1,6 +1,8 @@
 package dev.covey.master.cluster.fleet;
 
-import java.net.URI;
+import dev.covey.model.HostPort;
+import dev.covey.pki.tls.NodeHttpsClient;
+import java.net.UnknownHostException;
 import java.net.http.HttpRequest;
 import java.util.Map;
 
@@ -29,13 +31,13 @@ public record RemoteRequest(String method, String path, Map<String, String> head
         return !method.equals("GET") && !method.equals("HEAD");
     }
 
-    HttpRequest request(URI uri, String token) {
+    HttpRequest.Builder request(HostPort to, String token) throws UnknownHostException {
         HttpRequest.Builder request =
-                HttpRequest.newBuilder(uri).method(method, HttpRequest.BodyPublishers.ofByteArray(body));
+                NodeHttpsClient.request(to, path).method(method, HttpRequest.BodyPublishers.ofByteArray(body));
         headers.forEach(request::header);
         if (changes()) {
             request.header("Request-Id", requestId);
         }
-        return request.header("Authorization", "Bearer " + token).build();
+        return request.header("Authorization", "Bearer " + token);
     }
 }

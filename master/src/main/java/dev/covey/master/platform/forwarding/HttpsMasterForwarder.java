@@ -12,30 +12,21 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
-import dev.covey.pki.tls.TlsContexts;
+import dev.covey.pki.tls.NodeHttpsClient;
 import dev.covey.runtime.store.StoreLeadership;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.ConnectException;
-import java.net.InetAddress;
-import java.net.URI;
 import java.net.UnknownHostException;
-import java.net.http.HttpClient;
-import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLHandshakeException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -84,8 +75,8 @@ public final class HttpsMasterForwarder implements ActiveMasterForwarder {
     private final Predicate<String> stalled;
     private final String self;
     private final AddressSelector selector;
-    private final Supplier<HttpClient> newClient;
-    private volatile HttpClient client;
+    private final Supplier<NodeHttpsClient> newClient;
+    private volatile NodeHttpsClient client;
 
     /** Selects the link on which to dial a master that has several. */
     @FunctionalInterface
@@ -116,13 +107,7 @@ public final class HttpsMasterForwarder implements ActiveMasterForwarder {
         this.stalled = stalled;
         this.self = self;
         this.selector = selector;
-        this.newClient = () -> HttpClient.newBuilder()
-                .sslContext(tls)
-                .sslParameters(TlsContexts.clusterClient())
-                .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(CONNECT)
-                .executor(executor)
-                .build();
+        this.newClient = () -> new NodeHttpsClient(tls, CONNECT, executor);
         this.client = newClient.get();
     }
 
@@ -134,7 +119,7 @@ public final class HttpsMasterForwarder implements ActiveMasterForwarder {
             return Optional.empty();
         }
         try {
-            HttpRequest request = request(call, active.get());
+            HttpRequest.Builder request = request(call, active.get());
             ApiResponse response = send(request);
             if (refusesOurCertificate(response)) {
                 // Pooled connections still show the key that this node had before a rotation.
@@ -142,35 +127,28 @@ public final class HttpsMasterForwarder implements ActiveMasterForwarder {
                 response = send(request);
             }
             return Optional.of(response);
-        } catch (ConnectException | HttpConnectTimeoutException | SSLHandshakeException | UnknownHostException e) {
-            LOG.debug("the active master at {} is unreachable: {}", active.get(), e.toString());
-            return Optional.empty(); // nothing was sent
         } catch (IOException e) {
-            return lost(call);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return lost(call);
+            LOG.debug("the active master at {} did not answer: {}", active.get(), e.toString());
+            return NodeHttpsClient.wasNotSent(e) ? Optional.empty() : lost(call);
         }
     }
 
     /** Gives up on a master that was replaced meanwhile: it may be frozen or cut off. */
-    private ApiResponse send(HttpRequest request) throws IOException, InterruptedException {
+    private ApiResponse send(HttpRequest.Builder request) throws IOException {
         Optional<String> asked = leadership.leadershipState().leader();
-        var response = client.sendAsync(request, HttpResponse.BodyHandlers.ofInputStream());
+        var response = client.start(request, HttpResponse.BodyHandlers.ofInputStream());
         try {
             for (int late = 0; late < POLLS_AFTER_REPLACEMENT; ) {
-                try {
-                    return answer(response.get(POLL.toMillis(), TimeUnit.MILLISECONDS));
-                } catch (TimeoutException e) {
-                    Optional<String> active = leadership.leadershipState().leader();
-                    if (active.isPresent() && !active.equals(asked)) {
-                        late += asked.filter(stalled).isPresent() ? POLLS_AFTER_REPLACEMENT : 1;
-                    }
+                Optional<HttpResponse<InputStream>> head = NodeHttpsClient.await(response, POLL);
+                if (head.isPresent()) {
+                    return answer(head.get());
+                }
+                Optional<String> active = leadership.leadershipState().leader();
+                if (active.isPresent() && !active.equals(asked)) {
+                    late += asked.filter(stalled).isPresent() ? POLLS_AFTER_REPLACEMENT : 1;
                 }
             }
             throw new IOException("another master has become active");
-        } catch (ExecutionException e) {
-            throw e.getCause() instanceof IOException cause ? cause : new IOException(e);
         } finally {
             if (!response.isDone()) {
                 response.cancel(true);
@@ -205,8 +183,10 @@ public final class HttpsMasterForwarder implements ActiveMasterForwarder {
         return new HostPort(node.address(), node.ports().https());
     }
 
-    private static HttpRequest request(ApiCall call, HostPort to) throws UnknownHostException {
-        HttpRequest.Builder request = HttpRequest.newBuilder(uri(call, to))
+    private static HttpRequest.Builder request(ApiCall call, HostPort to) throws UnknownHostException {
+        String query = call.request().target().rawQuery();
+        String path = call.request().target().path() + (query.isEmpty() ? "" : "?" + query);
+        HttpRequest.Builder request = NodeHttpsClient.request(to, path)
                 .timeout(FIRST_BYTE)
                 .method(
                         call.request().method().name(),
@@ -221,15 +201,7 @@ public final class HttpsMasterForwarder implements ActiveMasterForwarder {
                 Long.toString(call.request().peer().connectionAge().get().toMillis()));
         call.authenticatedCaller()
                 .ifPresent(caller -> request.header(ForwardedHeaders.ACTOR, ForwardedHeaders.header(caller.actor())));
-        return request.build();
-    }
-
-    /** Uses the IP address, because a host name would override the cluster's SNI name. */
-    private static URI uri(ApiCall call, HostPort to) throws UnknownHostException {
-        InetAddress address = InetAddress.getByName(to.host());
-        String host = new HostPort(address.getHostAddress(), to.port()).toString();
-        String query = call.request().target().rawQuery();
-        return URI.create("https://" + host + call.request().target().path() + (query.isEmpty() ? "" : "?" + query));
+        return request;
     }
 
     private static ApiResponse answer(HttpResponse<InputStream> answer) throws IOException {

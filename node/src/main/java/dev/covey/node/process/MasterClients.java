@@ -1,0 +1,46 @@
+package dev.covey.node.process;
+
+import dev.covey.pki.tls.MasterTrustManager;
+import dev.covey.pki.tls.NodeHttpsClient;
+import dev.covey.pki.tls.ReloadingKeyManager;
+import dev.covey.pki.tls.TlsContexts;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+
+/** Keeps a client for each master, which trusts that master alone and shows this node's certificate. Thread-safe. */
+final class MasterClients {
+
+    private final NodeContext context;
+    private final Duration connectTimeout;
+    private final Map<String, NodeHttpsClient> clients = new ConcurrentHashMap<>();
+
+    MasterClients(NodeContext context, Duration connectTimeout) {
+        this.context = context;
+        this.connectTimeout = connectTimeout;
+    }
+
+    NodeHttpsClient of(String master) {
+        return clients.computeIfAbsent(master, _ -> {
+            NodeKeyStore keys = context.store();
+            var trust = new MasterTrustManager(keys::authorities, master::equals);
+            var tls = TlsContexts.context(new ReloadingKeyManager(keys.member()), trust);
+            return new NodeHttpsClient(tls, connectTimeout, context.tasks()::deliver);
+        });
+    }
+
+    /** A client would keep using a connection whose other end has lost power. */
+    void discard(String master, NodeHttpsClient client) {
+        clients.remove(master, client);
+        client.close();
+    }
+
+    void discardIf(Predicate<String> unwanted) {
+        clients.forEach((master, client) -> {
+            if (unwanted.test(master)) {
+                discard(master, client);
+            }
+        });
+    }
+}
