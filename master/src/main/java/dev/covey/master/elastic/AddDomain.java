@@ -1,6 +1,6 @@
 package dev.covey.master.elastic;
 
-import dev.covey.master.cluster.certificates.DomainAccount;
+import dev.covey.master.cluster.certificates.AcmeAccount;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
@@ -23,7 +23,7 @@ import java.util.Optional;
  * @param id that the domain will have, for whose row its key is sealed
  * @param account for ACME services, if the cluster has none yet
  */
-public record AddDomain(String id, String name, DomainSpec domain, Optional<DomainAccount> account) implements Command {
+public record AddDomain(String id, String name, DomainSpec domain, Optional<AcmeAccount> account) implements Command {
 
     private static final int HTTP = 80;
 
@@ -61,9 +61,7 @@ public record AddDomain(String id, String name, DomainSpec domain, Optional<Doma
                 .expectUnchanged(Key.specPrefix(Kind.CLUSTER))
                 .expectUnchanged(Key.specPrefix(Kind.DOMAIN))
                 .create(ResourceMeta.first(id, name, context.now()), domain);
-        if (DomainAccount.of(context.resources().view()).isEmpty()) {
-            account.ifPresent(made -> builder.expect(DomainAccount.ROW, 0).put(made.put()));
-        }
+        account.ifPresent(made -> made.putIfAbsent(context.resources().view(), builder));
         return CommandPlan.of(builder, new Key(Kind.DOMAIN, id), "name %s, cluster %s".formatted(name, of.name()));
     }
 }

@@ -1,6 +1,6 @@
 package dev.covey.master.elastic;
 
-import dev.covey.master.cluster.certificates.DomainCertificateJob;
+import dev.covey.master.cluster.certificates.AcmeAccount;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
@@ -122,7 +122,7 @@ public final class DomainEndpoints {
                         id,
                         name,
                         domain,
-                        Optional.of(domain).filter(_ -> agreed).map(_ -> DomainCertificateJob.account(seals))));
+                        Optional.of(domain).filter(_ -> agreed).map(_ -> AcmeAccount.generate(seals))));
     }
 
     /** Validates a user-supplied certificate before any load balancer receives it. */

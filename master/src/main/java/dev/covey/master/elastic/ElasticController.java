@@ -1,6 +1,6 @@
 package dev.covey.master.elastic;
 
-import dev.covey.master.cluster.certificates.DomainAccount;
+import dev.covey.master.cluster.certificates.AcmeAccount;
 import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.elastic.state.ElasticState;
 import dev.covey.master.elastic.state.ObservedBalancer;
@@ -61,7 +61,7 @@ public final class ElasticController implements Controller {
                 Key.specPrefix(Kind.INSTANCE),
                 Key.specPrefix(Kind.DOMAIN),
                 Key.statusPrefix(Kind.INBOUND),
-                DomainAccount.ROW,
+                AcmeAccount.ROW,
                 Key.statusPrefix(Kind.INSTANCE),
                 Key.specPrefix(Kind.NODE),
                 Key.statusPrefix(Kind.NODE),

@@ -1,6 +1,6 @@
 package dev.covey.master.elastic;
 
-import dev.covey.master.cluster.certificates.DomainAccount;
+import dev.covey.master.cluster.certificates.AcmeAccount;
 import dev.covey.master.elastic.ElasticController.OwnedResources;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
@@ -45,8 +45,9 @@ record LoadBalancerPlanner(
         Map<String, Resource<LoadBalancerSpec, NoStatus>> present = new TreeMap<>();
         all.balancers().forEach(b -> present.put(b.spec().node(), b));
         List<ServedDomain> domains = domains();
-        String account = DomainAccount.of(resources.view())
-                .map(DomainAccount::thumbprint)
+        String account = AcmeAccount.of(resources.view())
+                .filter(_ -> hasAcmeDomain())
+                .map(AcmeAccount::thumbprint)
                 .orElse("");
         Function<String, LoadBalancerSpec> on =
                 node -> new LoadBalancerSpec(cluster.id(), node, spec, members(node, leaving, gone), domains, account);
@@ -77,6 +78,13 @@ record LoadBalancerPlanner(
             reached |= drainer.takesRequests(spare);
         }
         return reached;
+    }
+
+    /** Other clusters' instances get challenges themselves, because they may order their own certificates. */
+    private boolean hasAcmeDomain() {
+        return resources.list(Type.DOMAIN).stream()
+                .map(Resource::spec)
+                .anyMatch(domain -> domain.cluster().equals(cluster.id()) && domain.acme().isPresent());
     }
 
     /** Returns the domains that have a certificate and can be served over TLS. */

@@ -1,6 +1,6 @@
 package dev.covey.node.process;
 
-import dev.covey.master.cluster.certificates.ChallengeAnswers;
+import dev.covey.master.cluster.certificates.AcmeAccount;
 import dev.covey.master.platform.api.StoreReader;
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.ApiResponse;
@@ -9,12 +9,11 @@ import dev.covey.master.platform.server.HttpLimits;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.node.preflight.PreflightChecks;
-import dev.covey.runtime.resource.Resources;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +27,7 @@ final class AcmeChallengeListener implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AcmeChallengeListener.class);
     static final int HTTP = 80;
     private static final List<String> PLACE = List.of(".well-known", "acme-challenge");
+    private static final Pattern TOKEN = Pattern.compile("[\\w-]{1,256}");
 
     /** ACME services validate from several locations at once. */
     static final HttpLimits BOUNDS =
@@ -60,7 +60,7 @@ final class AcmeChallengeListener implements AutoCloseable {
         if (PreflightChecks.free(listen, HTTP)) {
             server = EmbeddedHttpServer.start(
                     new EmbeddedHttpServer.Listen(listen, HTTP, Optional.empty(), BOUNDS),
-                    request -> answer(request, this::known),
+                    request -> answer(request, thumbprint()),
                     context.clock(),
                     context.tasks());
             failing = false;
@@ -71,25 +71,20 @@ final class AcmeChallengeListener implements AutoCloseable {
         }
     }
 
-    /** Answers a challenge whose token is known, and everything else with 404. */
-    static ApiResponse answer(ApiRequest request, Function<String, Optional<String>> known) {
+    /** Answers any challenge for the account with this thumbprint, and everything else with 404. */
+    static ApiResponse answer(ApiRequest request, Optional<String> thumbprint) {
         List<String> segments = request.target().segments();
-        boolean asked = segments.size() == 3 && segments.subList(0, 2).equals(PLACE);
-        return Optional.of(segments)
+        boolean asked = segments.size() == 3
+                && segments.subList(0, 2).equals(PLACE)
+                && TOKEN.matcher(segments.getLast()).matches();
+        return thumbprint
                 .filter(_ -> asked)
-                .flatMap(path -> known.apply(path.getLast()))
-                .map(text -> text(200, text))
+                .map(account -> text(200, segments.getLast() + "." + account))
                 .orElseGet(() -> text(404, "There is nothing here.\n"));
     }
 
-    /** Falls back to a fresh read, because a standby may not have replicated the token yet. */
-    private Optional<String> known(String token) {
-        return in(reader.local(), token).or(() -> reader.fresh().flatMap(current -> in(current, token)));
-    }
-
-    private static Optional<String> in(Resources resources, String token) {
-        return Optional.ofNullable(
-                ChallengeAnswers.of(resources.view()).byToken().get(token));
+    private Optional<String> thumbprint() {
+        return AcmeAccount.of(reader.local().view()).map(AcmeAccount::thumbprint);
     }
 
     private static ApiResponse text(int status, String text) {

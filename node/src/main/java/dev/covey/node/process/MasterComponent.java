@@ -2,11 +2,10 @@ package dev.covey.node.process;
 
 import dev.covey.master.cluster.addresses.ZoneServer;
 import dev.covey.master.cluster.backups.BackupJob;
+import dev.covey.master.cluster.certificates.AcmeOrderJob;
 import dev.covey.master.cluster.certificates.AuthorityRotation;
-import dev.covey.master.cluster.certificates.DomainCertificateJob;
 import dev.covey.master.cluster.certificates.KeyRotation;
 import dev.covey.master.cluster.certificates.NextKeys;
-import dev.covey.master.cluster.certificates.PublicCertificateJob;
 import dev.covey.master.cluster.certificates.RotationDependencies;
 import dev.covey.master.cluster.certificates.SuccessorCaFactory;
 import dev.covey.master.cluster.deletion.ClusterDeletionJob;
@@ -49,6 +48,8 @@ import dev.covey.master.wiring.ControlPlane;
 import dev.covey.master.wiring.MasterApi;
 import dev.covey.master.wiring.MasterContext;
 import dev.covey.master.wiring.StepScheduler;
+import dev.covey.model.AcmeSettings;
+import dev.covey.model.DomainSpec;
 import dev.covey.model.HostLiterals;
 import dev.covey.model.JoinStringSpec;
 import dev.covey.model.Problem;
@@ -221,8 +222,8 @@ final class MasterComponent implements MemberComponent {
                         new AuthorityRotation(
                                 rotations(),
                                 new SuccessorCaFactory(keys::authority, keys, time::now, context.ids()::secret)),
-                        new PublicCertificateJob(new JobCommandRunner(commands()), keys, context.clock()),
-                        new DomainCertificateJob(new JobCommandRunner(commands()), keys, context.clock()),
+                        new AcmeOrderJob(AcmeSettings.OPERATION, new JobCommandRunner(commands()), keys, context.clock()),
+                        new AcmeOrderJob(DomainSpec.OPERATION, new JobCommandRunner(commands()), keys, context.clock()),
                         new SnapshotJob(receiver),
                         new ImagePullJob(receiver, provisioning.vault()),
                         new ImageDownloadJob(

@@ -1,7 +1,7 @@
 package dev.covey.node.process;
 
+import dev.covey.master.cluster.certificates.AcmeClient;
 import dev.covey.master.cluster.certificates.PublicCertificate;
-import dev.covey.master.cluster.certificates.StandaloneOrder;
 import dev.covey.master.platform.server.EmbeddedHttpServer;
 import dev.covey.model.AcmeSettings;
 import dev.covey.model.HostLiterals;
@@ -18,10 +18,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -105,13 +103,13 @@ final class WorkerAcmeCertificate {
                 .map(P256Key::readPem)
                 .orElseGet(P256Key::generate);
         SecretFile.write(account, key.pem());
-        Map<String, String> answers = new ConcurrentHashMap<>();
-        Function<String, Optional<String>> known = token -> Optional.ofNullable(answers.get(token));
+        Optional<String> thumbprint = Optional.of(AcmeClient.thumbprint(key));
         var listen = new EmbeddedHttpServer.Listen(
                 context.node().listen(), AcmeChallengeListener.HTTP, Optional.empty(), AcmeChallengeListener.BOUNDS);
         try (EmbeddedHttpServer _ = EmbeddedHttpServer.start(
-                listen, request -> AcmeChallengeListener.answer(request, known), context.clock(), context.tasks())) {
-            return new StandaloneOrder(settings, key, name).run(answers::put);
+                listen, request -> AcmeChallengeListener.answer(request, thumbprint), context.clock(), context.tasks())) {
+            AcmeClient.Issued issued = new AcmeClient(settings, key).order(List.of(name));
+            return issued.chain() + issued.key().pem();
         }
     }
 }

@@ -9,6 +9,7 @@ import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.operations.OperationView;
@@ -35,6 +36,7 @@ public final class CertificateEndpoints {
     }
 
     private final CommandExecutor executor;
+    private final StoreSealer seals;
     private final Supplier<TrustBundle> authorities;
     private final InstantSource time;
     private final IdGenerator ids;
@@ -46,8 +48,9 @@ public final class CertificateEndpoints {
      * @param time cluster time
      */
     public CertificateEndpoints(
-            CommandExecutor executor, Supplier<TrustBundle> authorities, InstantSource time, IdGenerator ids) {
+            CommandExecutor executor, StoreSealer seals, Supplier<TrustBundle> authorities, InstantSource time, IdGenerator ids) {
         this.executor = executor;
+        this.seals = seals;
         this.authorities = authorities;
         this.time = time;
         this.ids = ids;
@@ -91,7 +94,7 @@ public final class CertificateEndpoints {
                         EndpointDoc.noContent(
                                         TAG, "Disables ACME. Masters serve the cluster's own certificate" + " again.")
                                 .conditional(),
-                        call -> executor.finish(call, new ConfigureAcme(Optional.empty(), call.ifMatch()))));
+                        call -> executor.finish(call, new ConfigureAcme(Optional.empty(), Optional.empty(), call.ifMatch()))));
     }
 
     private ApiResponse choose(ApiCall call) {
@@ -106,7 +109,8 @@ public final class CertificateEndpoints {
                     "No master has a DNS name as its public address. Set one with 'covey node update NODE"
                             + " --public-address vpn.example.org'.");
         }
-        return executor.change(call, new ConfigureAcme(Optional.of(settings), call.ifMatch()));
+        var account = Optional.of(AcmeAccount.generate(seals));
+        return executor.change(call, new ConfigureAcme(Optional.of(settings), account,  call.ifMatch()));
     }
 
     private ApiResponse list(ApiCall call) {

@@ -15,6 +15,7 @@ import java.time.Duration;
  */
 record ChallengeSelfCheck(Clock clock) {
 
+    private static final String TOKEN = "covey";
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
     private static final Duration ANSWERED_WITHIN = Duration.ofSeconds(3);
 
@@ -22,13 +23,13 @@ record ChallengeSelfCheck(Clock clock) {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     /** Returns whether the domain serves the expected response before the timeout. */
-    boolean passes(AcmeClient.HttpChallenge challenge) throws InterruptedException {
+    boolean passes(String name, String thumbprint) throws InterruptedException {
         long since = clock.nanos();
         try (HttpClient client = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
                 .connectTimeout(ANSWERED_WITHIN)
                 .build()) {
-            while (!isAnswered(client, challenge)) {
+            while (!isAnswered(client, name, thumbprint)) {
                 if (clock.since(since).compareTo(TIMEOUT) > 0) {
                     return false;
                 }
@@ -38,14 +39,13 @@ record ChallengeSelfCheck(Clock clock) {
         }
     }
 
-    private static boolean isAnswered(HttpClient client, AcmeClient.HttpChallenge challenge)
-            throws InterruptedException {
-        String place = "http://%s/.well-known/acme-challenge/%s".formatted(challenge.name(), challenge.token());
+    private static boolean isAnswered(HttpClient client, String name, String thumbprint) throws InterruptedException {
+        String place = "http://%s/.well-known/acme-challenge/%s".formatted(name, TOKEN);
         HttpRequest request = HttpRequest.newBuilder(URI.create(place))
                 .timeout(ANSWERED_WITHIN)
                 .build();
         try {
-            return client.send(request, BodyHandlers.ofString()).body().equals(challenge.answer());
+            return client.send(request, BodyHandlers.ofString()).body().equals(TOKEN + "." + thumbprint);
         } catch (IOException e) {
             return false;
         }

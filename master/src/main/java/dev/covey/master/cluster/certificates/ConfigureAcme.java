@@ -17,9 +17,11 @@ import java.util.OptionalLong;
  * Sets or clears the ACME service that issues the masters' public certificate.
  *
  * @param settings empty for none: masters show the cluster's own again
+ * @param account is stored if the cluster has none yet
  * @param revision the expected revision, if any
  */
-public record ConfigureAcme(Optional<AcmeSettings> settings, OptionalLong revision) implements Command {
+public record ConfigureAcme(Optional<AcmeSettings> settings, Optional<AcmeAccount> account, OptionalLong revision)
+        implements Command {
 
     @Override
     public Kind kind() {
@@ -37,6 +39,7 @@ public record ConfigureAcme(Optional<AcmeSettings> settings, OptionalLong revisi
         CommandPreconditions.revision(old, revision);
         TransactionBuilder builder =
                 context.newTransaction().update(old, old.spec().withAcme(settings));
+        account.ifPresent(made -> made.putIfAbsent(context.resources().view(), builder));
         if (settings.isEmpty()) {
             builder.delete(PublicCertificate.ROW);
         }

@@ -20,10 +20,8 @@ import java.util.Optional;
  * @param names that it was ordered for
  * @param chain in PEM, the cluster's own certificate first
  * @param key of the certificate, in PEM
- * @param account key of the account at the service, in PEM
  */
-public record PublicCertificate(
-        String directory, List<String> names, String chain, SealedSecret key, SealedSecret account) {
+public record PublicCertificate(String directory, List<String> names, String chain, SealedSecret key) {
 
     /** The key of the row. */
     public static final String ROW = "a/public-certificate";

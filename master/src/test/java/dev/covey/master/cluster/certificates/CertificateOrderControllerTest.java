@@ -80,8 +80,7 @@ final class CertificateOrderControllerTest {
                 SERVICE,
                 List.of(names),
                 PemCodec.text(service.issue(order, now, chance)),
-                ResourceSeeder.sealed("key"),
-                ResourceSeeder.sealed("account"));
+                ResourceSeeder.sealed("key"));
         bench.seed.commit(new TransactionBuilder(bench.store.view()).put(certificate.put()));
         end(State.SUCCEEDED);
     }
