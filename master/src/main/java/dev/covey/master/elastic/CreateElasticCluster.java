@@ -11,7 +11,6 @@ import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.ResourceMeta;
 import dev.covey.runtime.resource.TransactionBuilder;
-import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -30,11 +29,8 @@ public record CreateElasticCluster(
     /** The type of the operation. */
     public static final String TYPE = "cluster-rollout";
 
-    /** The parameter that holds the cluster's id. */
-    public static final String CLUSTER = "cluster";
-
-    /** The parameter that holds the version to wait for. */
-    public static final String VERSION = "version";
+    /** The cluster's id, and the version to wait for. */
+    record Parameters(String cluster, int version) {}
 
     @Override
     public Kind kind() {
@@ -68,6 +64,6 @@ public record CreateElasticCluster(
     /** Returns the command that starts the rollout operation. */
     static StartOperation rolloutOperation(String operation, String name, String cluster, ElasticSpec spec) {
         return new StartOperation(
-                operation, TYPE, name, Map.of(CLUSTER, cluster, VERSION, String.valueOf(spec.version())));
+                operation, TYPE, name, new Parameters(cluster, spec.version()));
     }
 }

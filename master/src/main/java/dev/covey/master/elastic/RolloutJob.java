@@ -17,8 +17,6 @@ import dev.covey.runtime.time.Clock;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -54,9 +52,9 @@ public record RolloutJob(Clock clock, Consumer<Duration> pause) implements Opera
 
     @Override
     public String run(JobContext context) throws InterruptedException {
-        Map<String, String> asked = context.spec().parameters();
-        String id = Objects.requireNonNull(asked.get(CreateElasticCluster.CLUSTER));
-        int version = Integer.parseInt(asked.getOrDefault(CreateElasticCluster.VERSION, "1"));
+        var asked = context.parameters(CreateElasticCluster.Parameters.class);
+        String id = asked.cluster();
+        int version = asked.version();
         context.stage(WAIT);
         String said = "";
         Set<String> reached = new HashSet<>();

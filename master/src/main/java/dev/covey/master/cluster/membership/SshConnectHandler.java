@@ -15,8 +15,6 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.ids.IdGenerator;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -29,6 +27,15 @@ public final class SshConnectHandler {
     private final CommandExecutor executor;
     private final ServerProvisioner provisioner;
     private final IdGenerator ids;
+
+    /**
+     * The parameters of both operations.
+     *
+     * @param name of the node or cluster; empty for the server's host name
+     * @param roles of a node, comma-separated
+     */
+    public record Parameters(
+            String host, int port, String user, String hostKey, String name, String zone, Optional<String> roles) {}
 
     /** Starts operations that this provisioner carries out. */
     public SshConnectHandler(CommandExecutor executor, ServerProvisioner provisioner, IdGenerator ids) {
@@ -49,8 +56,7 @@ public final class SshConnectHandler {
         }
         FieldChecks.text("zone", zone, 0, DisplayNames.MAX_LENGTH);
         CommandPreconditions.unlocked(executor.reader().local());
-        Map<String, String> node = Map.of("name", name, "zone", zone, "roles", NodeInputParser.roleNames(roles));
-        return started(call, ServerProvisioner.NODE_CONNECT, access, node);
+        return started(call, ServerProvisioner.NODE_CONNECT, access, name, zone, Optional.of(NodeInputParser.roleNames(roles)));
     }
 
     /** Bootstraps a cluster on the server. Its name must be unused, because it is linked here afterwards. */
@@ -65,8 +71,7 @@ public final class SshConnectHandler {
         if (executor.reader().local().named(Type.CLUSTER, name).isPresent()) {
             throw new ProblemException(new Problem.AlreadyExists(Kind.CLUSTER, name));
         }
-        Map<String, String> cluster = Map.of("name", name, "zone", zone);
-        return started(call, ServerProvisioner.CLUSTER_CONNECT, access, cluster);
+        return started(call, ServerProvisioner.CLUSTER_CONNECT, access, name, zone, Optional.empty());
     }
 
     /** Returns a 409 response with the server's host key, for the caller to verify. */
@@ -83,7 +88,7 @@ public final class SshConnectHandler {
     }
 
     private ApiResponse started(
-            ApiCall call, String type, ServerProvisioner.Access access, Map<String, String> fields) {
+            ApiCall call, String type, ServerProvisioner.Access access, String name, String zone, Optional<String> roles) {
         if (access.hostKey().isEmpty()) {
             return unconfirmed(access);
         }
@@ -91,11 +96,8 @@ public final class SshConnectHandler {
         if (!call.isDryRun()) {
             provisioner.remember(id, access);
         }
-        Map<String, String> parameters = new HashMap<>(fields);
-        parameters.put("host", access.host());
-        parameters.put("port", String.valueOf(access.port()));
-        parameters.put("user", access.user());
-        parameters.put("hostKey", access.hostKey().orElseThrow());
+        var parameters = new Parameters(
+                access.host(), access.port(), access.user(), access.hostKey().orElseThrow(), name, zone, roles);
         String subject = access.user() + "@" + access.host();
         return executor.accept(call, new StartOperation(id, type, subject, parameters));
     }

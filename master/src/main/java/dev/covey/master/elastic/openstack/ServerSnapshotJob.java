@@ -13,8 +13,6 @@ import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -52,12 +50,12 @@ public record ServerSnapshotJob(StackEffectHandler clouds, Consumer<Duration> pa
 
     @Override
     public String run(JobContext context) throws InterruptedException {
-        Map<String, String> asked = context.spec().parameters();
-        String image = Objects.requireNonNull(asked.get(StartSnapshot.IMAGE));
+        var asked = context.parameters(StartSnapshot.Parameters.class);
+        String image = asked.image();
         context.stage(SAVE);
         Resources resources = context.resources();
         Resource<InstanceSpec, InstanceStatus> instance =
-                resources.find(Type.INSTANCE, asked.getOrDefault(StartSnapshot.INSTANCE, ""));
+                resources.find(Type.INSTANCE, asked.instance());
         String cluster = instance.spec().owner().orElseThrow().cluster();
         HeldStack stack = HeldStack.of(resources.view(), cluster).orElseThrow(ServerSnapshotJob::early);
         NovaSnapshotClient snapshots = clouds.snapshots(resources.require(Type.CLOUD, stack.cloud()));

@@ -62,7 +62,7 @@ public record ImageDownloadJob(JobCommandRunner steps, BlobStore images, Pending
 
     @Override
     public String run(JobContext context) throws InterruptedException, IOException {
-        String name = context.parameter(StartSnapshot.IMAGE);
+        String name = context.parameters(StartImageDownload.Parameters.class).image();
         // A run of the previous leader term may still be cleaning up its own file.
         String staged = "download-%s-%d".formatted(context.operation(), clock.nanos());
         context.stage(DOWNLOAD);
@@ -85,15 +85,15 @@ public record ImageDownloadJob(JobCommandRunner steps, BlobStore images, Pending
     }
 
     private ImageUrl url(JobContext context) {
+        var asked = context.parameters(StartImageDownload.Parameters.class);
         return ImageUrl.parse(
-                Boolean.parseBoolean(context.parameter(StartImageDownload.HAS_QUERY))
-                                && secrets.take(context.operation()) instanceof SshCredentials.Password complete
+                asked.hasQuery() && secrets.take(context.operation()) instanceof SshCredentials.Password complete
                         ? complete.value()
-                        : context.parameter(StartImageDownload.URL));
+                        : asked.url());
     }
 
     private ImageSpec fetch(JobContext context, ImageUrl url, Path file) throws InterruptedException, IOException {
-        ImageChecksum checksum = ImageChecksum.parse(context.parameter(StartImageDownload.CHECKSUM));
+        ImageChecksum checksum = ImageChecksum.parse(context.parameters(StartImageDownload.Parameters.class).checksum());
         MessageDigest published = checksum.newDigest();
         MessageDigest own = Sha256Digests.newDigest();
         try (ImageDownload download = ImageDownload.open(url);

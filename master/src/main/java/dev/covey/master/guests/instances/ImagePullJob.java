@@ -16,8 +16,6 @@ import dev.covey.wire.v1.NodeRequest;
 import dev.covey.wire.v1.Pull;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 
 /** Pulls an image from a registry through one worker, so that all workers run the same copy. */
@@ -42,14 +40,13 @@ public record ImagePullJob(ImageReceiver receiver, PendingSshCredentials passwor
 
     @Override
     public String run(JobContext context) throws InterruptedException, IOException {
-        Map<String, String> asked = context.spec().parameters();
-        String name = Objects.requireNonNull(asked.get(StartSnapshot.IMAGE));
-        String reference = Objects.requireNonNull(asked.get(StartPull.REFERENCE));
+        var asked = context.parameters(StartPull.Parameters.class);
+        String name = asked.image();
         context.stage(PULL);
         String worker = receiver.steps()
-                .once(context, "worker", () -> worker(context.resources(), context.parameter(StartPull.NODE)));
-        Pull.Builder pull = Pull.newBuilder().setReference(reference);
-        String user = asked.getOrDefault(StartPull.USER, "");
+                .once(context, "worker", () -> worker(context.resources(), asked.node()));
+        Pull.Builder pull = Pull.newBuilder().setReference(asked.reference());
+        String user = asked.user();
         if (!user.isEmpty() && passwords.take(context.operation()) instanceof SshCredentials.Password known) {
             pull.setUser(user).setPassword(known.value());
         }

@@ -12,8 +12,6 @@ import dev.covey.wire.v1.NodeRequest;
 import dev.covey.wire.v1.Snapshot;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 
 /** Creates an image from an instance's disk on a worker. */
 public record SnapshotJob(ImageReceiver receiver) implements OperationJob {
@@ -37,11 +35,11 @@ public record SnapshotJob(ImageReceiver receiver) implements OperationJob {
 
     @Override
     public String run(JobContext context) throws InterruptedException, IOException {
-        Map<String, String> asked = context.spec().parameters();
-        String name = Objects.requireNonNull(asked.get(StartSnapshot.IMAGE));
+        var asked = context.parameters(StartSnapshot.Parameters.class);
+        String name = asked.image();
         context.stage(SAVE);
         Resource<InstanceSpec, InstanceStatus> instance =
-                context.resources().find(Type.INSTANCE, asked.getOrDefault(StartSnapshot.INSTANCE, ""));
+                context.resources().find(Type.INSTANCE, asked.instance());
         String node = receiver.steps()
                 .once(
                         context,

@@ -7,7 +7,6 @@ import dev.covey.master.platform.operations.StartOperation;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.ImageChecksum;
 import dev.covey.model.Kind;
-import java.util.Map;
 
 /**
  * Starts an operation that downloads an image.
@@ -21,9 +20,8 @@ public record StartImageDownload(String id, String image, String url, boolean ha
         implements Command {
 
     static final String TYPE = "image-download";
-    static final String URL = "url";
-    static final String HAS_QUERY = "hasQuery";
-    static final String CHECKSUM = "checksum";
+
+    record Parameters(String image, String url, boolean hasQuery, String checksum) {}
 
     public StartImageDownload {
         FieldChecks.name("name", image);
@@ -42,15 +40,7 @@ public record StartImageDownload(String id, String image, String url, boolean ha
     @Override
     public CommandPlan plan(CommandContext context) {
         ImageChecks.expectFree(context.resources(), image);
-        Map<String, String> parameters = Map.of(
-                StartSnapshot.IMAGE,
-                image,
-                URL,
-                url,
-                HAS_QUERY,
-                String.valueOf(hasQuery),
-                CHECKSUM,
-                checksum.toString());
+        Parameters parameters = new Parameters(image, url, hasQuery, checksum.toString());
         return new StartOperation(id, TYPE, image, parameters).plan(context);
     }
 }

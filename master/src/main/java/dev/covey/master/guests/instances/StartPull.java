@@ -7,7 +7,6 @@ import dev.covey.master.platform.operations.StartOperation;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Kind;
 import dev.covey.model.Type;
-import java.util.Map;
 
 /**
  * Starts an operation that pulls an image from a registry.
@@ -23,14 +22,8 @@ public record StartPull(String id, String image, String reference, String user, 
     /** The type of operation. */
     public static final String TYPE = "image-pull";
 
-    /** The parameter with the image reference. */
-    public static final String REFERENCE = "reference";
-
-    /** The parameter with the registry user, which may be empty. */
-    public static final String USER = "user";
-
-    /** The parameter with the id of the worker, which may be empty. */
-    public static final String NODE = "node";
+    /** The registry's user and the id of the worker may be empty. */
+    record Parameters(String image, String reference, String user, String node) {}
 
     private static final int LONGEST = 512;
 
@@ -66,8 +59,7 @@ public record StartPull(String id, String image, String reference, String user, 
         ImageChecks.expectFree(context.resources(), image);
         String worker =
                 node.isEmpty() ? "" : context.resources().find(Type.NODE, node).id();
-        Map<String, String> parameters =
-                Map.of(StartSnapshot.IMAGE, image, REFERENCE, reference, USER, user, NODE, worker);
+        Parameters parameters = new Parameters(image, reference, user, worker);
         return new StartOperation(id, TYPE, image, parameters).plan(context);
     }
 }

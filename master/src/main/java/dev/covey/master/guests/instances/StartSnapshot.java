@@ -7,7 +7,6 @@ import dev.covey.master.platform.operations.StartOperation;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Kind;
 import dev.covey.model.Type;
-import java.util.Map;
 
 /**
  * Starts an operation that creates an image from an instance's disk.
@@ -24,11 +23,8 @@ public record StartSnapshot(String id, String instance, String image) implements
     /** The type of operation in a cloud, which keeps the image. */
     public static final String IN_CLOUD = "server-snapshot";
 
-    /** The parameter with the id of the instance. */
-    public static final String INSTANCE = "instance";
-
-    /** The parameter with the name of the image. */
-    public static final String IMAGE = "image";
+    /** The id of the instance, and the name of the image. */
+    public record Parameters(String instance, String image) {}
 
     public StartSnapshot {
         FieldChecks.name("name", image);
@@ -51,7 +47,7 @@ public record StartSnapshot(String id, String instance, String image) implements
         if (!inCloud) {
             ImageChecks.expectFree(context.resources(), image);
         }
-        Map<String, String> parameters = Map.of(INSTANCE, of.id(), IMAGE, image);
+        Parameters parameters = new Parameters(of.id(), image);
         String type = inCloud ? IN_CLOUD : ON_WORKER;
         return new StartOperation(id, type, of.name(), parameters).plan(context);
     }

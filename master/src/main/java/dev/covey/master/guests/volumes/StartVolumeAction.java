@@ -6,7 +6,6 @@ import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.operations.StartOperation;
 import dev.covey.model.Kind;
-import java.util.Map;
 
 /**
  * Starts an operation on a volume.
@@ -31,10 +30,7 @@ record StartVolumeAction(String id, VolumeAction what, String volume, String sna
     public CommandPlan plan(CommandContext context) {
         PlacedVolume found = PlacedVolume.find(context.resources(), volume);
         CommandPlan plan = new StartOperation(
-                        id,
-                        what.type(),
-                        found.name(),
-                        Map.of(VolumeAction.VOLUME, found.id(), VolumeAction.SNAPSHOT_NAME, snapshot))
+                        id, what.type(), found.name(), new VolumeAction.Parameters(found.id(), snapshot))
                 .plan(context);
         what.check(context.resources(), found, snapshot, plan.builder());
         return plan;

@@ -18,11 +18,8 @@ public enum VolumeAction {
     DELETE_SNAPSHOT("volume-snapshot-delete", "Delete the snapshot"),
     REPLICATE("volume-replicate", "Update the replica");
 
-    /** The operation's parameter with the volume's id. */
-    public static final String VOLUME = "volume";
-
-    /** The operation's parameter with the snapshot's name. */
-    static final String SNAPSHOT_NAME = "snapshot";
+    /** The volume's id, and the snapshot's name. */
+    record Parameters(String volume, String snapshot) {}
 
     private final String type;
     private final String stage;

@@ -50,8 +50,9 @@ public record VolumeJob(VolumeAction action, NodeRequestBroker broker, JobComman
     public String run(JobContext context) throws InterruptedException {
         context.stage(action.stage());
         Resources resources = context.resources();
-        PlacedVolume volume = PlacedVolume.find(resources, context.parameter(VolumeAction.VOLUME));
-        String name = context.parameter(VolumeAction.SNAPSHOT_NAME);
+        var asked = context.parameters(VolumeAction.Parameters.class);
+        PlacedVolume volume = PlacedVolume.find(resources, asked.volume());
+        String name = asked.snapshot();
         String id = "s" + context.operation().substring(0, 8);
         if (volume.snapshots().stream().anyMatch(each -> each.id().equals(id))) {
             return "snapshot " + name;

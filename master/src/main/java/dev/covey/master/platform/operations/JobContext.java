@@ -84,6 +84,11 @@ public final class JobContext {
         scope.reportProgress(stage, line);
     }
 
+    /** Returns the record that the operation was started with. */
+    public <R extends Record> R parameters(Class<R> type) {
+        return OperationParameters.read(spec.parameters(), type);
+    }
+
     /** Returns a parameter of the operation; empty if it was not given. */
     public String parameter(String name) {
         return spec.parameters().getOrDefault(name, "");

@@ -35,6 +35,11 @@ public record StartOperation(String id, String type, String subject, Map<String,
         parameters = Map.copyOf(parameters);
     }
 
+    /** Starts an operation whose job reads this record with {@link JobContext#parameters}. */
+    public StartOperation(String id, String type, String subject, Record parameters) {
+        this(id, type, subject, OperationParameters.write(parameters));
+    }
+
     @Override
     public Kind kind() {
         return Kind.OPERATION;

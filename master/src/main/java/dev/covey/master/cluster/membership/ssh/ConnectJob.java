@@ -1,5 +1,6 @@
 package dev.covey.master.cluster.membership.ssh;
 
+import dev.covey.master.cluster.membership.SshConnectHandler;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.model.HostPort;
@@ -8,7 +9,6 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.Type;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -18,9 +18,6 @@ public final class ConnectJob implements OperationJob {
 
     /** The type of these operations. */
     public static final String TYPE = "node-connect";
-
-    /** The parameter that holds the node's comma-separated roles. */
-    public static final String ROLES = "roles";
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
@@ -95,14 +92,14 @@ public final class ConnectJob implements OperationJob {
     }
 
     private RemoteJoin joining(JobContext context, InstallProgressListener progress, AtomicReference<String> invited) {
-        Map<String, String> given = context.spec().parameters();
+        var given = context.parameters(SshConnectHandler.Parameters.class);
         return new RemoteJoin(
-                SshInstaller.need(given, SshInstaller.HOST),
-                given.getOrDefault(SshInstaller.NAME, ""),
-                given.getOrDefault(SshInstaller.ZONE, ""),
+                given.host(),
+                given.name(),
+                given.zone(),
                 dependencies.masters().get(),
                 () -> {
-                    invited.set(dependencies.source().make(SshInstaller.need(given, ROLES)));
+                    invited.set(dependencies.source().make(given.roles().orElseThrow()));
                     return invited.get();
                 },
                 node -> ready(context, node),

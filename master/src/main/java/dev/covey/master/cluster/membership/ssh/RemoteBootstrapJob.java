@@ -1,11 +1,11 @@
 package dev.covey.master.cluster.membership.ssh;
 
+import dev.covey.master.cluster.membership.SshConnectHandler;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import java.util.List;
-import java.util.Map;
 
 /** Bootstraps a new cluster on a server over SSH and links it to this one. */
 public final class RemoteBootstrapJob implements OperationJob {
@@ -52,7 +52,7 @@ public final class RemoteBootstrapJob implements OperationJob {
 
     @Override
     public String run(JobContext context) {
-        Map<String, String> given = context.spec().parameters();
+        var given = context.parameters(SshConnectHandler.Parameters.class);
         String console = context.resources().list(Type.OWN_CLUSTER).stream()
                 .map(Resource::name)
                 .findFirst()
@@ -60,9 +60,9 @@ public final class RemoteBootstrapJob implements OperationJob {
         return installer.run(
                 context,
                 progress -> new RemoteBootstrap(
-                        SshInstaller.need(given, SshInstaller.HOST),
-                        SshInstaller.need(given, SshInstaller.NAME),
-                        given.getOrDefault(SshInstaller.ZONE, ""),
+                        given.host(),
+                        given.name(),
+                        given.zone(),
                         console,
                         linker,
                         progress));

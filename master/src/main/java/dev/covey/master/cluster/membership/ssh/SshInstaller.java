@@ -1,11 +1,10 @@
 package dev.covey.master.cluster.membership.ssh;
 
+import dev.covey.master.cluster.membership.SshConnectHandler;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import java.nio.file.Path;
-import java.util.Map;
-import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -16,24 +15,6 @@ import java.util.function.Supplier;
  * @param version of Covey in the package
  */
 public record SshInstaller(PendingSshCredentials credentials, Supplier<PackageFile> bundle, String version) {
-
-    /** The operation parameter with the server's host. */
-    public static final String HOST = "host";
-
-    /** The SSH port. */
-    public static final String PORT = "port";
-
-    /** The SSH user. */
-    public static final String USER = "user";
-
-    /** The expected host key fingerprint. */
-    public static final String HOST_KEY = "hostKey";
-
-    /** The name of the node or cluster; empty for the server's host name. */
-    public static final String NAME = "name";
-
-    /** The node's zone; empty for none. */
-    public static final String ZONE = "zone";
 
     /**
      * The package for servers.
@@ -52,16 +33,11 @@ public record SshInstaller(PendingSshCredentials credentials, Supplier<PackageFi
     }
 
     private InstallTarget order(JobContext context, SshCredentials sshCredentials) {
-        Map<String, String> given = context.spec().parameters();
-        SshTarget target = new SshTarget(need(given, HOST), Integer.parseInt(need(given, PORT)), need(given, USER));
+        var given = context.parameters(SshConnectHandler.Parameters.class);
+        SshTarget target = new SshTarget(given.host(), given.port(), given.user());
         PackageFile packageFile = bundle.get();
         return new InstallTarget(
-                target, need(given, HOST_KEY), sshCredentials, packageFile.file(), packageFile.digest(), version);
-    }
-
-    /** Returns a required parameter. */
-    static String need(Map<String, String> given, String name) {
-        return Objects.requireNonNull(given.get(name), name);
+                target, given.hostKey(), sshCredentials, packageFile.file(), packageFile.digest(), version);
     }
 
     /** Forwards progress to the operation, and throws if the job must stop. */
