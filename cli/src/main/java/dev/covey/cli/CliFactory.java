@@ -17,13 +17,11 @@ import dev.covey.cli.command.FieldRefusals;
 import dev.covey.cli.command.FirewallCommands;
 import dev.covey.cli.command.FlavorCommands;
 import dev.covey.cli.command.ImageCommands;
-import dev.covey.cli.command.InboundCommands;
 import dev.covey.cli.command.InstanceBackupCommands;
 import dev.covey.cli.command.InstanceCommands;
 import dev.covey.cli.command.InstanceConsoleCommand;
 import dev.covey.cli.command.InstanceCopyCommands;
 import dev.covey.cli.command.KindCommands;
-import dev.covey.cli.command.LoadBalancerCommands;
 import dev.covey.cli.command.MailCommands;
 import dev.covey.cli.command.MasterCommands;
 import dev.covey.cli.command.NodeCommands;
@@ -49,7 +47,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
@@ -86,24 +83,13 @@ public final class CliFactory {
         commands.put("mail", () -> new CommandLine(new MailCommands()));
         commands.put("firewall", () -> new CommandLine(new FirewallCommands()));
         commands.put("webhook", () -> new CommandLine(new WebhookCommands()));
-        commands.put("node", () -> new CommandLine(new NodeCommands(clock)));
         commands.put("master", () -> new CommandLine(new MasterCommands(clock)));
         commands.put("quorum", () -> new CommandLine(new QuorumCommands()));
         commands.put("time", () -> new CommandLine(new TimeCommands()));
         commands.put("standby", () -> new CommandLine(new StandbyCommands()));
-        commands.put("inbound", () -> new CommandLine(new InboundCommands()));
         for (String kind : KindCommands.names()) {
-            commands.put(kind, () -> KindCommands.of(kind, handWritten(kind)));
+            commands.put(kind, () -> KindCommands.addTo(handWritten(kind, clock), kind));
         }
-        commands.put("image", () -> new CommandLine(new ImageCommands(clock)));
-        commands.put("cloud", () -> new CommandLine(new CloudCommands()));
-        commands.put("loadbalancer", () -> new CommandLine(new LoadBalancerCommands()));
-        commands.put(
-                "instance",
-                () -> InstanceCopyCommands.addTo(new CommandLine(new InstanceCommands(clock)), clock)
-                        .addSubcommand(new InstanceConsoleCommand()));
-        commands.put("volume", () -> new CommandLine(new VolumeCommands(clock)));
-        commands.put("pool", () -> new CommandLine(new PoolCommands(clock)));
         commands.put("operation", () -> new CommandLine(new OperationCommands(clock)));
         commands.put(
                 "backup",
@@ -119,12 +105,20 @@ public final class CliFactory {
         return commands;
     }
 
-    /** Returns the object with further commands for a kind whose usual ones are derived. */
-    private static Optional<Object> handWritten(String kind) {
+    /** Returns those commands of a kind that are not derived from its declaration. */
+    private static CommandLine handWritten(String kind, InstantSource clock) {
         return switch (kind) {
-            case "user" -> Optional.of(new UserCommands());
-            case "flavor" -> Optional.of(new FlavorCommands());
-            default -> Optional.empty();
+            case "cloud" -> new CommandLine(new CloudCommands());
+            case "flavor" -> new CommandLine(new FlavorCommands());
+            case "image" -> new CommandLine(new ImageCommands(clock));
+            case "instance" ->
+                InstanceCopyCommands.addTo(new CommandLine(new InstanceCommands(clock)), clock)
+                        .addSubcommand(new InstanceConsoleCommand());
+            case "node" -> new CommandLine(new NodeCommands(clock));
+            case "pool" -> new CommandLine(new PoolCommands(clock));
+            case "user" -> new CommandLine(new UserCommands());
+            case "volume" -> new CommandLine(new VolumeCommands(clock));
+            default -> new CommandLine(CommandSpec.create());
         };
     }
 

@@ -1,5 +1,6 @@
 package dev.covey.cli;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,9 @@ final class CommandListRenderer {
             GROUPS.forEach(group -> text.append(
                     section(group.heading(), List.of(group.commands().split(" ")), remaining)));
         }
-        return text + section("Commands", List.copyOf(remaining.keySet()), remaining);
+        List<String> names = new ArrayList<>(List.of("list", "show", "create", "update", "delete"));
+        names.addAll(remaining.keySet());
+        return text + section("Commands", names, remaining);
     }
 
     /** Removes the commands that it renders from {@code remaining}. */

@@ -1,8 +1,12 @@
 package dev.covey.cli.command;
 
-import dev.covey.cli.output.TableColumn;
-import dev.covey.cli.output.TextTable;
+import dev.covey.cli.output.CellFormatter;
+import dev.covey.model.Kind;
+import dev.covey.model.KindDescription.Column;
 import dev.covey.model.ShellWords;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -12,22 +16,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The {@code covey cloud} commands. */
-@Command(name = "cloud", description = "Manages OpenStack clouds for elastic clusters.")
+/** The {@code covey cloud} commands that are not derived from the kind. */
+@Command(name = "cloud")
 public final class CloudCommands {
 
     private static final String ALL = "clouds";
-
-    @Command(name = "list", description = "Lists clouds.")
-    void list(@Mixin GlobalOptions options, @Mixin ListOptions selection) {
-        TextTable table = new TextTable(
-                TableColumn.at("NAME", "/name"),
-                TableColumn.at("AT", "/authUrl"),
-                TableColumn.at("REGION", "/region"),
-                TableColumn.at("PROJECT", "/project"),
-                TableColumn.at("NETWORK", "/network"));
-        selection.print(options, ALL, table);
-    }
 
     @Command(
             name = "add",
@@ -71,20 +64,12 @@ public final class CloudCommands {
                 (ObjectNode) options.client().get(ApiRequests.of(ALL, name)).json();
         JsonNode offer =
                 options.client().get(ApiRequests.of(ALL, name) + "/offer").json();
+        List<Column> offered = new ArrayList<>();
         offer.forEachEntry((kind, items) -> {
             ArrayNode names = cloud.putArray(kind);
             items.forEach(item -> names.add(item.path("name")));
+            offered.add(Column.of("Its " + CellFormatter.safe(kind).replaceAll("[A-Z]", " $0").toLowerCase(Locale.ROOT), kind));
         });
-        options.output().show(cloud);
-    }
-
-    @Command(name = "delete", description = "Removes an unused cloud.")
-    void delete(
-            @Mixin GlobalOptions options,
-            @Mixin ConfirmOption confirm,
-            @Parameters(paramLabel = "CLOUD", description = "The cloud's name or id.") String name) {
-        confirm.ask("Remove cloud '" + name + "'");
-        options.client().delete(ApiRequests.of(ALL, name));
-        options.output().deleted(name, "Cloud '" + name + "' is removed.");
+        KindCommands.columns(Kind.CLOUD).and(offered).show(options.output(), cloud);
     }
 }

@@ -66,7 +66,8 @@ public final class ClusterCommands {
                     String cluster) {
         ApiClient client = options.client();
         String path = cluster == null ? ApiRequests.cluster() : client.cluster(cluster);
-        options.output().show(client.get(path).json());
+        JsonNode found = client.get(path).json();
+        ClusterSummary.of(found).show(options.output(), found);
     }
 
     @Command(

@@ -26,7 +26,7 @@ final class ClusterLinkOptions {
             names = "--ca-digest",
             paramLabel = "sha256:…",
             required = true,
-            description = "The caDigest that 'covey cluster show' prints on that cluster.")
+            description = "The CA digest that 'covey cluster show' prints on that cluster.")
     String caDigest = "";
 
     @ApiField("link.token")

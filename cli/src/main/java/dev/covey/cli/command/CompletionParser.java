@@ -6,6 +6,7 @@ import dev.covey.cli.client.ApiTarget;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.LoginContexts;
 import dev.covey.cli.output.CellFormatter;
+import dev.covey.model.Kind;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,26 +23,6 @@ import picocli.CommandLine.Model.OptionSpec;
 final class CompletionParser {
 
     private static final int MOST = 200;
-
-    /** The API collection that supplies names for each parameter label. */
-    private static final Map<String, String> NAMES = Map.ofEntries(
-            Map.entry("CLUSTER", ApiClient.CLUSTERS),
-            Map.entry("NODE", ApiRequests.of("nodes")),
-            Map.entry("INBOUND", ApiRequests.of("inbounds")),
-            Map.entry("ROUTE", ApiRequests.of("routes")),
-            Map.entry("IMAGE", ApiRequests.of("images")),
-            Map.entry("CLOUD", ApiRequests.of("clouds")),
-            Map.entry("FLAVOR", ApiRequests.of("flavors")),
-            Map.entry("KEYPAIR", ApiRequests.of("keypairs")),
-            Map.entry("NETWORK", ApiRequests.of("networks")),
-            Map.entry("INSTANCE", ApiRequests.of("instances")),
-            Map.entry("VOLUME", ApiRequests.of("volumes")),
-            Map.entry("REPOSITORY", ApiRequests.of(RepositoryCommands.ALL)),
-            Map.entry("POOL", ApiRequests.of("pools")),
-            Map.entry("USER", ApiRequests.of("users")),
-            Map.entry("OPERATION", ApiRequests.of("operations")),
-            Map.entry("ADMIN", "/v1/admins"),
-            Map.entry("TOKEN", "/v1/tokens"));
 
     /** Lists that come in one piece, and cannot be searched. */
     private static final List<String> UNPAGED = List.of(ConfigFileClient.FILES, ApiRequests.of(RepositoryCommands.ALL));
@@ -142,8 +123,18 @@ final class CompletionParser {
             case "PATH" -> place.isPositional() ? names(ConfigFileClient.FILES) : List.of();
             case "SHELL" -> List.of("bash", "zsh", "fish");
             case "KIND" -> ManifestExporter.kinds();
-            default -> NAMES.containsKey(label) ? names(NAMES.get(label)) : List.of();
+            case "REPOSITORY" -> names(ApiRequests.of(RepositoryCommands.ALL));
+            default ->
+                Stream.of(Kind.values())
+                        .filter(kind -> kind.named() && kind.name().equals(label))
+                        .flatMap(kind -> names(collection(kind)).stream())
+                        .toList();
         };
+    }
+
+    private static String collection(Kind kind) {
+        boolean outsideClusters = kind == Kind.CLUSTER || kind == Kind.ADMIN || kind == Kind.TOKEN;
+        return outsideClusters ? "/v1/" + kind.plural() : ApiRequests.of(kind.plural());
     }
 
     /** Fetches resource names. Ignores errors, because completion must stay silent. */

@@ -13,6 +13,13 @@ final class ConfirmOption {
             description = "Skip the confirmation.")
     boolean yes;
 
+    /** Says on the terminal what the command does, if the user is about to be asked. */
+    void explain(String sentence) {
+        if (!yes) {
+            UserTerminal.find().ifPresent(console -> console.printf("%s%n", sentence));
+        }
+    }
+
     /** Asks for confirmation and throws unless the user agrees. */
     void ask(String what) {
         if (yes) {

@@ -6,6 +6,7 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
 /** The {@code covey flavor} commands that are not derived from the kind. */
+@Command(name = "flavor")
 public final class FlavorCommands {
 
     private static final String ALL = "flavors";

@@ -3,8 +3,6 @@ package dev.covey.cli.command;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
-import dev.covey.cli.output.TableColumn;
-import dev.covey.cli.output.TextTable;
 import dev.covey.model.ImageChecksum;
 import dev.covey.model.ProblemException;
 import java.time.InstantSource;
@@ -17,8 +15,8 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The {@code covey image} commands. */
-@Command(name = "image", description = "Manages instance images.")
+/** The {@code covey image} commands that are not derived from the kind. */
+@Command(name = "image")
 public final class ImageCommands {
 
     private static final String ALL = "images";
@@ -28,17 +26,6 @@ public final class ImageCommands {
     /** Creates the commands with the clock used for timeouts. */
     public ImageCommands(InstantSource clock) {
         this.clock = clock;
-    }
-
-    @Command(name = "list", description = "Lists images.")
-    void list(@Mixin GlobalOptions options, @Mixin ListOptions selection) {
-        TextTable table = new TextTable(
-                TableColumn.at("NAME", "/name"),
-                TableColumn.at("FORMAT", "/layout"),
-                TableColumn.bytes("SIZE", "/bytes"),
-                new TableColumn("STATE", i -> i.path("complete").asBoolean(false) ? "ready" : "incomplete"),
-                new TableColumn("DIGEST", i -> i.path("digest").asString("").substring(0, 12)));
-        selection.print(options, ALL, table);
     }
 
     @Command(
@@ -146,15 +133,5 @@ public final class ImageCommands {
                 .filter(i -> i.path("name").asString("").equals(name))
                 .filter(i -> i.path("digest").asString("").equals(digest))
                 .findFirst();
-    }
-
-    @Command(name = "delete", description = "Deletes an unused image.")
-    void delete(
-            @Mixin GlobalOptions options,
-            @Mixin ConfirmOption confirm,
-            @Parameters(paramLabel = "IMAGE", description = "The image's name or id.") String name) {
-        confirm.ask("Delete image '" + name + "'");
-        options.client().delete(ApiRequests.of(ALL, name));
-        options.output().deleted(name, "Image '" + name + "' deleted.");
     }
 }

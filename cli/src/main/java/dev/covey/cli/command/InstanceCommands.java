@@ -14,90 +14,17 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The {@code covey instance} commands. */
-@Command(name = "instance", description = "Manages containers and virtual machines.")
+/** The {@code covey instance} commands that are not derived from the kind. */
+@Command(name = "instance")
 public final class InstanceCommands {
 
     private static final String ALL = "instances";
-    private static final String STATE = "/status/state";
 
     private final InstantSource clock;
 
     /** Creates the commands with the clock used for timeouts. */
     public InstanceCommands(InstantSource clock) {
         this.clock = clock;
-    }
-
-    @Command(name = "list", description = "Lists instances.")
-    void list(@Mixin GlobalOptions globalOptions, @Mixin ListOptions selection) {
-        TextTable table = new TextTable(
-                TableColumn.at("NAME", "/name"),
-                new TableColumn("TYPE", InstanceCommands::type),
-                TableColumn.at("STATE", STATE),
-                TableColumn.at("WORKER", "/status/nodeName"),
-                TableColumn.at("IMAGE", "/imageName"),
-                new TableColumn("SIZE", InstanceCommands::size),
-                new TableColumn("ADDRESS", InstanceCommands::address),
-                new TableColumn("PORTS", InstanceCommands::ports),
-                new TableColumn("LAST EXIT", InstanceCommands::lastExit),
-                new TableColumn("WHY", InstanceCommands::why));
-        selection.print(globalOptions, ALL, table);
-    }
-
-    private static String type(JsonNode instance) {
-        if (!instance.path("guest").isObject()) {
-            return "";
-        }
-        return instance.at("/guest/vm").asBoolean(false) ? "vm" : "container";
-    }
-
-    private static String size(JsonNode instance) {
-        String flavor = CellFormatter.text(instance.path("flavorName"));
-        return flavor.isEmpty()
-                ? "%s CPU, %s"
-                        .formatted(
-                                CellFormatter.cores(
-                                        instance.at("/guest/cpuMillis").asLong(0)),
-                                CellFormatter.capacity(instance.at("/guest/memoryBytes")))
-                : flavor;
-    }
-
-    private static String address(JsonNode instance) {
-        String reported = CellFormatter.text(instance.at("/status/applied/addresses"));
-        return reported.isEmpty() ? CellFormatter.text(instance.path("address")) : reported;
-    }
-
-    private static String why(JsonNode instance) {
-        String why = CellFormatter.text(instance.at("/status/why"));
-        String pending = InstanceWaiter.afterRestart(instance);
-        return why.isEmpty() && !pending.isEmpty() ? "After restart: " + pending : why;
-    }
-
-    private static String lastExit(JsonNode instance) {
-        JsonNode exit = instance.at("/status/lastExit");
-        String reason = CellFormatter.text(exit.path("reason"));
-        return exit.path("code").isInt()
-                ? "%s (%d)".formatted(reason, exit.path("code").asInt())
-                : reason;
-    }
-
-    private static String ports(JsonNode instance) {
-        return String.join(
-                ",",
-                instance.path("ports")
-                        .valueStream()
-                        .map(p -> p.path("outside").asInt(0) + ":"
-                                + p.path("inside").asInt(0))
-                        .toList());
-    }
-
-    @Command(name = "show", description = "Shows one instance.")
-    void show(
-            @Mixin GlobalOptions globalOptions,
-            @Parameters(paramLabel = "INSTANCE", description = "The instance's name or id.") String name) {
-        globalOptions
-                .output()
-                .show(globalOptions.client().get(ApiRequests.of(ALL, name)).json());
     }
 
     /** The options that control an instance's placement. */
@@ -452,15 +379,5 @@ public final class InstanceCommands {
                 + (instance.path("class").asString("").equals("keep")
                         ? ". It stays where its disk is, unless it is migrated."
                         : ". It moves if its worker is lost and another has its data.");
-    }
-
-    @Command(name = "delete", description = "Deletes an instance and its own disk; attached volumes stay.")
-    void delete(
-            @Mixin GlobalOptions globalOptions,
-            @Mixin ConfirmOption confirm,
-            @Parameters(paramLabel = "INSTANCE", description = "The instance's name or id.") String name) {
-        confirm.ask("Delete instance '" + name + "' and its disk");
-        globalOptions.client().delete(ApiRequests.of(ALL, name));
-        globalOptions.output().deleted(name, "Instance '" + name + "' deleted.");
     }
 }

@@ -2,12 +2,12 @@ package dev.covey.cli.command;
 
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
-import dev.covey.cli.output.CellFormatter;
-import dev.covey.cli.output.TableColumn;
-import dev.covey.cli.output.TextTable;
+import dev.covey.cli.output.FieldTemplate;
+import dev.covey.cli.output.ResourceColumns;
 import dev.covey.model.Kind;
 import dev.covey.model.KindDescription;
 import dev.covey.model.KindDescription.Column;
+import dev.covey.model.KindDescription.Flag;
 import dev.covey.model.KindDescription.Verb;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,18 +15,18 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The commands of one kind of resource, derived from its {@link KindDescription}. */
 public final class KindCommands {
@@ -38,7 +38,7 @@ public final class KindCommands {
 
     private KindCommands(Kind kind) {
         this.kind = kind;
-        this.description = KindDescriptionReader.read(resource(kind.word() + ".json"));
+        this.description = KindDescriptionReader.read(resource(commandName(kind) + ".json"));
     }
 
     /** Returns the names of the derived commands, such as {@code user}. */
@@ -46,22 +46,32 @@ public final class KindCommands {
         return new String(resource("index.txt"), StandardCharsets.UTF_8).lines().toList();
     }
 
-    /** Returns the command for one of the {@link #names}, with the command methods of an object added. */
-    public static CommandLine of(String name, Optional<Object> handWritten) {
-        Kind kind = Stream.of(Kind.values())
-                .filter(each -> each.word().equals(name))
+    /**
+     * Completes the command for one of the {@link #names} with the derived subcommands. A hand-written subcommand of
+     * the same name stays.
+     */
+    public static CommandLine addTo(CommandLine group, String name) {
+        KindCommands commands = new KindCommands(Stream.of(Kind.values())
+                .filter(each -> commandName(each).equals(name))
                 .findFirst()
-                .orElseThrow();
-        KindCommands commands = new KindCommands(kind);
-        // picocli calls a command method on the object of the parent command.
-        CommandSpec group = handWritten.map(CommandSpec::wrapWithoutInspection).orElseGet(CommandSpec::create).name(name);
-        group.usageMessage().description(commands.description.summary());
-        CommandLine line = new CommandLine(group).addSubcommand(commands.list()).addSubcommand(commands.show());
-        commands.description.verbs().forEach(verb -> line.addSubcommand(commands.write(verb)));
-        handWritten.stream()
-                .flatMap(methods -> CommandLine.getCommandMethods(methods.getClass(), null).stream())
-                .forEach(line::addSubcommand);
-        return line;
+                .orElseThrow());
+        group.getCommandSpec().name(name).usageMessage().description(commands.description.summary());
+        Map<String, Supplier<CommandSpec>> derived = new LinkedHashMap<>();
+        derived.put("list", commands::list);
+        derived.put("show", commands::show);
+        commands.description.verbs().forEach(verb -> derived.put(verb.name(), () -> commands.write(verb)));
+        derived.keySet().removeAll(group.getSubcommands().keySet());
+        derived.values().forEach(command -> group.addSubcommand(command.get()));
+        return group;
+    }
+
+    /** Returns the declared columns of a kind, for a hand-written {@code show} that adds to them. */
+    static ResourceColumns columns(Kind kind) {
+        return new KindCommands(kind).columns();
+    }
+
+    private static String commandName(Kind kind) {
+        return kind.word().replace("-", "");
     }
 
     private static byte[] resource(String name) {
@@ -86,77 +96,52 @@ public final class KindCommands {
         return spec.addMixin(options.getClass().getSimpleName(), CommandSpec.forAnnotatedObject(options));
     }
 
+    private ResourceColumns columns() {
+        return new ResourceColumns(kind.named() ? List.of(Column.of("Name", "name")) : List.of())
+                .and(description.columns());
+    }
+
+    private String noun() {
+        return kind.word().replace('-', ' ');
+    }
+
     private CommandSpec list() {
         ListOptions selection = new ListOptions();
-        TextTable table = new TextTable(Stream.concat(
-                        Stream.of(TableColumn.at("NAME", "/name")),
-                        description.columns().stream()
-                                .filter(Column::inList)
-                                .map(column -> new TableColumn(
-                                        column.heading().toUpperCase(Locale.ROOT), item -> cell(column, item))))
-                .toArray(TableColumn[]::new));
+        String plural = kind.plural().replace(commandName(kind), noun());
         return mixin(
                 command(
                         "list",
-                        "Lists %s.".formatted(kind.plural()),
-                        (_, options) -> selection.print(options, kind.plural(), table)),
+                        "Lists %s.".formatted(plural),
+                        (_, options) -> selection.print(
+                                options, kind.plural(), columns().table(), "There are no %s.".formatted(plural))),
                 selection);
     }
 
     private CommandSpec show() {
-        return command("show", "Shows one %s.".formatted(kind.word()), this::show)
+        return command("show", "Shows one %s.".formatted(noun()), this::show)
                 .addPositional(target().required(true).build());
     }
 
     private void show(CommandSpec spec, GlobalOptions options) {
-        JsonNode item = options.client()
-                .get(ApiRequests.of(kind.plural(), name(spec).orElseThrow()))
-                .json();
-        if (options.output().isMachineReadable()) {
-            options.output().document(item);
-            return;
-        }
-        Map<String, String> facts = new LinkedHashMap<>();
-        facts.put("Name", CellFormatter.text(item.path("name")));
-        description.columns().forEach(column -> facts.put(column.heading(), cell(column, item)));
-        facts.put(
-                "Labels",
-                item.path("labels")
-                        .propertyStream()
-                        .map(label -> CellFormatter.safe(label.getKey()) + "=" + CellFormatter.text(label.getValue()))
-                        .collect(Collectors.joining(", ")));
-        facts.put("Created", CellFormatter.time(item.path("createdAt")));
-        facts.put("Id", CellFormatter.text(item.path("id")));
-        facts.values().removeIf(String::isEmpty);
-        options.output()
-                .lines(facts.entrySet().stream()
-                        .map(fact -> "%-12s %s".formatted(fact.getKey(), fact.getValue()))
-                        .toList());
-    }
-
-    private static String cell(Column column, JsonNode item) {
-        List<JsonNode> values = List.of(item);
-        for (String step : column.field().split("\\.", -1)) {
-            values = values.stream()
-                    .map(node -> node.path(step))
-                    .flatMap(node -> node.isArray() ? node.valueStream() : Stream.of(node))
-                    .toList();
-        }
-        boolean empty = values.stream().map(CellFormatter::text).allMatch(text -> text.isEmpty() || text.equals("0"));
-        return empty && !column.whenEmpty().isEmpty()
-                ? column.whenEmpty()
-                : values.stream()
-                        .map(value -> CellFormatter.of(column.format(), value))
-                        .collect(Collectors.joining(", "));
+        String path = ApiRequests.of(kind.plural(), name(spec).orElseThrow());
+        columns().show(options.output(), options.client().get(path).json());
     }
 
     private CommandSpec write(Verb verb) {
         boolean creates = verb.name().equals("create");
         ConfirmOption confirm = new ConfirmOption();
         SettingOptions settings = new SettingOptions(description.options(), verb.name());
+        List<Flag> flags = description.flags().stream()
+                .filter(flag -> flag.verb().equals(verb.name()))
+                .toList();
         CommandSpec spec = command(verb.name(), verb.summary(), (parsed, options) -> {
             boolean plan = parsed.commandLine().getParseResult().hasMatchedOption("--plan");
-            KindWriter writer = new KindWriter(options, kind, verb, settings.body(parsed, options), plan);
+            ObjectNode body = settings.body(parsed, options);
+            List<String> given = flags.stream()
+                    .map(Flag::name)
+                    .filter(flag -> parsed.commandLine().getParseResult().hasMatchedOption("--" + flag))
+                    .toList();
+            KindWriter writer = new KindWriter(options, kind, verb, body, plan, given);
             Optional<String> filter =
                     Optional.ofNullable(parsed.commandLine().getParseResult().matchedOptionValue("--filter", null));
             if (name(parsed).isPresent() == filter.isPresent()) {
@@ -166,8 +151,15 @@ public final class KindCommands {
             name(parsed)
                     .ifPresentOrElse(
                             name -> writer.one(name, confirm), () -> writer.matching(filter.orElseThrow(), confirm));
+            if (!plan) {
+                notes(verb, body).forEach(options.output()::note);
+            }
         });
         settings.addTo(spec);
+        flags.forEach(flag -> spec.addOption(OptionSpec.builder("--" + flag.name())
+                .type(boolean.class)
+                .description(flag.description())
+                .build()));
         spec.addOption(OptionSpec.builder("--plan")
                 .type(boolean.class)
                 .description("Show what would change, and change nothing.")
@@ -186,12 +178,21 @@ public final class KindCommands {
         return mixin(spec.addPositional(target().arity("0..1").build()), confirm);
     }
 
+    private List<String> notes(Verb verb, JsonNode request) {
+        return description.notes().stream()
+                .filter(note -> note.verb().equals(verb.name()))
+                .filter(note -> note.fields().stream().anyMatch(request::has))
+                .map(note -> FieldTemplate.fill(note.text(), request))
+                .filter(text -> !text.isEmpty())
+                .toList();
+    }
+
     private PositionalParamSpec.Builder target() {
         return PositionalParamSpec.builder()
                 .index("0")
                 .type(String.class)
-                .paramLabel(kind.word().toUpperCase(Locale.ROOT))
-                .description("The %s's name or id.".formatted(kind.word()));
+                .paramLabel(kind.named() ? kind.name() : "ID")
+                .description("The %s's %s.".formatted(noun(), kind.named() ? "name or id" : "id"));
     }
 
     private static Optional<String> name(CommandSpec spec) {

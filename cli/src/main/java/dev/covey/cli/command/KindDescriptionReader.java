@@ -2,6 +2,8 @@ package dev.covey.cli.command;
 
 import dev.covey.model.KindDescription;
 import dev.covey.model.KindDescription.Column;
+import dev.covey.model.KindDescription.Flag;
+import dev.covey.model.KindDescription.Note;
 import dev.covey.model.KindDescription.Option;
 import dev.covey.model.KindDescription.Verb;
 import dev.covey.model.ValueFormat;
@@ -29,7 +31,12 @@ final class KindDescriptionReader {
                 kind.path("verbs")
                         .valueStream()
                         .map(KindDescriptionReader::verb)
-                        .toList());
+                        .toList(),
+                kind.path("flags")
+                        .valueStream()
+                        .map(flag -> new Flag(text(flag, "verb"), text(flag, "name"), text(flag, "description")))
+                        .toList(),
+                kind.path("notes").valueStream().map(KindDescriptionReader::note).toList());
     }
 
     private static Column column(JsonNode node) {
@@ -37,6 +44,7 @@ final class KindDescriptionReader {
                 text(node, "heading"),
                 text(node, "field"),
                 format(node),
+                text(node, "template"),
                 text(node, "whenEmpty"),
                 node.path("inList").asBoolean());
     }
@@ -61,6 +69,13 @@ final class KindDescriptionReader {
                 text(node, "done"),
                 text(node, "hint"),
                 node.path("destructive").asBoolean());
+    }
+
+    private static Note note(JsonNode node) {
+        return new Note(
+                text(node, "verb"),
+                node.path("fields").valueStream().map(JsonNode::asString).toList(),
+                text(node, "text"));
     }
 
     private static ValueFormat format(JsonNode node) {

@@ -5,6 +5,7 @@ import dev.covey.cli.client.ApiReply;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
+import dev.covey.cli.output.FieldTemplate;
 import dev.covey.model.Kind;
 import dev.covey.model.KindDescription.Verb;
 import dev.covey.model.PluralForms;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -21,17 +23,19 @@ import tools.jackson.databind.node.ObjectNode;
  * Sends the write of a derived command, to one resource or in bulk, and reports the result.
  *
  * @param plan true for a dry run
+ * @param flags the query parameters to turn on, such as {@code force}
  */
-record KindWriter(GlobalOptions options, Kind kind, Verb verb, ObjectNode body, boolean plan) {
+record KindWriter(GlobalOptions options, Kind kind, Verb verb, ObjectNode body, boolean plan, List<String> flags) {
 
     private static final int ITEMS_PER_REQUEST = 1000;
     private static final int NAMES_SHOWN = 5;
 
     void one(String name, ConfirmOption confirm) {
         if (verb.destructive() && !plan) {
+            confirm.explain(verb.summary());
             confirm.ask("%s %s '%s'".formatted(capitalized(verb.name()), kind.word(), name));
         }
-        String query = plan ? "?plan=true" : "";
+        String query = query();
         String path = ApiRequests.of(kind.plural(), name);
         ApiClient client = options.client();
         ApiReply reply = switch (verb.name()) {
@@ -45,7 +49,8 @@ record KindWriter(GlobalOptions options, Kind kind, Verb verb, ObjectNode body, 
                         capitalized(kind.word()),
                         name,
                         verb.done(),
-                        verb.hint().replace("%s", ShellWords.lastArgument(name)))
+                        FieldTemplate.fill(verb.hint(), verb.name().equals("delete") ? body : reply.json())
+                                .replace("%s", ShellWords.lastArgument(name)))
                 .strip();
         if (plan) {
             options.output().plan(reply.json());
@@ -67,6 +72,7 @@ record KindWriter(GlobalOptions options, Kind kind, Verb verb, ObjectNode body, 
                         .put("revision", item.path("revision").asLong()))
                 .toList();
         if (!plan && !selected.isEmpty()) {
+            confirm.explain(verb.summary());
             confirm.ask("%s %s (%s%s)"
                     .formatted(
                             capitalized(verb.name()),
@@ -90,7 +96,7 @@ record KindWriter(GlobalOptions options, Kind kind, Verb verb, ObjectNode body, 
         ObjectNode request = Json.object().put("action", verb.name()).set("body", body);
         request.putArray("items").addAll(items);
         JsonNode all = options.client()
-                .post(ApiRequests.of(kind.plural()) + ":bulk" + (plan ? "?plan=true" : ""), request)
+                .post(ApiRequests.of(kind.plural()) + ":bulk" + query(), request)
                 .json()
                 .path("items");
         List<JsonNode> tried = all.valueStream()
@@ -130,6 +136,13 @@ record KindWriter(GlobalOptions options, Kind kind, Verb verb, ObjectNode body, 
             throw new CliException(
                     unknown ? ExitCode.UNKNOWN : ExitCode.FAILED, "It failed for %s.".formatted(count(failed.size())));
         }
+    }
+
+    private String query() {
+        String query = Stream.concat(plan ? Stream.of("plan") : Stream.empty(), flags.stream())
+                .map(flag -> flag + "=true")
+                .collect(Collectors.joining("&"));
+        return query.isEmpty() ? "" : "?" + query;
     }
 
     private String count(int resources) {

@@ -15,8 +15,8 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The {@code covey node} commands. */
-@Command(name = "node", description = "Manages the cluster's nodes.", subcommands = ReaddressCommand.class)
+/** The {@code covey node} commands that are not derived from the kind. */
+@Command(name = "node", subcommands = ReaddressCommand.class)
 public final class NodeCommands {
 
     static final String ALL = "nodes";
@@ -63,15 +63,6 @@ public final class NodeCommands {
         String availability = CellFormatter.text(node.path("availability"));
         String active = node.path("active").asBoolean(false) ? ", active master" : "";
         return (availability.isEmpty() || availability.equals("active") ? state : state + ", " + availability) + active;
-    }
-
-    @Command(name = "show", description = "Shows one node.")
-    void show(
-            @Mixin GlobalOptions globalOptions,
-            @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node) {
-        globalOptions
-                .output()
-                .show(globalOptions.client().get(ApiRequests.of(ALL, node)).json());
     }
 
     @Command(name = "connect", description = "Adds a server to the cluster over SSH.")
@@ -190,33 +181,6 @@ public final class NodeCommands {
                                 .patch(ApiRequests.of(ALL, node), body)
                                 .json(),
                         "Node '%s' is now '%s'.".formatted(node, name));
-    }
-
-    @Command(
-            name = "drain",
-            description = "Moves work off a node. It gets no new users or instances. Virtual machines"
-                    + " migrate, and other movable instances start elsewhere.")
-    void drain(
-            @Mixin GlobalOptions globalOptions,
-            @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node) {
-        var changed = globalOptions.client().post(ApiRequests.of(ALL, node) + ":drain", ApiRequests.body());
-        globalOptions.output().done(changed.json(), "Node '" + node + "' is drained.");
-    }
-
-    @Command(name = "maintenance", description = "Puts a node into maintenance mode.")
-    void maintenance(
-            @Mixin GlobalOptions globalOptions,
-            @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node) {
-        var changed = globalOptions.client().post(ApiRequests.of(ALL, node) + ":maintenance", ApiRequests.body());
-        globalOptions.output().done(changed.json(), "Node '" + node + "' is in maintenance.");
-    }
-
-    @Command(name = "resume", description = "Returns a node to service after a drain or maintenance.")
-    void resume(
-            @Mixin GlobalOptions globalOptions,
-            @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node) {
-        var changed = globalOptions.client().post(ApiRequests.of(ALL, node) + ":resume", ApiRequests.body());
-        globalOptions.output().done(changed.json(), "Node '" + node + "' is back in service.");
     }
 
     @Command(name = "remove", description = "Removes a node permanently and revokes its keys.")

@@ -1,9 +1,10 @@
 package dev.covey.cli.command;
 
 import dev.covey.cli.output.CellFormatter;
+import dev.covey.cli.output.ResourceColumns;
 import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TextTable;
-import dev.covey.model.json.Json;
+import dev.covey.model.KindDescription.Column;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
@@ -64,15 +65,19 @@ public final class OperationCommands {
             code(options, id);
             return;
         }
-        ObjectNode operation =
-                Json.readObject(options.client().get(ApiRequests.of(ALL, id)).body());
+        JsonNode operation = options.client().get(ApiRequests.of(ALL, id)).json();
+        new ResourceColumns(List.of(
+                Column.text("Operation", "{type}[ {subject}]"),
+                Column.of("State", "status.state"),
+                Column.of("Result", "status.result"),
+                Column.of("Confirm", "confirmation", "{given:code given/code needed} by {until:date}, tries left: {triesLeft}"),
+                Column.of("By", "actor"),
+                Column.of("Attempt", "attempt")))
+                .show(options.output(), operation);
         if (options.output().isMachineReadable()) {
-            options.output().document(operation);
             return;
         }
-        ObjectNode brief = operation.deepCopy();
-        brief.withObject("status").remove(List.of("stages", "log"));
-        options.output().show(brief);
+        options.output().value("");
         TextTable stages = new TextTable(
                 TableColumn.at("STAGE", "/name"),
                 TableColumn.at("STATE", "/state"),

@@ -1,7 +1,5 @@
 package dev.covey.cli.command;
 
-import dev.covey.cli.output.TableColumn;
-import dev.covey.cli.output.TextTable;
 import java.time.InstantSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -10,8 +8,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The {@code covey pool} commands. */
-@Command(name = "pool", description = "Manages storage pools for volumes.")
+/** The {@code covey pool} commands that are not derived from the kind. */
+@Command(name = "pool")
 public final class PoolCommands {
 
     private static final String ALL = "pools";
@@ -22,16 +20,6 @@ public final class PoolCommands {
     /** Creates the commands with the clock used for timeouts. */
     public PoolCommands(InstantSource clock) {
         this.clock = clock;
-    }
-
-    @Command(name = "list", description = "Lists storage pools.")
-    void list(@Mixin GlobalOptions options, @Mixin ListOptions selection) {
-        TextTable table = new TextTable(
-                TableColumn.at("NAME", "/name"),
-                TableColumn.at("DRIVER", "/driver"),
-                TableColumn.at("SOURCE", "/source"),
-                TableColumn.at("WORKERS", "/nodes"));
-        selection.print(options, ALL, table, "There are no pools. Volumes are in each worker's data directory.");
     }
 
     @Command(name = "create", description = "Creates a pool on storage that the workers have.")
@@ -86,13 +74,5 @@ public final class PoolCommands {
                         .json(),
                 clock,
                 "Extended");
-    }
-
-    @Command(name = "delete", description = "Deletes a pool that has no volumes. The storage itself stays.")
-    void delete(
-            @Mixin GlobalOptions options,
-            @Parameters(paramLabel = "POOL", description = "The pool's name or id.") String name) {
-        options.client().delete(ApiRequests.of(ALL, name));
-        options.output().deleted(name, "Pool '%s' deleted.".formatted(name));
     }
 }

@@ -60,8 +60,10 @@ final class SettingOptions {
                     .description(option.description() + " Defaults to ${DEFAULT-VALUE}.");
         }
         return switch (option.type()) {
-            case "boolean" -> spec.type(Boolean.class).negatable(true).build();
+            case "boolean", "switch" -> spec.type(Boolean.class).negatable(true).build();
             case "array" -> spec.type(List.class).auxiliaryTypes(String.class).build();
+            case "csv" ->
+                spec.type(List.class).auxiliaryTypes(String.class).splitRegex(" *, *").splitRegexSynopsisLabel(",").build();
             case "integer" ->
                 spec.type(
                                 switch (option.format()) {
@@ -99,6 +101,8 @@ final class SettingOptions {
     private static void put(ObjectNode body, Option option, Object value, GlobalOptions global) {
         String field = option.field();
         switch (value) {
+            case Boolean on
+            when option.type().equals("switch") -> body.withObjectProperty("labels").put(field, on ? null : "off");
             case Boolean flag -> body.put(field, flag);
             case Long number -> body.put(field, number);
             case BigDecimal cores -> body.put(field, ApiRequests.milli(option.name(), cores));

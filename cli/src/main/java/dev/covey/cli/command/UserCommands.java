@@ -9,6 +9,7 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
 /** The {@code covey user} commands that are not derived from the kind. */
+@Command(name = "user")
 public final class UserCommands {
 
     private static final String ALL = "users";

@@ -19,8 +19,8 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The {@code covey volume} commands. */
-@Command(name = "volume", description = "Manages volumes: disks that outlive instances.")
+/** The {@code covey volume} commands that are not derived from the kind. */
+@Command(name = "volume")
 public final class VolumeCommands {
 
     private static final String ALL = "volumes";
@@ -58,11 +58,6 @@ public final class VolumeCommands {
                 + (dataFrom.isEmpty()
                         ? "no data yet"
                         : CellFormatter.brief(Duration.between(Instant.parse(dataFrom), clock.instant())) + " old");
-    }
-
-    @Command(name = "show", description = "Shows one volume.")
-    void show(@Mixin GlobalOptions options, @Parameters(paramLabel = "VOLUME", description = VOLUME) String name) {
-        options.output().show(options.client().get(ApiRequests.of(ALL, name)).json());
     }
 
     @Command(name = "create", description = "Creates a volume.")

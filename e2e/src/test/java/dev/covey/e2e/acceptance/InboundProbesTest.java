@@ -53,7 +53,7 @@ final class InboundProbesTest {
         assertThat(site.run(subscription)).contains("on-two", "inbound-1");
 
         machines.covey(one, "inbound update on-two --no-probes");
-        assertThat(machines.covey(one, "inbound show on-two")).containsPattern("probes +off");
+        assertThat(machines.covey(one, "inbound show on-two")).containsPattern("Probes +off");
         machines.covey(one, "inbound update on-two --probes");
         assertThat(machines.covey(one, "inbound show on-two")).doesNotContain("probes");
     }

@@ -8,11 +8,13 @@ import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.http.IntRange;
+import dev.covey.master.platform.kinds.RequestOption;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.WriteRequest;
 import dev.covey.model.HostPort;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
+import dev.covey.model.KindDescription.Column;
 import dev.covey.model.Type;
 import dev.covey.pki.keys.RealityKeys;
 import dev.covey.runtime.ids.IdGenerator;
@@ -26,6 +28,12 @@ public record InboundKind(StoreSealer seals, IdGenerator ids, SiteProbe probe) {
     private static final QueryParameter FORCE =
             QueryParameter.flag("force", "Skips the check that the masquerade site is reachable and speaks TLS 1.3.");
 
+    private static final String OPENED =
+            "Warning: every user of this inbound can now reach {allowedNetworks} on all ports, from behind your firewall.";
+    private static final String REFRESH =
+            "The VPN core keeps running and open connections stay. After a change of port or site,"
+                    + " apps must refresh their subscription to open new ones.";
+
     /** Returns the declaration. */
     public ResourceKind<InboundSpec, InboundStatus> declare() {
         return ResourceKind.of(Type.INBOUND, InboundView.class)
@@ -34,7 +42,26 @@ public record InboundKind(StoreSealer seals, IdGenerator ids, SiteProbe probe) {
                 .write("update", "Updates an inbound.", UpdateInboundRequest.class, this::update, FORCE)
                 .write("delete", "Deletes an inbound.", write -> new DeleteInbound(write.target()))
                 .deletionPlan(
-                        (inbound, views) -> new DeletionPlanner(views.resources(), views.live()).inbound(inbound));
+                        (inbound, views) -> new DeletionPlanner(views.resources(), views.live()).inbound(inbound))
+                .afterCreation("It is on node '{nodeName}', port {port}.")
+                .note("create", OPENED, "allowedNetworks")
+                .note("update", OPENED, "allowedNetworks")
+                .note("update", REFRESH, "port", "masquerade")
+                .labelSwitch("probes", "Have workers probe it (the default), or offer it unchecked.")
+                .columns(
+                        "Manages inbounds (VPN entry points on workers).",
+                        Column.of("Node", "nodeName"),
+                        Column.of("Port", "port"),
+                        Column.of("Route", "routeName"),
+                        Column.of("Masquerade", "masquerade"),
+                        Column.of("State", "status.state"),
+                        Column.of("Online", "online"),
+                        Column.of("Why", "status.why"),
+                        Column.text("Traffic", "{bytesPerSecond:traffic}/s").detail(),
+                        Column.text("BitTorrent", "{blockTorrents:blocked/allowed}").detail(),
+                        Column.of("Allowed networks", "allowedNetworks").detail(),
+                        Column.of("Probes", "labels.probes").detail(),
+                        Column.of("Public key", "publicKey").detail());
     }
 
     private Command create(WriteRequest write) {
@@ -83,11 +110,14 @@ public record InboundKind(StoreSealer seals, IdGenerator ids, SiteProbe probe) {
      */
     record UpdateInboundRequest(
             Optional<String> name,
-            @IntRange(min = 1, max = 65535) Optional<Integer> port,
-            Optional<String> masquerade,
-            Optional<String> route,
-            Optional<Boolean> blockTorrents,
-            Optional<List<String>> allowedNetworks,
+            @RequestOption(label = "P", help = "A new inbound gets the first free port from 8446.")
+                    @IntRange(min = 1, max = 65535)
+                    Optional<Integer> port,
+            @RequestOption(label = "HOST[:PORT]", required = true) Optional<String> masquerade,
+            @RequestOption(label = "ROUTE") Optional<String> route,
+            @RequestOption Optional<Boolean> blockTorrents,
+            @RequestOption(name = "--allow-network", label = "CIDR", help = "Replaces the list; '' empties it.")
+                    Optional<List<String>> allowedNetworks,
             Map<String, Optional<String>> labels) {
         InboundInput input() {
             return new InboundInput(
@@ -100,5 +130,7 @@ public record InboundKind(StoreSealer seals, IdGenerator ids, SiteProbe probe) {
      *
      * @param node Name or id of its worker.
      */
-    record CreateInboundRequest(String node, @JsonUnwrapped UpdateInboundRequest settings) {}
+    record CreateInboundRequest(
+            @RequestOption(label = "NODE", required = true) String node,
+            @JsonUnwrapped UpdateInboundRequest settings) {}
 }

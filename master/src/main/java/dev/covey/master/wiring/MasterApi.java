@@ -45,7 +45,7 @@ import dev.covey.master.cluster.upgrade.UpgradeEndpoints;
 import dev.covey.master.cluster.watch.WatchStreams;
 import dev.covey.master.elastic.DomainEndpoints;
 import dev.covey.master.elastic.ElasticClusterHandler;
-import dev.covey.master.elastic.LoadBalancerView;
+import dev.covey.master.elastic.LoadBalancerKind;
 import dev.covey.master.elastic.openstack.CloudEndpoints;
 import dev.covey.master.elastic.openstack.StackEffectHandler;
 import dev.covey.master.elastic.openstack.StackReconciler;
@@ -91,7 +91,6 @@ import dev.covey.master.vpn.subscription.SubscriptionEndpoint;
 import dev.covey.master.vpn.subscription.SubscriptionService;
 import dev.covey.master.vpn.subscription.choice.RoutingSnapshotCache;
 import dev.covey.master.vpn.subscription.relay.SubscriptionRelayEndpoints;
-import dev.covey.model.Type;
 import dev.covey.pki.token.BearerTokens;
 import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.runtime.ids.IdGenerator;
@@ -447,7 +446,7 @@ public final class MasterApi implements AutoCloseable {
                             clouds,
                             dependencies.machine().ids())
                     .endpoints());
-            all.addAll(kinds.of(ResourceKind.of(Type.LOAD_BALANCER, LoadBalancerView.class)));
+            all.addAll(kinds.of(LoadBalancerKind.declare()));
             all.addAll(kinds.of(InstanceKind.declare(dependencies.trust().seals()), InstanceKind.failures(executor)));
             all.addAll(new InstanceConsoleEndpoints(
                             executor,

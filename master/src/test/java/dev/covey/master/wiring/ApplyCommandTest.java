@@ -81,7 +81,7 @@ final class ApplyCommandTest {
             - {kind: settings, profileTitle: Village, nodeTimeoutMillis: 20000}
             """;
 
-    private record Ended(int exit, String out, String err) {
+    record Ended(int exit, String out, String err) {
 
         String succeeded() {
             assertThat(exit).as(out + err).isZero();
@@ -90,7 +90,7 @@ final class ApplyCommandTest {
     }
 
     /** A cluster with two images, whose API listens on the socket of a data directory. */
-    private static final class LocalCluster implements AutoCloseable {
+    static final class LocalCluster implements AutoCloseable {
 
         final ApiFixture fixture = new ApiFixture();
         final ResourceSeeder seed = new ResourceSeeder(fixture.store);

@@ -19,6 +19,8 @@ import dev.covey.master.platform.kinds.KindEndpoints;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.WriteRequest;
 import dev.covey.master.platform.operations.OperationView;
+import dev.covey.model.KindDescription.Column;
+import dev.covey.model.KindDescription.Verb;
 import dev.covey.model.NodeRole;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
@@ -100,14 +102,45 @@ public final class NodeEndpoints {
                 .live()
                 .write("update", "Updates a node.", UpdateNodeRequest.class, this::update)
                 .write(
-                        "drain",
-                        "Drains a node: it gets no new users, and its movable instances are rescheduled.",
+                        new Verb(
+                                "drain",
+                                "Drains a node: it gets no new users, and its movable instances are rescheduled.",
+                                "is drained",
+                                "",
+                                false),
                         set(NodeSpec.Availability.DRAINED))
-                .write("maintenance", "Puts a node into maintenance.", set(NodeSpec.Availability.MAINTENANCE))
                 .write(
-                        "resume",
-                        "Returns a node to service after draining or maintenance.",
-                        set(NodeSpec.Availability.ACTIVE));
+                        new Verb("maintenance", "Puts a node into maintenance.", "is in maintenance", "", false),
+                        set(NodeSpec.Availability.MAINTENANCE))
+                .write(
+                        new Verb(
+                                "resume",
+                                "Returns a node to service after draining or maintenance.",
+                                "is back in service",
+                                "",
+                                false),
+                        set(NodeSpec.Availability.ACTIVE))
+                .columns(
+                        "Manages the cluster's nodes.",
+                        Column.of("State", "status", "{state}[ since {since:date}]"),
+                        Column.of("Why", "status.why"),
+                        Column.of("Slow", "slow"),
+                        Column.of("Warnings", "status.warnings"),
+                        Column.of("Availability", "availability"),
+                        Column.text("Roles", "{roles}[ ({active:active master/})][, {voter:votes/}]"),
+                        Column.of("Zone", "zone"),
+                        Column.of("Address", "publicAddress"),
+                        Column.of("Links", "links", "link{number} {address}"),
+                        Column.of("Ports", "ports", "HTTPS {https}, agents {agents}, Raft {raft}"),
+                        Column.of("Version", "status.version"),
+                        Column.text("CPU", "{live.cpu:percent}"),
+                        Column.of("Memory", "live", "{memoryUsedBytes:traffic} of {memoryTotalBytes:traffic}"),
+                        Column.of("Disk", "live", "{diskUsedBytes:traffic} of {diskTotalBytes:traffic}"),
+                        Column.of("Network", "live", "{rxBytesPerSecond:traffic}/s in, {txBytesPerSecond:traffic}/s out"),
+                        Column.of("Online", "live.online"),
+                        Column.text("Traffic", "{trafficBytes:traffic}, multiplier {coefficientMilli:cores}"),
+                        Column.of("Virtual machines", "machines", "{accelerator}[, QEMU {version}][, {uefi:UEFI/}][, bridges {bridges}]"),
+                        Column.of("Key", "keyPin"));
     }
 
     private static Function<WriteRequest, Command> set(NodeSpec.Availability availability) {

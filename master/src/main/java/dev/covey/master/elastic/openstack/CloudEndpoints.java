@@ -17,6 +17,8 @@ import dev.covey.model.CloudSpec;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.KindDescription.Column;
+import dev.covey.model.KindDescription.Verb;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.pki.x509.PemCodec;
@@ -64,9 +66,17 @@ public final class CloudEndpoints {
                                 CreateCloudRequest.class,
                                 this::create)
                         .write(
-                                "delete",
-                                "Removes a cloud that is no longer in use.",
-                                write -> new DeleteCloud(write.target())),
+                                new Verb("delete", "Removes a cloud that is no longer in use.", "is removed", "", true),
+                                write -> new DeleteCloud(write.target()))
+                        .columns(
+                                "Manages OpenStack clouds for elastic clusters.",
+                                Column.of("At", "authUrl"),
+                                Column.of("Region", "region"),
+                                Column.of("Project", "project"),
+                                Column.text("User", "{user}[ in domain {domain}]").detail(),
+                                Column.of("Network", "network"),
+                                Column.of("Public network", "publicNetwork").detail(),
+                                Column.of("DNS zone", "dnsZone").detail()),
                 ApiEndpoint.reads(
                         ONE + "/offer",
                         AccessLevel.ADMIN,

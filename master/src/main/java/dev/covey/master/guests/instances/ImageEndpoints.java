@@ -21,9 +21,11 @@ import dev.covey.master.platform.operations.OperationView;
 import dev.covey.model.ImageChecksum;
 import dev.covey.model.ImageSpec;
 import dev.covey.model.InstanceSpec;
+import dev.covey.model.KindDescription.Column;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Type;
+import dev.covey.model.ValueFormat;
 import dev.covey.runtime.blob.BlobStore;
 import dev.covey.runtime.ids.IdGenerator;
 import java.io.IOException;
@@ -76,7 +78,13 @@ public final class ImageEndpoints {
                         .write(
                                 "delete",
                                 "Deletes an image that no instance uses.",
-                                write -> new DeleteUnused<>(Type.IMAGE, InstanceSpec::image, write.target())),
+                                write -> new DeleteUnused<>(Type.IMAGE, InstanceSpec::image, write.target()))
+                        .columns(
+                                "Manages instance images.",
+                                Column.of("Format", "layout"),
+                                Column.of("Size", "bytes", ValueFormat.TRAFFIC),
+                                Column.text("State", "{complete:ready/incomplete}"),
+                                Column.of("Digest", "digest").detail()),
                 starts(":pull", "Pulls an image from a registry, using a worker.", PullImageRequest.class, this::pull),
                 starts(
                         ":download",

@@ -12,6 +12,7 @@ import dev.covey.master.platform.http.ResourceList;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
+import dev.covey.model.KindDescription.Column;
 import dev.covey.model.Type;
 import dev.covey.runtime.store.StoreView;
 
@@ -36,7 +37,30 @@ public final class InstanceKind {
                 .write(
                         "delete",
                         "Deletes an instance and its own disk, and detaches its volumes.",
-                        write -> new DeleteInstance(write.target()));
+                        write -> new DeleteInstance(write.target()))
+                .columns(
+                        "Manages containers and virtual machines.",
+                        Column.of("Type", "guest", "{vm:vm/container}"),
+                        Column.of("State", "status.state"),
+                        Column.of("Worker", "status.nodeName"),
+                        Column.of("Image", "imageName"),
+                        Column.of("Size", "flavorName").orElse("{guest.cpuMillis:cores} CPU, {guest.memoryBytes:capacity}"),
+                        Column.of("Address", "status.applied.addresses").orElse("{address}"),
+                        Column.of("Ports", "ports", "{outside}:{inside}"),
+                        Column.of("Last exit", "status.lastExit", "{reason}[ ({code})]"),
+                        Column.of("Why", "status.why").orElse("After restart: {status.applied.afterRestart}"),
+                        Column.of("Exited", "status.lastExit", "{at:date}[: {message}]").detail(),
+                        Column.of("After restart", "status.applied.afterRestart").detail(),
+                        Column.of("Resources", "guest", "{cpuMillis:cores} CPU, {memoryBytes:capacity} memory[, {diskBytes:capacity} disk]").detail(),
+                        Column.of("Volumes", "guest.volumes", "{name}[ at {path}][ ({bytes:capacity})]").detail(),
+                        Column.of("Bridges", "guest.machine.bridges").detail(),
+                        Column.text("Command", "{command:words}").detail(),
+                        Column.of("Environment", "environment").detail(),
+                        Column.of("Class", "class").detail(),
+                        Column.of("Restart", "guest.restartPolicy").detail(),
+                        Column.of("Zone", "zone").detail(),
+                        Column.of("Apart", "apart").detail(),
+                        Column.of("Together", "together").detail());
     }
 
     /** Returns the endpoint that lists recent failures. */

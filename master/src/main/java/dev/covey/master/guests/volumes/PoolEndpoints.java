@@ -12,6 +12,8 @@ import dev.covey.master.platform.kinds.KindEndpoints;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Kind;
+import dev.covey.model.KindDescription.Column;
+import dev.covey.model.KindDescription.Verb;
 import dev.covey.model.NoStatus;
 import dev.covey.model.PoolSpec;
 import dev.covey.model.Problem;
@@ -34,9 +36,18 @@ public record PoolEndpoints(CommandExecutor executor, KindEndpoints kinds, IdGen
         return kinds.of(
                 ResourceKind.of(Type.POOL, PoolView.class)
                         .write(
-                                "delete",
-                                "Deletes a pool that has no volumes.",
-                                write -> new DeleteUnused<>(Type.POOL, _ -> "", write.target())),
+                                new Verb(
+                                        "delete",
+                                        "Deletes a pool that has no volumes.",
+                                        "deleted",
+                                        "The storage itself stays.",
+                                        false),
+                                write -> new DeleteUnused<>(Type.POOL, _ -> "", write.target()))
+                        .columns(
+                                "Manages storage pools for volumes.",
+                                Column.of("Driver", "driver"),
+                                Column.of("Source", "source"),
+                                Column.of("Workers", "nodes")),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
                         ALL,

@@ -16,7 +16,9 @@ import dev.covey.master.platform.kinds.KindEndpoints;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.operations.OperationView;
 import dev.covey.model.DisplayNames;
+import dev.covey.model.KindDescription.Column;
 import dev.covey.model.Type;
+import dev.covey.model.ValueFormat;
 import dev.covey.model.VolumeSpec;
 import dev.covey.model.VolumeStatus;
 import dev.covey.runtime.ids.IdGenerator;
@@ -60,7 +62,18 @@ public record VolumeEndpoints(CommandExecutor executor, KindEndpoints kinds, IdG
                         "Attaches a volume to an instance.",
                         AttachVolumeRequest.class,
                         write -> new AttachVolume(write.target(), write.body(AttachVolumeRequest.class)))
-                .write("detach", "Detaches a volume from its instance.", write -> new DetachVolume(write.target()));
+                .write("detach", "Detaches a volume from its instance.", write -> new DetachVolume(write.target()))
+                .columns(
+                        "Manages volumes: disks that outlive instances.",
+                        Column.of("State", "status.state"),
+                        Column.of("Why", "status.why"),
+                        Column.of("Size", "bytes", ValueFormat.CAPACITY),
+                        Column.of("Worker", "status.nodeName"),
+                        Column.text("Pool", "{pool}[ ({shared:shared/})]"),
+                        Column.text("Instance", "{instanceName}[ at {path}]").orElse("none"),
+                        Column.of("Replica", "replication", "on {nodeName}, every {everyMinutes} min[, with data from {dataFrom:date}]").detail(),
+                        Column.of("Last failover", "status.failover", "{at:date}[, to data from {dataFrom:date}]").detail(),
+                        Column.of("Snapshots", "snapshots", "{name} ({at:date})").detail());
     }
 
     private List<ApiEndpoint> operationEndpoints() {

@@ -8,11 +8,16 @@ import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.model.Kind;
 import dev.covey.model.KindDescription;
 import dev.covey.model.KindDescription.Column;
+import dev.covey.model.KindDescription.Flag;
+import dev.covey.model.KindDescription.Note;
+import dev.covey.model.KindDescription.Option;
 import dev.covey.model.KindDescription.Verb;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.ResourceStatus;
 import dev.covey.model.Type;
+import dev.covey.model.ValueFormat;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,15 +28,19 @@ import java.util.function.Function;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The declaration of a kind of resource. {@link KindEndpoints} serves it. A kind with {@link #settings} and
- * {@link #columns} also gets its commands on the command line. Configure it on one thread; afterwards it is
- * thread-safe.
+ * The declaration of a kind of resource. {@link KindEndpoints} serves it. A kind with {@link #columns} also gets
+ * commands on the command line: {@code list}, {@code show}, each write that says what it has done, and {@code create}
+ * and {@code update} if it has {@link #settings} or {@link RequestOption}s. Configure it on one thread; afterwards
+ * it is thread-safe.
  */
 public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus> {
 
     private final Type<S, T> type;
     private final Class<? extends Record> view;
     private final Map<String, KindWrite> writes = new LinkedHashMap<>();
+    private final Map<String, Class<? extends Record>> requests = new LinkedHashMap<>();
+    private final List<Option> switches = new ArrayList<>();
+    private final List<Note> notes = new ArrayList<>();
     private boolean live;
     private String summary = "";
     private List<Column> columns = List.of();
@@ -93,18 +102,25 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
             Class<? extends Record> request,
             Function<WriteRequest, Command> command,
             QueryParameter... flags) {
-        return add(new Verb(verb, sentence, "", "", false), EndpointDoc.Payload.of(request), command, flags);
+        String done = switch (verb) {
+            case KindWrite.CREATE -> "created";
+            case KindWrite.UPDATE -> "is updated";
+            default -> "";
+        };
+        requests.put(verb, request);
+        return add(new Verb(verb, sentence, done, "", false), EndpointDoc.Payload.of(request), command, flags);
     }
 
     /** Declares a write without a body that a command of its own makes: {@code delete} or an action. */
     public ResourceKind<S, T> write(
             String verb, String sentence, Function<WriteRequest, Command> command, QueryParameter... flags) {
         boolean deletes = verb.equals(KindWrite.DELETE);
-        return add(
-                new Verb(verb, sentence, deletes ? "deleted" : "", "", deletes),
-                EndpointDoc.Payload.NONE,
-                command,
-                flags);
+        return write(new Verb(verb, sentence, deletes ? "deleted" : "", "", deletes), command, flags);
+    }
+
+    /** Declares a write without a body, with the words that the command line uses for it. */
+    public ResourceKind<S, T> write(Verb verb, Function<WriteRequest, Command> command, QueryParameter... flags) {
+        return add(verb, EndpointDoc.Payload.NONE, command, flags);
     }
 
     /** Declares what deleting a resource does. */
@@ -125,6 +141,18 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
                         new Verb(name, write.verb().summary(), write.verb().done(), hint, false),
                         write.doc(),
                         write.command()));
+        return this;
+    }
+
+    /** Has the command line print a sentence after a write that sets one of these fields; see {@link Note}. */
+    public ResourceKind<S, T> note(String verb, String text, String... fields) {
+        notes.add(new Note(verb, List.of(fields), text));
+        return this;
+    }
+
+    /** Adds {@code --no-LABEL}, which sets a label to {@code off}, and {@code --LABEL}, which removes it. */
+    public ResourceKind<S, T> labelSwitch(String label, String sentence) {
+        switches.add(new Option("--" + label, label, "", sentence, "switch", ValueFormat.PLAIN, "", false, false));
         return this;
     }
 
@@ -185,12 +213,22 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
         return settings;
     }
 
+    /** Returns the record that a write takes, unless it takes none or the settings. */
+    Optional<Class<? extends Record>> request(String verb) {
+        return Optional.ofNullable(requests.get(verb));
+    }
+
     /** Returns its description for the command line, without the options that its settings add. */
     KindDescription description() {
         return new KindDescription(
                 summary,
                 columns,
-                List.of(),
-                writes().stream().map(KindWrite::verb).toList());
+                List.copyOf(switches),
+                writes().stream().map(KindWrite::verb).toList(),
+                writes().stream()
+                        .flatMap(write -> write.doc().parameters().stream()
+                                .map(flag -> new Flag(write.verb().name(), flag.name(), flag.description())))
+                        .toList(),
+                List.copyOf(notes));
     }
 }

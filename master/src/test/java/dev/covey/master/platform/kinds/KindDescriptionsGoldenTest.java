@@ -2,28 +2,38 @@ package dev.covey.master.platform.kinds;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.RecordSchemas;
 import dev.covey.master.wiring.ApiFixture;
 import dev.covey.master.wiring.MasterApi;
 import dev.covey.model.KindDescription;
 import dev.covey.model.KindDescription.Column;
 import dev.covey.model.KindDescription.Option;
+import dev.covey.model.KindDescription.Verb;
 import dev.covey.model.Setting;
+import dev.covey.model.ValueFormat;
 import dev.covey.model.json.Json;
 import java.io.IOException;
+import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /** Writes and checks the files from which the command line derives its commands. */
 final class KindDescriptionsGoldenTest {
 
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{([\\w.]+)");
     private static final Path DIRECTORY =
             Path.of(System.getProperty("covey.root", ".."), "cli/src/main/resources/dev/covey/cli/kinds");
 
@@ -32,15 +42,56 @@ final class KindDescriptionsGoldenTest {
         StringBuilder index = new StringBuilder();
         try (ApiFixture fixture = new ApiFixture()) {
             for (ResourceKind<?, ?> kind : MasterApi.kinds(fixture.dependencies())) {
-                if (kind.settings().isPresent()) {
-                    index.append(kind.kind().word()).append('\n');
+                if (!kind.description().columns().isEmpty()) {
+                    String command = kind.kind().word().replace("-", "");
+                    index.append(command).append('\n');
                     check(
-                            kind.kind().word() + ".json",
+                            command + ".json",
                             Json.tree(describe(kind)).toPrettyString() + "\n");
                 }
             }
         }
         check("index.txt", index.toString());
+    }
+
+    /** A misspelled field would only leave its column empty. */
+    @Test
+    void columnsNameOnlyFieldsOfTheView() {
+        try (ApiFixture fixture = new ApiFixture()) {
+            for (ResourceKind<?, ?> kind : MasterApi.kinds(fixture.dependencies())) {
+                assertThat(kind.description().columns().stream().flatMap(KindDescriptionsGoldenTest::paths))
+                        .as(kind.kind().word())
+                        .allMatch(path -> has(kind.view(), path));
+            }
+        }
+    }
+
+    private static Stream<String> paths(Column column) {
+        String prefix = column.field().isEmpty() ? "" : column.field() + ".";
+        return PLACEHOLDER
+                .matcher("{%s}%s%s"
+                        .formatted(column.field(), column.template().replace("{", "{" + prefix), column.whenEmpty()))
+                .results()
+                .map(found -> found.group(1));
+    }
+
+    private static boolean has(Type type, String path) {
+        if (type instanceof ParameterizedType generic) {
+            return generic.getRawType() == Map.class || has(generic.getActualTypeArguments()[0], path);
+        }
+        String[] steps = path.split("\\.", 2);
+        return type instanceof Class<?> view
+                && view.isRecord()
+                && Stream.of(view.getRecordComponents())
+                        .anyMatch(field -> field.getAccessor().isAnnotationPresent(JsonUnwrapped.class)
+                                ? has(field.getGenericType(), path)
+                                : jsonName(field).equals(steps[0])
+                                        && (steps.length == 1 || has(field.getGenericType(), steps[1])));
+    }
+
+    private static String jsonName(RecordComponent field) {
+        JsonProperty renamed = field.getAccessor().getAnnotation(JsonProperty.class);
+        return renamed == null ? field.getName() : renamed.value();
     }
 
     private static void check(String name, String text) throws IOException {
@@ -53,13 +104,59 @@ final class KindDescriptionsGoldenTest {
                 .isEqualTo(text);
     }
 
-    /** A setting without a column gets one in {@code show}. */
+    /** A write gets a command only if it says what it has done and has options for its request. */
     private static KindDescription describe(ResourceKind<?, ?> kind) {
-        Class<?> settings = kind.settings().orElseThrow();
-        JsonNode request = new RecordSchemas().settingsRequest(settings, true);
-        List<Option> options = new ArrayList<>();
         KindDescription declared = kind.description();
         List<Column> columns = new ArrayList<>(declared.columns());
+        List<Option> options = new ArrayList<>();
+        kind.settings().ifPresent(settings -> addSettings(settings, options, columns));
+        List<String> changeable = requestOptions(kind.request(KindWrite.UPDATE).stream())
+                .map(RecordComponent::getName)
+                .toList();
+        requestOptions(kind.request(KindWrite.CREATE).stream())
+                .forEach(field -> options.add(requestOption(field, !changeable.contains(field.getName()))));
+        List<Verb> verbs = declared.verbs().stream()
+                .filter(verb -> !verb.done().isEmpty())
+                .filter(verb -> kind.request(verb.name()).isEmpty() || !options.isEmpty())
+                .toList();
+        options.addAll(declared.options());
+        return new KindDescription(declared.summary(), columns, options, verbs, declared.flags(), declared.notes());
+    }
+
+    private static Stream<RecordComponent> requestOptions(Stream<? extends Class<?>> requests) {
+        return requests.flatMap(request -> Stream.of(request.getRecordComponents()))
+                .flatMap(field -> field.getAccessor().isAnnotationPresent(JsonUnwrapped.class)
+                        ? requestOptions(Stream.of(field.getType()))
+                        : Stream.of(field))
+                .filter(field -> field.isAnnotationPresent(RequestOption.class));
+    }
+
+    private static Option requestOption(RecordComponent field, boolean fixed) {
+        RequestOption option = field.getAnnotation(RequestOption.class);
+        String description = RecordSchemas.describe(field.getDeclaringRecord(), field.getName())
+                .orElseThrow();
+        String type = field.getGenericType().getTypeName().replaceAll("java\\.\\w+\\.|Optional|[<>]", "");
+        return new Option(
+                option.name().isEmpty() ? "--" + words(field, "-") : option.name(),
+                field.getName(),
+                option.label(),
+                (description + " " + option.help()).strip(),
+                switch (type) {
+                    case "String" -> "string";
+                    case "Boolean" -> "boolean";
+                    case "Integer", "Long" -> "integer";
+                    case "ListString" -> "csv";
+                    default -> throw new IllegalArgumentException("No option can set " + field);
+                },
+                ValueFormat.PLAIN,
+                "",
+                option.required(),
+                fixed);
+    }
+
+    /** A setting without a column gets one in {@code show}. */
+    private static void addSettings(Class<?> settings, List<Option> options, List<Column> columns) {
+        JsonNode request = new RecordSchemas().settingsRequest(settings, true);
         for (RecordComponent field : settings.getRecordComponents()) {
             Setting setting = field.getAnnotation(Setting.class);
             options.add(option(field, setting, request));
@@ -73,7 +170,6 @@ final class KindDescriptionsGoldenTest {
                         .detail());
             }
         }
-        return new KindDescription(declared.summary(), columns, options, declared.verbs());
     }
 
     private static Option option(RecordComponent field, Setting setting, JsonNode request) {

@@ -1,0 +1,27 @@
+package dev.covey.master.platform.kinds;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Makes a component of a kind's create or update request an option of the derived command. The description is the
+ * component's {@code @param} tag. Kinds with {@link ResourceSettings} do not need it.
+ */
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.RECORD_COMPONENT)
+public @interface RequestOption {
+
+    /** The option, such as {@code --allow-network}. Default: the component's name, with dashes. */
+    String name() default "";
+
+    /** The placeholder of its value in help. If it is the name of a kind, completion offers that kind's resources. */
+    String label() default "TEXT";
+
+    /** True if {@code create} needs it. */
+    boolean required() default false;
+
+    /** A sentence that follows the description in help. */
+    String help() default "";
+}

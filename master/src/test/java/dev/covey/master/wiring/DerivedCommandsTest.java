@@ -1,0 +1,216 @@
+package dev.covey.master.wiring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.covey.master.vpn.SiteProbe;
+import dev.covey.master.wiring.ApplyCommandTest.Ended;
+import dev.covey.master.wiring.ApplyCommandTest.LocalCluster;
+import dev.covey.model.PoolSpec;
+import dev.covey.model.json.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/** Runs the commands that are derived from the kinds' declarations against the API of an in-memory cluster. */
+@Timeout(120)
+final class DerivedCommandsTest {
+
+    private static final int USAGE = 2;
+    private static final String INBOUND = "inbound create front --node master-1 --masquerade www.example.org";
+
+    @TempDir
+    Path directory;
+
+    private LocalCluster cluster;
+
+    @BeforeEach
+    void start() throws IOException {
+        cluster = new LocalCluster(directory);
+    }
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    private Ended tried(String command) {
+        return cluster.covey(command.split(" ", -1));
+    }
+
+    private String covey(String command) {
+        return tried(command).succeeded();
+    }
+
+    /** Returns the lines of the output, with single spaces between the columns. */
+    private List<String> lines(String command) {
+        return covey(command).lines().map(line -> line.replaceAll(" +", " ")).toList();
+    }
+
+    private List<String> names(String command) {
+        return lines(command).stream().skip(1).map(line -> line.split(" ", 2)[0]).toList();
+    }
+
+    @Test
+    void trafficDatesFlagsAndReferencesAreSetAndCleared() {
+        covey("route create europe --algorithm roundRobin");
+        assertThat(covey("user create anna --limit 50GB --expires 2040-01-31 --route europe"))
+                .contains("User 'anna' created.", "covey user link anna");
+        assertThat(cluster.get("users/anna").path("dataLimitBytes").asLong()).isEqualTo(50_000_000_000L);
+        assertThat(lines("user show anna"))
+                .startsWith("Name anna", "State active")
+                .contains("Limit 50 GB", "Expires 2040-01-31T00:00:00Z", "Routes europe", "Enabled yes");
+
+        covey("user update anna --name ann --limit 0 --expires never --no-enabled --route ");
+        assertThat(lines("user show ann")).contains("Limit none", "Expires never", "Routes all", "Enabled no");
+    }
+
+    @Test
+    void coresCapacitiesAndFilesAreConverted() throws IOException {
+        covey("flavor create small --cpu 0.5 --memory 512M");
+        JsonNode flavor = cluster.get("flavors/small");
+        assertThat(flavor.path("cpuMillis").asInt()).isEqualTo(500);
+        assertThat(flavor.path("memoryBytes").asLong()).isEqualTo(512L << 20);
+        assertThat(lines("flavor list")).containsExactly("NAME CPUS MEMORY DISK", "small 0.5 512 MiB none");
+
+        String key = "ssh-ed25519 " + "A".repeat(68) + " ops";
+        Path file = Files.writeString(directory.resolve("key.pub"), key + "\n");
+        cluster.covey("keypair", "create", "ops", "--public-key", file.toString()).succeeded();
+        assertThat(lines("keypair show ops")).contains("Public key " + key);
+    }
+
+    @Test
+    void labelsAreSetAndRemoved() {
+        covey("user create anna --label plan=trial --label team=a");
+        covey("user update anna --label team- --label city=oslo");
+        assertThat(lines("user show anna")).contains("Labels city=oslo, plan=trial");
+        assertThat(tried("user update anna --label plan").exit()).isEqualTo(USAGE);
+    }
+
+    @Test
+    void aPlanChangesNothing() {
+        covey("user create anna");
+        covey(INBOUND);
+        long revision = cluster.revision();
+        assertThat(covey("user create ben --plan")).contains("Creates user 'ben'.");
+        assertThat(covey("user update anna --note paid --plan")).contains("note", "paid");
+        assertThat(covey("user delete anna --plan")).contains("Removes user 'anna'.");
+        assertThat(covey("user delete --filter name=anna --plan")).contains("1 would change");
+        assertThat(covey("inbound update front --port 4443 --plan")).doesNotContain("refresh");
+        assertThat(covey("inbound delete front --plan")).contains("Nothing was changed.");
+        assertThat(covey("image delete web --plan")).contains("Removes image 'web'.");
+        assertThat(covey("node drain master-1 --plan")).contains("drained");
+        assertThat(cluster.revision()).isEqualTo(revision);
+    }
+
+    @Test
+    void aWriteByFilterNeedsAConfirmation() {
+        covey("user create anna --label plan=trial");
+        covey("user create ben --label plan=trial");
+        covey("user create carl");
+        Ended unconfirmed = tried("user delete --filter labels.plan=trial");
+        assertThat(unconfirmed.exit()).isEqualTo(USAGE);
+        assertThat(unconfirmed.err()).contains("--yes", "2 users (anna, ben)");
+        assertThat(tried("user delete carl --filter labels.plan=trial --yes").exit()).isEqualTo(USAGE);
+        assertThat(names("user list")).containsExactly("anna", "ben", "carl");
+
+        assertThat(covey("user delete --filter labels.plan=trial --yes")).contains("2 users matched; 2 changed.");
+        assertThat(names("user list")).containsExactly("carl");
+    }
+
+    @Test
+    void aListIsFilteredAndSorted() {
+        covey("user create anna --limit 2GB");
+        covey("user create ben --limit 10GB");
+        covey("user create carl --limit 1GB");
+        assertThat(names("user list --sort=-dataLimitBytes")).containsExactly("ben", "anna", "carl");
+        assertThat(names("user list --filter dataLimitBytes>1000000000")).containsExactly("anna", "ben");
+        assertThat(covey("user list --filter name=nobody")).contains("Nothing matches.");
+        assertThat(covey("loadbalancer list")).contains("There are no load balancers.");
+    }
+
+    @Test
+    void aRefusalNamesTheOption() {
+        assertThat(tried("user create anna --note " + "x".repeat(1001)).err()).startsWith("covey: --note ");
+        assertThat(tried("flavor create tiny --memory 1K").err()).startsWith("covey: --memory ");
+        assertThat(tried("user create anna --limit lots").err()).contains("'lots' is not a size");
+        assertThat(tried(INBOUND + " --port 70000").err()).startsWith("covey: --port ");
+        assertThat(tried(INBOUND + " --allow-network nonsense").err()).startsWith("covey: --allow-network ");
+        assertThat(tried("inbound create front --node master-1").err()).contains("--masquerade");
+    }
+
+    @Test
+    void anInboundsOptionsComeFromItsRequests() {
+        covey("route create europe");
+        assertThat(covey(INBOUND + " --route europe --block-torrents --allow-network 10.20.0.0/16,10.30.0.0/16"))
+                .contains("on node 'master-1', port 8446.", "can now reach 10.20.0.0/16, 10.30.0.0/16")
+                .doesNotContain("refresh");
+        assertThat(lines("inbound list").getFirst()).isEqualTo("NAME NODE PORT ROUTE MASQUERADE STATE ONLINE WHY");
+        assertThat(covey("inbound update front --no-probes")).doesNotContain("refresh");
+        assertThat(lines("inbound show front")).contains("Route europe", "BitTorrent blocked", "Probes off");
+
+        assertThat(covey("inbound update front --port 4443 --probes --no-block-torrents --route  --allow-network "))
+                .contains("refresh their subscription")
+                .doesNotContain("Warning");
+        assertThat(lines("inbound show front")).contains("Port 4443", "BitTorrent allowed");
+        assertThat(covey("inbound show front")).doesNotContain("robes", "Route", "Allowed networks");
+        assertThat(tried("inbound update front --node master-1").exit()).isEqualTo(USAGE);
+    }
+
+    @Test
+    void aFlagReachesTheApiForOneResourceAndForSeveral() {
+        cluster.fixture.site = SiteProbe.Finding.UNREACHABLE;
+        assertThat(tried(INBOUND).err()).contains("not reachable");
+        covey(INBOUND + " --force");
+        String update = "inbound update --filter name=front --yes --masquerade www.example.com";
+        assertThat(tried(update).exit()).isNotZero();
+        assertThat(covey(update + " --force")).contains("1 changed");
+    }
+
+    @Test
+    void onlyADeletionThatLosesDataNeedsAConfirmation() {
+        cluster.seed.create("nas", new PoolSpec(PoolSpec.Driver.SHARED, "/mnt/nas", List.of(ApiFixture.NODE)));
+        assertThat(lines("pool show nas")).startsWith("Name nas", "Driver shared", "Source /mnt/nas", "Workers master-1");
+        assertThat(covey("pool delete nas")).contains("Pool 'nas' deleted.");
+        assertThat(tried("image delete web").exit()).isEqualTo(USAGE);
+        assertThat(covey("image delete web --yes")).contains("Image 'web' deleted.");
+    }
+
+    @Test
+    void showStartsWithTheStateAndPrintsNoRawFields() {
+        covey("volume create data --size 1G --on master-1 --no-wait");
+        covey("instance create blog --image web --cpu 0.5 --memory 256M --port 8080:80 --volume data:/data --no-wait");
+        assertThat(lines("instance show blog"))
+                .startsWith("Name blog", "Type container")
+                .contains("Size 0.5 CPU, 256 MiB", "Ports 8080:80", "Volumes data at /data (1 GiB)");
+        assertThat(lines("volume show data")).contains("Size 1 GiB", "Instance blog at /data");
+        assertThat(lines("image show web")).startsWith("Name web", "Format root", "Size 1 B", "State ready");
+        assertThat(lines("node show master-1").get(1)).startsWith("State Ready");
+        assertThat(lines("cluster show")).anyMatch(line -> line.startsWith("CA digest "));
+        for (String command : List.of("instance show blog", "volume show data", "node show master-1", "cluster show")) {
+            assertThat(covey(command)).doesNotContain("{", "status.", "generation");
+        }
+        assertThat(Json.readTree(Json.utf8(covey("instance show blog -o json"))))
+                .isEqualTo(cluster.get("instances/blog"));
+        assertThat(lines("instance list")).endsWith("blog container Pending web 0.5 CPU, 256 MiB 8080:80");
+    }
+
+    @Test
+    void anElasticClusterAndItsOperationAreSummarized() {
+        covey("flavor create small --memory 256M");
+        JsonNode operation = Json.readTree(Json.utf8(
+                tried("cluster create shop --image web --flavor small --port 80 --min 2 --no-wait -o json").out()));
+        assertThat(lines("cluster show shop"))
+                .startsWith("Name shop")
+                .contains("Image web", "Runs in your workers")
+                .anyMatch(line -> line.startsWith("Size 0 healthy of "));
+        assertThat(lines("operation show " + operation.path("id").asString()))
+                .contains("State Pending", "STAGE STATE MESSAGE");
+    }
+}
