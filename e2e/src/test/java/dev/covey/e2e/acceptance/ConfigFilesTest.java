@@ -20,35 +20,74 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Uses the configuration files on two masters, a witness and a worker, all installed as services. The first master runs
  * under systemd where the machine allows it.
  */
 @Tag("acceptance")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class ConfigFilesTest {
     private static final Duration BOUND = Duration.ofMinutes(3);
     private static final String NODE_PID = "$(cat /var/lib/covey/lock)";
 
-    @Test
-    void filesAreSharedCheckedAndSurviveFailures() {
+    @RegisterExtension
+    private static final ClassCluster<Scenario> CLUSTER = new ClassCluster<>(machines -> {
         Assumptions.assumeTrue(Files.exists(Path.of("/dev/fuse")), "needs /dev/fuse");
         for (String program : "vi nano rsync git inotifywait jsonschema yq haproxy nft".split(" ")) {
             Assumptions.assumeTrue(TestMachines.onPath(program).isPresent(), "needs " + program);
         }
-        TestMachines.play(machines -> {
-            Scenario scenario = new Scenario(machines);
-            scenario.start();
-            scenario.ordinaryToolsWork();
-            scenario.oneOfTwoWritersWins();
-            scenario.concurrentWritesLoseNothing();
-            scenario.rulesCheckFilesAndRunCommands();
-            scenario.aWorkerCannotBypassRules();
-            scenario.theMountReturnsAfterTheAgentDies();
-            scenario.withoutQuorumFilesAreReadOnly();
-        });
+        Scenario scenario = new Scenario(machines);
+        scenario.start();
+        return scenario;
+    });
+
+    @Test
+    @Order(1)
+    void ordinaryToolsWork() {
+        CLUSTER.get().ordinaryToolsWork();
+    }
+
+    @Test
+    @Order(2)
+    void oneOfTwoWritersWins() throws IOException {
+        CLUSTER.get().oneOfTwoWritersWins();
+    }
+
+    @Test
+    @Order(3)
+    void concurrentWritesLoseNothing() throws IOException {
+        CLUSTER.get().concurrentWritesLoseNothing();
+    }
+
+    @Test
+    @Order(4)
+    void rulesCheckFilesAndRunCommands() {
+        CLUSTER.get().rulesCheckFilesAndRunCommands();
+    }
+
+    @Test
+    @Order(5)
+    void aWorkerCannotBypassRules() {
+        CLUSTER.get().aWorkerCannotBypassRules();
+    }
+
+    @Test
+    @Order(6)
+    void theMountReturnsAfterTheAgentDies() {
+        CLUSTER.get().theMountReturnsAfterTheAgentDies();
+    }
+
+    @Test
+    @Order(7)
+    void withoutQuorumFilesAreReadOnly() {
+        CLUSTER.get().withoutQuorumFilesAreReadOnly();
     }
 
     /** Runs a script in the mount, with the functions of {@code config-files.sh}. */

@@ -11,11 +11,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The firewall with real packets, on a master and a worker that runs under systemd. */
 @Tag("acceptance")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class FirewallTest {
     private static final String RULES = BASE + """
                     [ALIASES]
@@ -40,28 +45,24 @@ final class FirewallTest {
 
     private static final String OPEN_7000 = BASE + "[RULES]\nIN ACCEPT -p tcp -dport 7000:7001";
 
-    @Test
-    void rulesAreEnforcedAndNobodyIsLockedOut() {
+    @RegisterExtension
+    static final ClassCluster<FirewallLab> CLUSTER = new ClassCluster<>(machines -> {
         TestMachines.needPodman();
         String _ = TestMachines.program("ufw", "COVEY_UFW");
         String _ = TestMachines.program("fail2ban-client", "COVEY_FAIL2BAN");
-        TestMachines.play(machines -> {
-            FirewallLab lab = new FirewallLab(machines);
-            aChangeNeedsANewSshLogin(lab);
-            aNodeJoinsThroughTheFirewall(lab);
-            packetsMeetThePredictedRules(lab);
-            dropsAreCountedAndLogged(lab);
-            lab.instancesAreFiltered();
-            otherFirewallsKeepWorking(lab);
-            aStoppingInstanceStaysClosed(lab);
-            flushedRulesReturnUnlessStopped(lab);
-            theKernelRollsBackAlone(lab);
-            aRebootLoadsTheConfirmedRulesFirst(lab);
-            nothingIsLeftBehind(lab);
-        });
+        return new FirewallLab(machines);
+    });
+
+    @Test
+    @Order(5)
+    void instancesAreFiltered() {
+        CLUSTER.get().instancesAreFiltered();
     }
 
-    private static void aChangeNeedsANewSshLogin(FirewallLab lab) {
+    @Test
+    @Order(1)
+    void aChangeNeedsANewSshLogin() {
+        FirewallLab lab = CLUSTER.get();
         lab.client.run("ssh-keygen -q -t ed25519 -N '' -f /root/key");
         lab.machines.startSshd(lab.one, lab.client.run("cat /root/key.pub").strip());
         lab.one.run("echo '%s' >/root/cluster.fw".formatted(BASE));
@@ -84,7 +85,10 @@ final class FirewallTest {
                         .formatted(from, lab.one.address(), command));
     }
 
-    private static void aNodeJoinsThroughTheFirewall(FirewallLab lab) {
+    @Test
+    @Order(2)
+    void aNodeJoinsThroughTheFirewall() {
+        FirewallLab lab = CLUSTER.get();
         lab.two.startSystemd();
         lab.two.run("hostname two");
         PodmanSetup.prepare(lab.two);
@@ -93,7 +97,10 @@ final class FirewallTest {
         lab.expectPredicted("DROP", STRANGER, lab.one, 8443);
     }
 
-    private static void packetsMeetThePredictedRules(FirewallLab lab) {
+    @Test
+    @Order(3)
+    void packetsGetThePredictedVerdicts() {
+        FirewallLab lab = CLUSTER.get();
         FirewallLab.listen(lab.two, 22, 80, 7000, 7001, 7002);
         FirewallLab.listen(lab.client, 7000, 7001);
         lab.two.start(
@@ -126,7 +133,10 @@ final class FirewallTest {
                 .containsExactly(true, false, false, true);
     }
 
-    private static void dropsAreCountedAndLogged(FirewallLab lab) {
+    @Test
+    @Order(4)
+    void dropsAreCountedAndLogged() {
+        FirewallLab lab = CLUSTER.get();
         FirewallLab.eventually(() -> assertThat(lab.covey("firewall log two"))
                 .containsPattern("REJECT +tcp +\\[fd77:[0:]+31]:\\d+ +\\[fd77:[0:]+2]:7001" + " +\\[NODE two]")
                 .containsPattern("DROP +\\w+ +10.77.0.3.* policy_in: DROP"));
@@ -148,7 +158,10 @@ final class FirewallTest {
         lab.enforce(BASE, lab.one, lab.two);
     }
 
-    private static void otherFirewallsKeepWorking(FirewallLab lab) {
+    @Test
+    @Order(6)
+    void otherFirewallsKeepWorking() {
+        FirewallLab lab = CLUSTER.get();
         lab.two.run(BOUND, """
                 set -e
                 sed -i 's/^IPT_SYSCTL=.*//; s/_POLICY="DROP"/_POLICY="ACCEPT"/' /etc/default/ufw
@@ -177,7 +190,10 @@ final class FirewallTest {
         assertThat(FirewallLab.otherTables(lab.two)).isEqualTo(before);
     }
 
-    private static void aStoppingInstanceStaysClosed(FirewallLab lab) {
+    @Test
+    @Order(7)
+    void aStoppingInstanceStaysClosed() {
+        FirewallLab lab = CLUSTER.get();
         lab.enforce(OPEN_7000 + "\n[INSTANCE db]", lab.two);
         lab.covey("instance delete db --yes");
         until("its rules are gone", () -> !lab.two.run("nft list ruleset inet").contains("dport 8081"));
@@ -186,7 +202,10 @@ final class FirewallTest {
         lab.covey("instance delete app --yes");
     }
 
-    private static void flushedRulesReturnUnlessStopped(FirewallLab lab) {
+    @Test
+    @Order(8)
+    void flushedRulesReturnUnlessTheFirewallIsStopped() {
+        FirewallLab lab = CLUSTER.get();
         lab.two.run("nft flush ruleset");
         lab.expect("DROP", STRANGER, lab.two, 80);
         lab.machines.covey(lab.two, "firewall stop");
@@ -196,7 +215,10 @@ final class FirewallTest {
         assertThat(FirewallLab.hasTable(lab.two)).isTrue();
     }
 
-    private static void theKernelRollsBackAlone(FirewallLab lab) {
+    @Test
+    @Order(9)
+    void unconfirmedRulesRollBackWithoutTheAgent() {
+        FirewallLab lab = CLUSTER.get();
         lab.trial(BASE + "[RULES]\nIN HTTP(ACCEPT)", 15, lab.two);
         lab.two.run("kill -9 $(cat /var/lib/covey/run/ready); systemctl stop covey");
         lab.expect("ACCEPT", STRANGER, lab.two, 80);
@@ -209,7 +231,10 @@ final class FirewallTest {
         lab.expect("ACCEPT", STRANGER, lab.two, 7002);
     }
 
-    private static void aRebootLoadsTheConfirmedRulesFirst(FirewallLab lab) {
+    @Test
+    @Order(10)
+    void aRebootLoadsTheConfirmedRulesFirst() {
+        FirewallLab lab = CLUSTER.get();
         lab.trial(BASE + "[RULES]\nIN HTTP(ACCEPT)", 60, lab.two);
         // A test host keeps its units in memory and has no network service, so the test adds both.
         lab.two.run("cp -a /etc/systemd/system /root/units");
@@ -236,7 +261,10 @@ final class FirewallTest {
         lab.expect("DROP", STRANGER, lab.two, 80);
     }
 
-    private static void nothingIsLeftBehind(FirewallLab lab) {
+    @Test
+    @Order(11)
+    void removalAndUninstallLeaveNoRules() {
+        FirewallLab lab = CLUSTER.get();
         lab.covey("node remove two --yes");
         until(
                 "table and unit are gone",

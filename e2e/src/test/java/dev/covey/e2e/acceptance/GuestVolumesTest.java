@@ -8,16 +8,22 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.AnnotatedElementContext;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.io.TempDirFactory;
 
 /** Containers keep data in volumes, change their settings, and move; pools are shared. */
 @Tag("acceptance")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class GuestVolumesTest {
 
     /** It ends at SIGTERM, as a well-behaved service does. */
@@ -31,25 +37,28 @@ final class GuestVolumesTest {
         }
     }
 
-    @Test
-    void dataFollowsItsInstance(@TempDir(factory = SharedMemory.class) Path shared) {
-        TestMachines.play(machines -> {
-            GuestLab lab = GuestLab.underSystemd(machines);
-            LabHost two = lab.workers("two").getFirst();
-            fillAPool(lab);
-            isLimitedAndGrows(lab);
-            rollsBack(lab);
-            thawsWithoutTheAgent(lab);
-            saysWhyItEnded(lab);
-            changesAndKeepsItsFiles(lab);
-            moves(lab, two);
-            VpnTestCluster.until(
-                    "the full pool is a warning",
-                    () -> lab.api("nodes/master").toString().contains("/srv/small is over 90% full"));
-            outlivesItsInstance(lab);
+    /** Static, so that it is deleted after the lab has closed. */
+    @TempDir(factory = SharedMemory.class)
+    @SuppressWarnings("NullAway.Init") // set by JUnit
+    static Path directory;
 
-            isShared(lab, two, shared);
-        });
+    private static List<LabHost> workers = List.of();
+
+    @RegisterExtension
+    static final ClassCluster<GuestLab> CLUSTER = new ClassCluster<>(machines -> {
+        GuestLab lab = GuestLab.underSystemd(machines);
+        workers = lab.workers("two");
+        fillAPool(lab);
+        return lab;
+    });
+
+    @Test
+    @Order(7)
+    void aFullPoolCausesAWarning() {
+        GuestLab lab = CLUSTER.get();
+        VpnTestCluster.until(
+                "the full pool is a warning",
+                () -> lab.api("nodes/master").toString().contains("/srv/small is over 90% full"));
     }
 
     private static void fillAPool(GuestLab lab) {
@@ -59,7 +68,10 @@ final class GuestVolumesTest {
         lab.master.run("fallocate -l 9500K /srv/small/other");
     }
 
-    private static void isLimitedAndGrows(GuestLab lab) {
+    @Test
+    @Order(1)
+    void aVolumeIsLimitedToItsSizeAndGrows() {
+        GuestLab lab = CLUSTER.get();
         // Like the images of databases, it declares a directory as a volume of the engine's own.
         lab.master.run("podman import -q -c 'VOLUME /var/db' -c 'ENV PATH=/bin' -c 'ENV FROM_IMAGE=yes'"
                 + " /root/web.tar db && podman save -q -o /root/db.tar db && podman rmi db");
@@ -78,7 +90,10 @@ final class GuestVolumesTest {
         lab.awaitExec("app", "busybox fallocate -l 400M /data/big && busybox rm /data/big");
     }
 
-    private static void rollsBack(GuestLab lab) {
+    @Test
+    @Order(2)
+    void aVolumeRollsBackToASnapshot() {
+        GuestLab lab = CLUSTER.get();
         lab.exec("app", "echo before >/data/file");
         lab.covey("volume snapshot data good");
         lab.exec("app", "echo after >/data/file");
@@ -88,7 +103,10 @@ final class GuestVolumesTest {
         assertThat(lab.exec("app", "cat /data/file")).isEqualTo("before");
     }
 
-    private static void thawsWithoutTheAgent(GuestLab lab) {
+    @Test
+    @Order(3)
+    void aFrozenVolumeThawsWithoutTheAgent() {
+        GuestLab lab = CLUSTER.get();
         String write = "podman exec covey-%s sh -c 'echo >>/data/writes'"
                 .formatted(lab.api("instances/app").path("id").asString());
         lab.exec("app", "busybox yes | busybox head -c 250m >/data/big"); // makes the freeze last
@@ -102,7 +120,10 @@ final class GuestVolumesTest {
         lab.awaitExec("app", "busybox rm -f /data/big");
     }
 
-    private static void saysWhyItEnded(GuestLab lab) {
+    @Test
+    @Order(4)
+    void aContainerThatRanOutOfMemoryReportsIt() {
+        GuestLab lab = CLUSTER.get();
         lab.covey("instance create hog --image web --memory 32M --restart-policy never --node master"
                 + " -- /bin/sh -c 'until [ -e /go ]; do sleep 1; done; busybox rm /go; x=x;"
                 + " while :; do x=$x$x; done'");
@@ -116,7 +137,10 @@ final class GuestVolumesTest {
         lab.covey("instance delete hog --yes");
     }
 
-    private static void changesAndKeepsItsFiles(GuestLab lab) {
+    @Test
+    @Order(5)
+    void anUpdatedContainerKeepsItsFiles() {
+        GuestLab lab = CLUSTER.get();
         lab.exec("app", "echo own >/own; echo rows >/var/db/table");
         assertThat(lab.covey("instance update app --cpu 0.5 --memory 128M")).doesNotContain("After restart");
         assertThat(lab.exec(
@@ -132,7 +156,11 @@ final class GuestVolumesTest {
                 .isEqualTo("-2-yes\nshop\nown\nrows\nbefore");
     }
 
-    private static void moves(GuestLab lab, LabHost two) {
+    @Test
+    @Order(6)
+    void aContainerMigratesWithItsVolume() {
+        GuestLab lab = CLUSTER.get();
+        LabHost two = workers.getFirst();
         assertThat(lab.refused("instance migrate shop two --max-pause 1s")).contains("It was not stopped");
         try (RunningProcess _ = two.start("squatter", "busybox httpd -f -p 8080")) {
             assertThat(lab.refused("instance migrate shop two")).contains("could not start it");
@@ -148,7 +176,10 @@ final class GuestVolumesTest {
         assertThat(lab.api("volumes/data").at("/status/nodeName").asString()).isEqualTo("two");
     }
 
-    private static void outlivesItsInstance(GuestLab lab) {
+    @Test
+    @Order(8)
+    void aVolumeOutlivesItsInstance() {
+        GuestLab lab = CLUSTER.get();
         assertThat(lab.refused("instance update shop --image web")).contains("--yes", "Replace the disk");
         lab.covey("instance update shop --image web --yes --restart now");
         assertThat(lab.exec("shop", "[ ! -e /own ] && cat /data/file")).isEqualTo("last");
@@ -162,7 +193,11 @@ final class GuestVolumesTest {
                 () -> GuestLab.disks(lab.master).isEmpty());
     }
 
-    private static void isShared(GuestLab lab, LabHost two, Path directory) {
+    @Test
+    @Order(9)
+    void aGuestOnASharedPoolMigratesAndFailsOver() {
+        GuestLab lab = CLUSTER.get();
+        LabHost two = workers.getFirst();
         Stream.of(lab.master, two).forEach(host -> host.run("mkdir /srv/local"));
         assertThat(lab.refused("pool create nas --driver shared --source /srv/local --on" + " master,two"))
                 .contains("Worker 'two' cannot use the pool", "is mounted");

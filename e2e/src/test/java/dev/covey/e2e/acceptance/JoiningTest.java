@@ -43,9 +43,9 @@ final class JoiningTest {
             VpnTestCluster.until("one is up", () -> up.output().contains("Ports to open"));
             try {
                 closedPortsAreNamedInBothDirectionsAtOnce();
-                whoIsRejectedIsToldAndLeavesNothing();
-                whoDiesAtAnyStageJoinsWithTheSameLine();
-                whoWaitsForApprovalIsLetIn();
+                aRejectedMachineReportsItAndKeepsNoFiles();
+                aJoinKilledAtAnyStageSucceedsWithTheSameString();
+                anApprovedMachineJoins();
             } catch (RuntimeException | AssertionError e) {
                 throw new AssertionError(e.getMessage() + "\n" + machines.outputs(), e);
             }
@@ -100,7 +100,7 @@ final class JoiningTest {
         return matcher.group();
     }
 
-    private void whoIsRejectedIsToldAndLeavesNothing() {
+    private void aRejectedMachineReportsItAndKeepsNoFiles() {
         String string = machines.value(one, "join-info --approval");
         RunningProcess join = machines.start(two, "rejected", "join " + string);
         VpnTestCluster.until("it waits", () -> join.output().contains("node approve two"));
@@ -115,7 +115,7 @@ final class JoiningTest {
     }
 
     /** The line works once; every attempt but the last is killed as soon as a file is there. */
-    private void whoDiesAtAnyStageJoinsWithTheSameLine() {
+    private void aJoinKilledAtAnyStageSucceedsWithTheSameString() {
         String string = machines.value(one, "join-info");
         int died = 0;
         for (String file : List.of("lock", "joining", "pki/node.key", "pki/node.crt", "masters.json")) {
@@ -152,7 +152,7 @@ final class JoiningTest {
     }
 
     /** It dies while it waits, and is approved as the one that it was. */
-    private void whoWaitsForApprovalIsLetIn() {
+    private void anApprovedMachineJoins() {
         String string = machines.value(one, "join-info --role master --approval");
         RunningProcess first = machines.start(two, "first", "join " + string);
         VpnTestCluster.until("it waits", () -> first.output().contains("node approve two"));

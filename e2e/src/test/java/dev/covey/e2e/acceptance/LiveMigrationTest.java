@@ -5,11 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.covey.e2e.lab.LabHost;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A virtual machine moves there and back with its local disk while clients talk to it. */
 @Tag("acceptance")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class LiveMigrationTest {
 
     private static final int ROUND_TRIPS = 10;
@@ -17,20 +22,28 @@ final class LiveMigrationTest {
     private static final String LINES_ON_DISK =
             "sync; echo 3 >/proc/sys/vm/drop_caches; awk '$1 != NR { exit 1 } END { print NR }'" + " /data/lines";
 
+    private static List<LabHost> workers = List.of();
+
+    @RegisterExtension
+    static final ClassCluster<GuestLab> CLUSTER = new ClassCluster<>(machines -> {
+        GuestLab lab = new GuestLab(machines, true);
+        workers = lab.workers("one", "two");
+        return lab;
+    });
+
     @Test
+    @Order(1)
     void noConnectionBreaksAndNoWriteIsLost() {
-        TestMachines.play(machines -> {
-            GuestLab lab = new GuestLab(machines, true);
-            List<LabHost> workers = lab.workers("one", "two");
-            System.out.println(MigrationComparison.run(lab, workers, ROUND_TRIPS));
-            assertThat(Integer.parseInt(lab.exec("vm", LINES_ON_DISK))).isGreaterThan(ROUND_TRIPS);
-            isRefusedBeforehand(lab, workers.getFirst());
-            leavesADrainedWorker(lab);
-            movesWhileStoppedWithItsSnapshot(lab, workers);
-        });
+        GuestLab lab = CLUSTER.get();
+        System.out.println(MigrationComparison.run(lab, workers, ROUND_TRIPS));
+        assertThat(Integer.parseInt(lab.exec("vm", LINES_ON_DISK))).isGreaterThan(ROUND_TRIPS);
     }
 
-    private static void isRefusedBeforehand(GuestLab lab, LabHost source) {
+    @Test
+    @Order(2)
+    void anImpossibleMigrationIsRefusedBeforeItStarts() {
+        GuestLab lab = CLUSTER.get();
+        LabHost source = workers.getFirst();
         assertThat(lab.refused("instance migrate vm one")).contains("is on 'one' already");
         source.run("ip link add special type bridge");
         VpnTestCluster.until(
@@ -43,7 +56,10 @@ final class LiveMigrationTest {
                 () -> lab.api("instances/vm").at("/status/applied/afterRestart").isEmpty());
     }
 
-    private static void leavesADrainedWorker(GuestLab lab) {
+    @Test
+    @Order(3)
+    void aGuestLeavesADrainedWorker() {
+        GuestLab lab = CLUSTER.get();
         lab.exec("vm", "echo early >/data/snapshot");
         lab.covey("volume snapshot vm-root early");
         lab.exec("vm", "echo late >/data/snapshot");
@@ -61,7 +77,10 @@ final class LiveMigrationTest {
         lab.covey("node resume one");
     }
 
-    private static void movesWhileStoppedWithItsSnapshot(GuestLab lab, List<LabHost> workers) {
+    @Test
+    @Order(4)
+    void aStoppedGuestMovesWithItsSnapshot() {
+        GuestLab lab = CLUSTER.get();
         lab.covey("instance stop vm");
         assertThat(lab.covey("instance migrate vm one")).contains("checksums match");
         lab.covey("volume rollback vm-root early --yes");

@@ -8,12 +8,17 @@ import dev.covey.e2e.lab.RunningProcess;
 import dev.covey.model.json.Json;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.databind.JsonNode;
 
 /** A migration is killed at each of its stages, on either side. The guest goes on, once. */
 @Tag("acceptance")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class MigrationFaultsTest {
 
     private static final String IDENTITY =
@@ -48,34 +53,67 @@ final class MigrationFaultsTest {
         MASTER_PAUSED
     }
 
+    @RegisterExtension
+    private static final ClassCluster<MigratingGuest> CLUSTER = new ClassCluster<>(machines -> {
+        GuestLab lab = new GuestLab(machines, false);
+        return new MigratingGuest(lab, lab.workers("one", "two"));
+    });
+
     @Test
-    void theGuestSurvivesMigrationFaultsAndNothingStaysLocked() {
-        TestMachines.play(machines -> {
-            GuestLab lab = new GuestLab(machines, false);
-            Story story = new Story(lab, lab.workers("one", "two"));
-            for (MigrationStage stage : MigrationStage.values()) {
-                story.interrupt(stage, MigrationFault.SOURCE_AGENT);
-                story.interrupt(stage, MigrationFault.TARGET_AGENT);
-            }
-            story.interrupt(MigrationStage.DISKS, MigrationFault.TARGET_QEMU);
-            story.interrupt(MigrationStage.MEMORY, MigrationFault.TARGET_QEMU);
-            story.interrupt(MigrationStage.SWITCH, MigrationFault.TARGET_QEMU);
-            story.interrupt(MigrationStage.DISKS, MigrationFault.CANCEL);
-            story.interrupt(MigrationStage.MEMORY, MigrationFault.CANCEL);
-            story.interrupt(MigrationStage.MEMORY, MigrationFault.MASTER);
-            story.interrupt(MigrationStage.MEMORY, MigrationFault.MASTER_PAUSED);
-            story.damageTheCopy();
-            story.finish();
-        });
+    @Order(1)
+    void theGuestSurvivesTheCrashOfEitherAgentAtEachStage() {
+        for (MigrationStage stage : MigrationStage.values()) {
+            CLUSTER.get().interrupt(stage, MigrationFault.SOURCE_AGENT);
+            CLUSTER.get().interrupt(stage, MigrationFault.TARGET_AGENT);
+        }
     }
 
-    private static final class Story {
+    @Test
+    @Order(2)
+    void theGuestStaysOnTheSourceWhenTheTargetsQemuDies() {
+        CLUSTER.get().interrupt(MigrationStage.DISKS, MigrationFault.TARGET_QEMU);
+        CLUSTER.get().interrupt(MigrationStage.MEMORY, MigrationFault.TARGET_QEMU);
+        CLUSTER.get().interrupt(MigrationStage.SWITCH, MigrationFault.TARGET_QEMU);
+    }
+
+    @Test
+    @Order(3)
+    void aCancelledMigrationLeavesTheGuestOnTheSource() {
+        CLUSTER.get().interrupt(MigrationStage.DISKS, MigrationFault.CANCEL);
+        CLUSTER.get().interrupt(MigrationStage.MEMORY, MigrationFault.CANCEL);
+    }
+
+    @Test
+    @Order(4)
+    void aMigrationContinuesAfterTheMasterRestarts() {
+        CLUSTER.get().interrupt(MigrationStage.MEMORY, MigrationFault.MASTER);
+    }
+
+    @Test
+    @Order(5)
+    void aMigrationContinuesAfterTheMasterPauses() {
+        CLUSTER.get().interrupt(MigrationStage.MEMORY, MigrationFault.MASTER_PAUSED);
+    }
+
+    @Test
+    @Order(6)
+    void aDamagedCopyFailsTheMigration() {
+        CLUSTER.get().damageTheCopy();
+    }
+
+    @Test
+    @Order(7)
+    void aMigrationAfterTheFaultsLeavesOneProcessAndOneDisk() {
+        CLUSTER.get().finish();
+    }
+
+    private static final class MigratingGuest {
         private final GuestLab lab;
         private final List<LabHost> workers;
         private final String identity;
         private final EchoConnection client;
 
-        Story(GuestLab lab, List<LabHost> workers) {
+        MigratingGuest(GuestLab lab, List<LabHost> workers) {
             this.lab = lab;
             this.workers = workers;
             lab.covey("image import live " + GuestLab.image("tiny.iso"));

@@ -4,35 +4,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Virtual machines on one worker: they boot, change while they run, and outlive the agent. */
 @Tag("acceptance")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class VirtualMachineTest {
 
     private static final String KEY =
             "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIB6sW0Yv0zJ1m8Zq0m0kq3m7m2p1Qq5mX2b8cFvJ9k1A anna";
     private static final String BOOT_ID = "cat /proc/sys/kernel/random/boot_id";
 
-    @Test
-    void aVirtualMachineBootsChangesWhileItRunsAndOutlivesTheAgent() {
-        TestMachines.play(machines -> {
-            GuestLab lab = new GuestLab(machines, true);
-            boots(lab);
-            changesWhileItRuns(lab);
-            getsVolumesWhileItRuns(lab);
-            outlivesTheAgent(lab);
-            rollsBackToASnapshot(lab);
-            thawsWithoutTheAgent(lab);
-            followsItsRestartPolicy(lab);
-            refusesWhatCannotWork(lab);
-            bootsFromAnIsoAndWithUefiInOrder(lab);
-            leavesNothingBehind(lab);
-        });
-    }
+    @RegisterExtension
+    static final ClassCluster<GuestLab> CLUSTER = new ClassCluster<>(machines -> new GuestLab(machines, true));
 
-    private static void boots(GuestLab lab) {
+    @Test
+    @Order(1)
+    void aMachineBootsConfinedWithItsNetworkAndUserData() {
+        GuestLab lab = CLUSTER.get();
         lab.master.run("echo '%s' >/root/key.pub; printf '#!/bin/sh\\necho ran >/tmp/first\\n' >/root/first.sh"
                 .formatted(KEY));
         lab.covey("network create back");
@@ -66,7 +60,10 @@ final class VirtualMachineTest {
                 .doesNotContain("pki", "volumes");
     }
 
-    private static void changesWhileItRuns(GuestLab lab) {
+    @Test
+    @Order(2)
+    void cpuMemoryAndNetworkChangeWhileAMachineRuns() {
+        GuestLab lab = CLUSTER.get();
         String boot = lab.exec("vm", BOOT_ID);
         assertThat(lab.covey(
                         "instance update vm --cpu 2 --memory 256M --port 8081:80 --bridge" + " vmbr0 --label tier=web"))
@@ -93,7 +90,10 @@ final class VirtualMachineTest {
                 .isEqualTo("1\nkept");
     }
 
-    private static void getsVolumesWhileItRuns(GuestLab lab) {
+    @Test
+    @Order(3)
+    void volumesAreAttachedGrownAndDetachedWhileAMachineRuns() {
+        GuestLab lab = CLUSTER.get();
         lab.covey("volume create extra --size 8M");
         lab.covey("volume attach extra vm");
         String size = "[ $(cat /sys/class/scsi_disk/*:0:0:1/device/block/*/size) = %d ]";
@@ -109,7 +109,10 @@ final class VirtualMachineTest {
         lab.covey("volume delete extra --yes");
     }
 
-    private static void outlivesTheAgent(GuestLab lab) {
+    @Test
+    @Order(4)
+    void aMachineOutlivesTheAgent() {
+        GuestLab lab = CLUSTER.get();
         String boot = lab.exec("vm", BOOT_ID);
         lab.killAgent(lab.master);
         assertThat(lab.master.run("curl -sm 10 http://10.77.0.1:8081/")).contains("vm");
@@ -120,7 +123,10 @@ final class VirtualMachineTest {
         assertThat(lab.awaitExec("vm", BOOT_ID)).isEqualTo(boot);
     }
 
-    private static void rollsBackToASnapshot(GuestLab lab) {
+    @Test
+    @Order(5)
+    void aMachineRollsBackToASnapshot() {
+        GuestLab lab = CLUSTER.get();
         // Without a sync, the line is on the disk only if the guest agent froze the file system.
         lab.exec("vm", "echo before >/data/file");
         lab.covey("volume update vm-root --size 1G");
@@ -143,7 +149,10 @@ final class VirtualMachineTest {
         assertThat(lab.covey("volume snapshots vm-root")).contains("no snapshots");
     }
 
-    private static void thawsWithoutTheAgent(GuestLab lab) {
+    @Test
+    @Order(6)
+    void aFrozenMachineThawsWithoutTheAgent() {
+        GuestLab lab = CLUSTER.get();
         // The guest needs seconds to flush this, so the agent stops in the middle of the freeze.
         lab.exec("vm", "timeout 60 sh -c 'while :; do yes | head -c 12m >/data/big; done' >/dev/null 2>&1" + " &");
         lab.duringFreeze("vm-root", "sleep 0.2; kill -STOP $pid");
@@ -170,7 +179,10 @@ final class VirtualMachineTest {
                         .equals(message));
     }
 
-    private static void followsItsRestartPolicy(GuestLab lab) {
+    @Test
+    @Order(7)
+    void aMachineFollowsItsRestartPolicy() {
+        GuestLab lab = CLUSTER.get();
         lab.master.run("pkill -9 qemu-system");
         awaitExit(lab, "Its QEMU process was killed by SIGKILL (exit code 137).");
         lab.awaitBoot("vm");
@@ -184,7 +196,10 @@ final class VirtualMachineTest {
         assertThat(lab.covey("instance stop vm --timeout 40s")).contains("is stopped");
     }
 
-    private static void refusesWhatCannotWork(GuestLab lab) {
+    @Test
+    @Order(8)
+    void invalidSettingsAndImagesAreRefused() {
+        GuestLab lab = CLUSTER.get();
         assertThat(lab.refused("instance create bad --vm --image web")).contains("qcow2, raw or ISO");
         assertThat(lab.refused("instance update vm --env A=b"))
                 .contains("--env cannot be set for a virtual machine. Use user data");
@@ -212,7 +227,10 @@ final class VirtualMachineTest {
                         == 1);
     }
 
-    private static void bootsFromAnIsoAndWithUefiInOrder(GuestLab lab) {
+    @Test
+    @Order(9)
+    void machinesBootInOrderFromAnIsoAndWithUefi() {
+        GuestLab lab = CLUSTER.get();
         lab.covey("image import installer " + GuestLab.image("tiny.iso"));
         lab.covey(
                 "instance create first --image installer --memory 160M --disk 16M --boot-order 1" + " --boot-delay 1h");
@@ -228,7 +246,10 @@ final class VirtualMachineTest {
         lab.awaitExec("second", "ls /sys/firmware/efi");
     }
 
-    private static void leavesNothingBehind(GuestLab lab) {
+    @Test
+    @Order(10)
+    void deletedMachinesLeaveNothingBehind() {
+        GuestLab lab = CLUSTER.get();
         lab.covey("instance delete second --yes");
         lab.covey("instance delete vm --yes");
         assertThat(lab.covey("volume list")).contains("no volumes");
