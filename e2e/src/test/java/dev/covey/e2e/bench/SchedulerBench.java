@@ -1,8 +1,8 @@
 package dev.covey.e2e.bench;
 
-import dev.covey.master.guests.instances.scheduler.CandidateNode;
-import dev.covey.master.guests.instances.scheduler.ResourceRequirements;
-import dev.covey.master.guests.instances.scheduler.Scheduler;
+import dev.covey.master.guests.scheduler.CandidateNode;
+import dev.covey.master.guests.scheduler.ResourceRequirements;
+import dev.covey.master.guests.scheduler.Scheduler;
 import dev.covey.model.InstanceSpec;
 import java.util.ArrayList;
 import java.util.List;

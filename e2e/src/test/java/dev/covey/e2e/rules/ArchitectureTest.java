@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.covey.master.platform.operations.RecurringOperation;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.Effect;
@@ -15,6 +17,8 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 final class ArchitectureTest {
@@ -35,6 +39,34 @@ final class ArchitectureTest {
                         + " need into a package of its own, or turn one direction into a"
                         + " port")
                 .check(CompiledClasses.ALL);
+    }
+
+    @Test
+    void featuresHaveNoCycles() {
+        slices().assignedFrom(new Features())
+                .should()
+                .beFreeOfCycles()
+                .because("a sub-package is part of its feature; move what two features need into a feature below"
+                        + " both, or turn one direction into an interface")
+                .check(CompiledClasses.ALL);
+    }
+
+    /** Assigns each class of the master and the agent to its feature, which includes all its sub-packages. */
+    private static final class Features implements SliceAssignment {
+        /** The areas vpn and elastic are one feature each; the others hold several. */
+        private static final Pattern FEATURE = Pattern.compile(
+                "dev\\.covey\\.((?:master|agent)\\.(?:(?:cluster|guests|platform)\\.)?\\w+)(?:\\..*)?");
+
+        @Override
+        public SliceIdentifier getIdentifierOf(JavaClass type) {
+            Matcher feature = FEATURE.matcher(type.getPackageName());
+            return feature.matches() ? SliceIdentifier.of(feature.group(1)) : SliceIdentifier.ignore();
+        }
+
+        @Override
+        public String getDescription() {
+            return "features";
+        }
     }
 
     @Test

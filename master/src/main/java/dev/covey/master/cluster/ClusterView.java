@@ -11,7 +11,7 @@ import dev.covey.master.cluster.fleet.LinkedClusterSnapshot;
 import dev.covey.master.cluster.notifications.MailView;
 import dev.covey.master.cluster.notifications.WebhookView;
 import dev.covey.master.elastic.ElasticView;
-import dev.covey.master.elastic.state.ElasticState;
+import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.http.OmittedIfEmpty;

@@ -1,6 +1,6 @@
 package dev.covey.master.elastic;
 
-import dev.covey.master.elastic.state.ObservedBalancer;
+import dev.covey.master.guests.groups.ObservedBalancer;
 import dev.covey.model.BalancerDrain;
 import dev.covey.model.BalancerDrain.Phase;
 import dev.covey.model.LoadBalancerSpec;

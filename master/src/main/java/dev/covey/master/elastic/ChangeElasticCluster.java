@@ -1,6 +1,6 @@
 package dev.covey.master.elastic;
 
-import dev.covey.master.elastic.state.ElasticState;
+import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;

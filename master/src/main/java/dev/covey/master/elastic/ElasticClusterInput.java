@@ -1,6 +1,6 @@
 package dev.covey.master.elastic;
 
-import dev.covey.master.elastic.state.ElasticWorkerSetup;
+import dev.covey.master.guests.groups.ElasticWorkerSetup;
 import dev.covey.master.guests.instances.ImageChecks;
 import dev.covey.master.guests.instances.InstanceAccessInput;
 import dev.covey.master.platform.http.HttpErrors;

@@ -2,9 +2,9 @@ package dev.covey.master.elastic;
 
 import dev.covey.master.cluster.certificates.DomainAccount;
 import dev.covey.master.cluster.membership.ObservedNode;
-import dev.covey.master.elastic.state.ElasticState;
-import dev.covey.master.elastic.state.ObservedBalancer;
-import dev.covey.master.elastic.state.ObservedStack;
+import dev.covey.master.guests.groups.ElasticState;
+import dev.covey.master.guests.groups.ObservedBalancer;
+import dev.covey.master.guests.groups.ObservedStack;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.InstanceSpec;

@@ -1,7 +1,7 @@
 package dev.covey.master.elastic;
 
-import dev.covey.master.elastic.state.ElasticState.Presence;
-import dev.covey.master.elastic.state.ElasticState.Seen;
+import dev.covey.master.guests.groups.ElasticState.Presence;
+import dev.covey.master.guests.groups.ElasticState.Seen;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -2,10 +2,10 @@ package dev.covey.master.elastic;
 
 import dev.covey.master.elastic.ElasticController.OwnedResources;
 import dev.covey.master.elastic.autoscaler.Autoscaler;
-import dev.covey.master.elastic.state.ElasticState;
-import dev.covey.master.elastic.state.ElasticState.Version;
-import dev.covey.master.elastic.state.ElasticWorkerSetup;
-import dev.covey.master.elastic.state.SpreadState;
+import dev.covey.master.guests.groups.ElasticState;
+import dev.covey.master.guests.groups.ElasticState.Version;
+import dev.covey.master.guests.groups.ElasticWorkerSetup;
+import dev.covey.master.guests.groups.SpreadState;
 import dev.covey.master.guests.instances.IpAddressAllocator;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;

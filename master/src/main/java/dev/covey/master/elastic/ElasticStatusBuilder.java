@@ -1,7 +1,7 @@
 package dev.covey.master.elastic;
 
 import dev.covey.master.elastic.ElasticController.OwnedResources;
-import dev.covey.master.elastic.state.ElasticState.Presence;
+import dev.covey.master.guests.groups.ElasticState.Presence;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.ClusterStatus.State;
 import dev.covey.model.ElasticSpec;

@@ -1,8 +1,8 @@
 package dev.covey.master.elastic;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.covey.master.elastic.state.ElasticState;
-import dev.covey.master.elastic.state.ObservedStack;
+import dev.covey.master.guests.groups.ElasticState;
+import dev.covey.master.guests.groups.ObservedStack;
 import dev.covey.master.guests.instances.InstanceView;
 import dev.covey.master.guests.instances.LaunchFields;
 import dev.covey.master.platform.api.ViewContext;

@@ -1,7 +1,7 @@
 package dev.covey.master.elastic;
 
-import dev.covey.master.elastic.state.ElasticState;
-import dev.covey.master.elastic.state.ElasticWorkerSetup;
+import dev.covey.master.guests.groups.ElasticState;
+import dev.covey.master.guests.groups.ElasticWorkerSetup;
 import dev.covey.master.platform.operations.DueOperation;
 import dev.covey.master.platform.operations.OperationHistory;
 import dev.covey.model.ElasticSpec;

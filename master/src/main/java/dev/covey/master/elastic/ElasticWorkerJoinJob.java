@@ -2,7 +2,7 @@ package dev.covey.master.elastic;
 
 import dev.covey.master.cluster.membership.ChangeNode;
 import dev.covey.master.cluster.membership.NodeInput;
-import dev.covey.master.elastic.state.ElasticWorkerSetup;
+import dev.covey.master.guests.groups.ElasticWorkerSetup;
 import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.operations.JobCommandRunner;

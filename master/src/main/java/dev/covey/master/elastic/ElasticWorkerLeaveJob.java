@@ -3,7 +3,7 @@ package dev.covey.master.elastic;
 import dev.covey.master.cluster.membership.ChangeNode;
 import dev.covey.master.cluster.membership.DeleteNode;
 import dev.covey.master.cluster.membership.NodeInput;
-import dev.covey.master.elastic.state.ElasticWorkerSetup;
+import dev.covey.master.guests.groups.ElasticWorkerSetup;
 import dev.covey.master.platform.operations.JobCommandRunner;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;

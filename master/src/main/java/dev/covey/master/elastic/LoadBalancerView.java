@@ -1,7 +1,7 @@
 package dev.covey.master.elastic;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.covey.master.elastic.state.ObservedBalancer;
+import dev.covey.master.guests.groups.ObservedBalancer;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.model.BalancerDrain;

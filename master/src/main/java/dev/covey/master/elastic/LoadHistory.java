@@ -2,7 +2,7 @@ package dev.covey.master.elastic;
 
 import dev.covey.master.elastic.autoscaler.Autoscaler;
 import dev.covey.master.elastic.autoscaler.LoadSample;
-import dev.covey.master.elastic.state.ElasticState.Presence;
+import dev.covey.master.guests.groups.ElasticState.Presence;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

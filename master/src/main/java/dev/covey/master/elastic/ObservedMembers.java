@@ -1,13 +1,13 @@
 package dev.covey.master.elastic;
 
 import dev.covey.master.elastic.ElasticController.OwnedResources;
-import dev.covey.master.elastic.state.ElasticState;
-import dev.covey.master.elastic.state.ElasticState.Presence;
-import dev.covey.master.elastic.state.ElasticState.Seen;
-import dev.covey.master.elastic.state.ElasticWorkerSetup;
-import dev.covey.master.elastic.state.ObservedBalancer;
-import dev.covey.master.elastic.state.ObservedBalancer.Health;
-import dev.covey.master.elastic.state.ObservedStack;
+import dev.covey.master.guests.groups.ElasticState;
+import dev.covey.master.guests.groups.ElasticState.Presence;
+import dev.covey.master.guests.groups.ElasticState.Seen;
+import dev.covey.master.guests.groups.ElasticWorkerSetup;
+import dev.covey.master.guests.groups.ObservedBalancer;
+import dev.covey.master.guests.groups.ObservedBalancer.Health;
+import dev.covey.master.guests.groups.ObservedStack;
 import dev.covey.model.BalancerDrain;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;

@@ -1,7 +1,7 @@
 package dev.covey.master.elastic;
 
-import dev.covey.master.elastic.state.ElasticState.Presence;
-import dev.covey.master.guests.instances.scheduler.SpreadCounts;
+import dev.covey.master.guests.groups.ElasticState.Presence;
+import dev.covey.master.guests.scheduler.SpreadCounts;
 import dev.covey.model.ElasticSpec.Rollout;
 import dev.covey.model.ElasticSpec.Rollout.Mode;
 import dev.covey.runtime.resource.Resources;

@@ -1,6 +1,6 @@
 package dev.covey.master.elastic;
 
-import dev.covey.master.elastic.state.ElasticState;
+import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;

@@ -1,7 +1,7 @@
 package dev.covey.master.elastic;
 
-import dev.covey.master.elastic.state.ElasticState;
-import dev.covey.master.elastic.state.ElasticState.Presence;
+import dev.covey.master.guests.groups.ElasticState;
+import dev.covey.master.guests.groups.ElasticState.Presence;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.model.ClusterSpec;

@@ -1,13 +1,13 @@
 package dev.covey.master.elastic;
 
-import dev.covey.master.elastic.state.ElasticState.Presence;
-import dev.covey.master.elastic.state.SpreadState;
-import dev.covey.master.elastic.state.SpreadState.Move;
-import dev.covey.master.guests.instances.scheduler.CandidateNode;
-import dev.covey.master.guests.instances.scheduler.ResourceRequirements;
-import dev.covey.master.guests.instances.scheduler.Scheduler;
-import dev.covey.master.guests.instances.scheduler.SpreadCounts;
-import dev.covey.master.guests.instances.scheduler.WorkerInventory;
+import dev.covey.master.guests.groups.ElasticState.Presence;
+import dev.covey.master.guests.groups.SpreadState;
+import dev.covey.master.guests.groups.SpreadState.Move;
+import dev.covey.master.guests.scheduler.CandidateNode;
+import dev.covey.master.guests.scheduler.ResourceRequirements;
+import dev.covey.master.guests.scheduler.Scheduler;
+import dev.covey.master.guests.scheduler.SpreadCounts;
+import dev.covey.master.guests.scheduler.WorkerInventory;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;

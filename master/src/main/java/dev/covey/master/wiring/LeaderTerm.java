@@ -38,6 +38,7 @@ import dev.covey.master.guests.instances.FailureHistoryController;
 import dev.covey.master.guests.instances.InstancesController;
 import dev.covey.master.guests.instances.NetworkController;
 import dev.covey.master.guests.migration.DrainMigrationController;
+import dev.covey.master.guests.migration.MigrationArbiter;
 import dev.covey.master.platform.metrics.NodeLiveness;
 import dev.covey.master.platform.metrics.NodeMetrics;
 import dev.covey.master.platform.operations.OperationEffect;
@@ -204,7 +205,7 @@ final class LeaderTerm {
                 new QuorumController(context.store().quorum()),
                 new InboundStatusController(),
                 new RoutesController(),
-                new InstancesController(liveness()),
+                new InstancesController(liveness(), new MigrationArbiter()),
                 new ElasticController(new MeasuredLoads(context.metrics(), metrics, serverCpu)),
                 new DrainMigrationController(),
                 new FailureHistoryController(),

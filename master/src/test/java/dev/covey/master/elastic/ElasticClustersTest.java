@@ -2,7 +2,7 @@ package dev.covey.master.elastic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.elastic.state.ElasticState;
+import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.wiring.ApiFixture;
 import dev.covey.master.wiring.TestApiClient;
 import dev.covey.model.FlavorSpec;

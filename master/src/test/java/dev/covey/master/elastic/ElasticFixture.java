@@ -1,12 +1,13 @@
 package dev.covey.master.elastic;
 
 import dev.covey.master.cluster.membership.ObservedNode;
-import dev.covey.master.elastic.state.ElasticState;
-import dev.covey.master.elastic.state.ObservedBalancer;
-import dev.covey.master.elastic.state.ObservedBalancer.Health;
+import dev.covey.master.guests.groups.ElasticState;
+import dev.covey.master.guests.groups.ObservedBalancer;
+import dev.covey.master.guests.groups.ObservedBalancer.Health;
 import dev.covey.master.guests.instances.FailureHistoryController;
 import dev.covey.master.guests.instances.InstancesController;
 import dev.covey.master.guests.instances.ObservedInstance;
+import dev.covey.master.guests.migration.MigrationArbiter;
 import dev.covey.master.platform.metrics.NodeLiveness;
 import dev.covey.model.BalancerDrain.Phase;
 import dev.covey.model.ClientPolicy;
@@ -74,7 +75,7 @@ final class ElasticFixture {
 
     private final Map<String, Long> beats = new HashMap<>();
     final EngineFixture bench = new EngineFixture(
-            new InstancesController(liveness()), new FailureHistoryController(), new ElasticController(loads()));
+            new InstancesController(liveness(), new MigrationArbiter()), new FailureHistoryController(), new ElasticController(loads()));
 
     ElasticFixture(int workers) {
         this(workers, 1);

@@ -2,7 +2,7 @@ package dev.covey.master.elastic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.elastic.state.ElasticState;
+import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.model.ElasticSpec.Rollout;
 import dev.covey.model.ElasticSpec.Rollout.Mode;
 import dev.covey.model.NodeSpec;

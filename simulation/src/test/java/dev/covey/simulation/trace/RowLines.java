@@ -1,7 +1,7 @@
 package dev.covey.simulation.trace;
 
+import dev.covey.master.cluster.membership.UsageMark;
 import dev.covey.master.vpn.limits.UsageCounter;
-import dev.covey.master.vpn.limits.UsageMark;
 import dev.covey.model.BalancerDrain;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;

@@ -9,7 +9,6 @@ import dev.covey.agent.platform.desired.AssignmentReceiver;
 import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.agent.platform.time.ClusterTimeEstimate;
-import dev.covey.agent.vpn.meter.UsageOutbox;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.time.Clock;

@@ -1,6 +1,5 @@
 package dev.covey.agent.platform.session;
 
-import dev.covey.agent.vpn.meter.UsageOutbox;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.task.StepLoop;
 import dev.covey.wire.v1.UsageBatch;

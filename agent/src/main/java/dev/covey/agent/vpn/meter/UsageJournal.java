@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.covey.agent.platform.disk.AppendOnlyLog;
 import dev.covey.agent.platform.disk.RecordLog;
+import dev.covey.agent.platform.session.UsageOutbox;
 import dev.covey.agent.vpn.driver.TrafficReading;
 import dev.covey.agent.vpn.driver.TrafficReading.Bytes;
 import dev.covey.wire.v1.UsageBatch;

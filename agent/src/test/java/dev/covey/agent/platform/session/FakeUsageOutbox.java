@@ -1,6 +1,5 @@
 package dev.covey.agent.platform.session;
 
-import dev.covey.agent.vpn.meter.UsageOutbox;
 import dev.covey.wire.v1.UsageBatch;
 import dev.covey.wire.v1.UsageMark;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.covey.master.cluster.addresses;
 
 import dev.covey.master.elastic.ElasticNames;
-import dev.covey.master.elastic.state.ObservedBalancer;
+import dev.covey.master.guests.groups.ObservedBalancer;
 import dev.covey.model.DnsName;
 import dev.covey.model.EventSpec;
 import dev.covey.model.EventSpec.Severity;

@@ -2,7 +2,7 @@ package dev.covey.master.cluster.deletion;
 
 import dev.covey.master.cluster.backups.BackupJob;
 import dev.covey.master.elastic.DeleteElasticCluster;
-import dev.covey.master.elastic.state.HeldStack;
+import dev.covey.master.guests.groups.HeldStack;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.operations.JobCommandRunner;

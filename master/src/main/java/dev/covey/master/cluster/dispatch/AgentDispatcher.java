@@ -1,7 +1,7 @@
 package dev.covey.master.cluster.dispatch;
 
 import dev.covey.master.cluster.deletion.DeletionRecord;
-import dev.covey.master.guests.migration.state.InstanceMigration;
+import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.model.ClusterTombstone;

@@ -1,6 +1,6 @@
 package dev.covey.master.cluster.dispatch;
 
-import dev.covey.master.guests.volumes.state.PlacedVolume;
+import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.model.BalancerDrain.Phase;
 import dev.covey.model.ClientPolicy;

@@ -4,7 +4,7 @@ import dev.covey.master.cluster.certificates.ClusterTrust;
 import dev.covey.master.cluster.certificates.ObservedCertificates;
 import dev.covey.master.cluster.membership.ObservedAddresses;
 import dev.covey.master.cluster.membership.ObservedNode;
-import dev.covey.master.guests.migration.state.InstanceMigration;
+import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.platform.auth.KeyChange;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;

@@ -1,6 +1,6 @@
 package dev.covey.master.cluster.dispatch;
 
-import dev.covey.master.guests.migration.state.InstanceMigration;
+import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.model.EventSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;

@@ -1,8 +1,8 @@
 package dev.covey.master.cluster.dispatch;
 
-import dev.covey.master.guests.instances.scheduler.InstanceShape;
-import dev.covey.master.guests.migration.state.InstanceMigration;
-import dev.covey.master.guests.volumes.state.PlacedVolume;
+import dev.covey.master.guests.placement.InstanceMigration;
+import dev.covey.master.guests.placement.PlacedVolume;
+import dev.covey.master.guests.scheduler.InstanceShape;
 import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.model.FlavorSpec;
 import dev.covey.model.ImageSpec;

@@ -1,6 +1,6 @@
 package dev.covey.master.cluster.dispatch;
 
-import dev.covey.master.vpn.limits.UsageMark;
+import dev.covey.master.cluster.membership.UsageMark;
 import dev.covey.wire.v1.UsageBatch;
 import dev.covey.wire.v1.UserBytes;
 import java.util.HashMap;

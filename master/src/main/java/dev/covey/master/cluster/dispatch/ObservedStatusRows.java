@@ -3,10 +3,10 @@ package dev.covey.master.cluster.dispatch;
 import static java.util.stream.Collectors.toMap;
 
 import dev.covey.master.cluster.membership.ObservedNode;
-import dev.covey.master.elastic.state.ObservedBalancer;
-import dev.covey.master.elastic.state.ObservedBalancer.Health;
+import dev.covey.master.guests.groups.ObservedBalancer;
+import dev.covey.master.guests.groups.ObservedBalancer.Health;
 import dev.covey.master.guests.instances.ObservedInstance;
-import dev.covey.master.guests.volumes.state.ObservedVolume;
+import dev.covey.master.guests.placement.ObservedVolume;
 import dev.covey.master.vpn.ObservedInbound;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.InstanceExit;

@@ -1,8 +1,8 @@
 package dev.covey.master.cluster.dispatch;
 
 import dev.covey.master.cluster.dispatch.NodeLedger.Sum;
+import dev.covey.master.cluster.membership.UsageMark;
 import dev.covey.master.vpn.limits.UsageCounter;
-import dev.covey.master.vpn.limits.UsageMark;
 import dev.covey.model.Epoch;
 import dev.covey.runtime.store.CommitCondition;
 import dev.covey.runtime.store.RowMutation;

@@ -5,7 +5,6 @@ import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.master.platform.metrics.NodeMetrics;
-import dev.covey.master.vpn.limits.UsageMark;
 import dev.covey.model.NodeLink;
 import dev.covey.model.NodePorts;
 import dev.covey.model.NodeRole;

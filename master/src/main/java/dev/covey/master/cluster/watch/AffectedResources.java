@@ -1,9 +1,9 @@
 package dev.covey.master.cluster.watch;
 
-import dev.covey.master.elastic.state.ElasticState;
-import dev.covey.master.guests.migration.state.InstanceMigration;
+import dev.covey.master.cluster.membership.UsageMark;
+import dev.covey.master.guests.groups.ElasticState;
+import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.vpn.limits.UsageCounter;
-import dev.covey.master.vpn.limits.UsageMark;
 import dev.covey.model.DomainSpec;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.Key;

@@ -6,7 +6,7 @@ import static dev.covey.master.elastic.openstack.HeatTemplate.reference;
 
 import dev.covey.master.elastic.openstack.DesiredStack.ListenerConfig;
 import dev.covey.master.elastic.openstack.DesiredStack.Server;
-import dev.covey.master.elastic.state.ElasticWorkerSetup;
+import dev.covey.master.guests.groups.ElasticWorkerSetup;
 import dev.covey.model.json.Json;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;

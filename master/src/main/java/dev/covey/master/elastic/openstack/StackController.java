@@ -1,8 +1,8 @@
 package dev.covey.master.elastic.openstack;
 
-import dev.covey.master.elastic.state.ElasticState;
-import dev.covey.master.elastic.state.HeldStack;
-import dev.covey.master.elastic.state.ObservedStack;
+import dev.covey.master.guests.groups.ElasticState;
+import dev.covey.master.guests.groups.HeldStack;
+import dev.covey.master.guests.groups.ObservedStack;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.Key;

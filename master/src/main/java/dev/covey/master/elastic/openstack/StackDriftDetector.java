@@ -2,7 +2,7 @@ package dev.covey.master.elastic.openstack;
 
 import dev.covey.master.elastic.openstack.HeatClient.Stack;
 import dev.covey.master.elastic.openstack.HeatClient.StackResource;
-import dev.covey.master.elastic.state.ObservedStack;
+import dev.covey.master.guests.groups.ObservedStack;
 import java.util.List;
 import java.util.Optional;
 

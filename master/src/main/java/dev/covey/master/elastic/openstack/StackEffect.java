@@ -1,6 +1,6 @@
 package dev.covey.master.elastic.openstack;
 
-import dev.covey.master.elastic.state.HeldStack;
+import dev.covey.master.guests.groups.HeldStack;
 import dev.covey.runtime.control.Effect;
 
 /**

@@ -2,10 +2,10 @@ package dev.covey.master.elastic.openstack;
 
 import dev.covey.master.elastic.openstack.DesiredStack.ListenerConfig;
 import dev.covey.master.elastic.openstack.DesiredStack.Server;
-import dev.covey.master.elastic.state.ElasticState;
-import dev.covey.master.elastic.state.ElasticWorkerSetup;
-import dev.covey.master.elastic.state.HeldStack;
-import dev.covey.master.elastic.state.ObservedStack;
+import dev.covey.master.guests.groups.ElasticState;
+import dev.covey.master.guests.groups.ElasticWorkerSetup;
+import dev.covey.master.guests.groups.HeldStack;
+import dev.covey.master.guests.groups.ObservedStack;
 import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.model.CloudSpec;
 import dev.covey.model.ClusterSpec;

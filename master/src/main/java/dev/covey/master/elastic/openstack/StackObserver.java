@@ -2,9 +2,9 @@ package dev.covey.master.elastic.openstack;
 
 import dev.covey.master.elastic.openstack.HeatClient.Stack;
 import dev.covey.master.elastic.openstack.HeatClient.StackResource;
-import dev.covey.master.elastic.state.ObservedStack;
-import dev.covey.master.elastic.state.ObservedStack.Server;
-import dev.covey.master.elastic.state.ObservedStack.State;
+import dev.covey.master.guests.groups.ObservedStack;
+import dev.covey.master.guests.groups.ObservedStack.Server;
+import dev.covey.master.guests.groups.ObservedStack.State;
 import dev.covey.model.PluralForms;
 import java.util.Comparator;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.covey.master.elastic.openstack;
 
 import dev.covey.master.elastic.openstack.HeatClient.Stack;
-import dev.covey.master.elastic.state.ObservedStack;
-import dev.covey.master.elastic.state.ObservedStack.State;
+import dev.covey.master.guests.groups.ObservedStack;
+import dev.covey.master.guests.groups.ObservedStack.State;
 import dev.covey.runtime.time.Clock;
 import java.time.Duration;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.covey.master.guests.archives;
 
 import dev.covey.master.cluster.membership.ObservedNode;
-import dev.covey.master.guests.instances.scheduler.WorkerInventory;
+import dev.covey.master.guests.scheduler.WorkerInventory;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.operations.JobContext;

@@ -1,8 +1,8 @@
 package dev.covey.master.guests.archives;
 
 import dev.covey.master.guests.instances.WorkerInstanceCheck;
-import dev.covey.master.guests.instances.scheduler.InstanceShape;
-import dev.covey.master.guests.migration.state.InstanceMigration;
+import dev.covey.master.guests.placement.InstanceMigration;
+import dev.covey.master.guests.scheduler.InstanceShape;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.model.ContainerPrivileges;

@@ -1,11 +1,11 @@
 package dev.covey.master.guests.instances;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.covey.master.guests.instances.scheduler.InstanceShape;
-import dev.covey.master.guests.instances.scheduler.VolumeRoom;
-import dev.covey.master.guests.instances.scheduler.WorkerInventory;
-import dev.covey.master.guests.migration.state.InstanceMigration;
-import dev.covey.master.guests.volumes.state.PlacedVolume;
+import dev.covey.master.guests.placement.InstanceMigration;
+import dev.covey.master.guests.placement.PlacedVolume;
+import dev.covey.master.guests.scheduler.InstanceShape;
+import dev.covey.master.guests.scheduler.VolumeRoom;
+import dev.covey.master.guests.scheduler.WorkerInventory;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;

@@ -1,6 +1,6 @@
 package dev.covey.master.guests.instances;
 
-import dev.covey.master.elastic.state.ObservedStack;
+import dev.covey.master.guests.groups.ObservedStack;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.InstanceStatus.State;

@@ -1,8 +1,8 @@
 package dev.covey.master.guests.instances;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.covey.master.guests.instances.scheduler.InstanceShape;
-import dev.covey.master.guests.volumes.state.PlacedVolume;
+import dev.covey.master.guests.placement.PlacedVolume;
+import dev.covey.master.guests.scheduler.InstanceShape;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;

@@ -1,8 +1,8 @@
 package dev.covey.master.guests.instances;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.covey.master.guests.instances.scheduler.ResourceRequirements;
-import dev.covey.master.guests.instances.scheduler.WorkerInventory;
+import dev.covey.master.guests.scheduler.ResourceRequirements;
+import dev.covey.master.guests.scheduler.WorkerInventory;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.CommandExecutor;

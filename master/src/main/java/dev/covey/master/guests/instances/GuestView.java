@@ -1,7 +1,7 @@
 package dev.covey.master.guests.instances;
 
-import dev.covey.master.guests.instances.scheduler.InstanceShape;
-import dev.covey.master.guests.migration.state.InstanceMigration;
+import dev.covey.master.guests.placement.InstanceMigration;
+import dev.covey.master.guests.scheduler.InstanceShape;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.model.FlavorSpec;
 import dev.covey.model.InstanceOptions;

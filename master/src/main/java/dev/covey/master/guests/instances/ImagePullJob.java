@@ -2,9 +2,9 @@ package dev.covey.master.guests.instances;
 
 import dev.covey.master.cluster.membership.ssh.PendingSshCredentials;
 import dev.covey.master.cluster.membership.ssh.SshCredentials;
-import dev.covey.master.guests.instances.scheduler.ResourceRequirements;
-import dev.covey.master.guests.instances.scheduler.Scheduler;
-import dev.covey.master.guests.instances.scheduler.WorkerInventory;
+import dev.covey.master.guests.scheduler.ResourceRequirements;
+import dev.covey.master.guests.scheduler.Scheduler;
+import dev.covey.master.guests.scheduler.WorkerInventory;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.model.ImageSpec;

@@ -2,7 +2,7 @@ package dev.covey.master.guests.instances;
 
 import static dev.covey.master.platform.api.ApiEndpoint.SELF;
 
-import dev.covey.master.guests.migration.state.InstanceMigration;
+import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;

@@ -1,7 +1,7 @@
 package dev.covey.master.guests.instances;
 
 import dev.covey.master.cluster.membership.ObservedNode;
-import dev.covey.master.guests.instances.scheduler.InstanceShape;
+import dev.covey.master.guests.scheduler.InstanceShape;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.model.ContainerPrivileges;
 import dev.covey.model.FieldChecks;

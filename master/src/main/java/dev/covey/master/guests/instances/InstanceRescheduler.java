@@ -1,9 +1,9 @@
 package dev.covey.master.guests.instances;
 
-import dev.covey.master.guests.instances.scheduler.ResourceRequirements;
-import dev.covey.master.guests.instances.scheduler.SpreadPlacer;
-import dev.covey.master.guests.instances.scheduler.WorkerInventory;
-import dev.covey.master.guests.migration.state.InstanceMigration;
+import dev.covey.master.guests.placement.InstanceMigration;
+import dev.covey.master.guests.scheduler.ResourceRequirements;
+import dev.covey.master.guests.scheduler.SpreadPlacer;
+import dev.covey.master.guests.scheduler.WorkerInventory;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.InstanceStatus.State;
@@ -29,10 +29,11 @@ record InstanceRescheduler(
         LeaseRevocationTracker tracker,
         StartFailureTracker failures,
         WorkerInventory workers,
-        SpreadPlacer placer) {
+        SpreadPlacer placer)
+        implements MigrationPolicy.Rescheduling {
 
-    /** Returns the instance's new status. */
-    InstanceStatus computeStatus(Resource<WorkerInstanceSpec, InstanceStatus> instance, InstanceStatus before) {
+    @Override
+    public InstanceStatus computeStatus(Resource<WorkerInstanceSpec, InstanceStatus> instance, InstanceStatus before) {
         InstanceClass kind = instance.spec().kind();
         String node = before.node();
         if (silence.isLeaseRevoked(node)) {
@@ -83,8 +84,8 @@ record InstanceRescheduler(
                 : Optional.empty();
     }
 
-    /** Returns whether an instance is a singleton that has certainly stopped on its lost worker. */
-    boolean isFenced(WorkerInstanceSpec instance, InstanceStatus status) {
+    @Override
+    public boolean isFenced(WorkerInstanceSpec instance, InstanceStatus status) {
         return instance.kind() == InstanceClass.SINGLETON
                 && status.state().isWithdrawn()
                 && outage.shouldReschedule(status.node());

@@ -1,9 +1,9 @@
 package dev.covey.master.guests.instances;
 
-import dev.covey.master.guests.instances.scheduler.ResourceRequirements;
-import dev.covey.master.guests.instances.scheduler.SpreadPlacer;
-import dev.covey.master.guests.migration.state.InstanceMigration;
-import dev.covey.master.guests.volumes.state.VolumeStatusPlanner;
+import dev.covey.master.guests.placement.InstanceMigration;
+import dev.covey.master.guests.placement.VolumeStatusPlanner;
+import dev.covey.master.guests.scheduler.ResourceRequirements;
+import dev.covey.master.guests.scheduler.SpreadPlacer;
 import dev.covey.model.CloudServerSpec;
 import dev.covey.model.InstanceExit;
 import dev.covey.model.InstanceSpec;
@@ -21,7 +21,7 @@ import java.util.Optional;
  * must change with it: the instance's volumes and its migration.
  */
 record InstanceStatusPlanner(
-        InstanceRescheduler rescheduler, VolumeStatusPlanner volumes, TransactionBuilder builder, Instant now) {
+        InstanceRescheduler rescheduler, MigrationPolicy migrations, VolumeStatusPlanner volumes, TransactionBuilder builder, Instant now) {
 
     InstanceStatus plan(Resource<InstanceSpec, InstanceStatus> instance) {
         return switch (instance.spec()) {
@@ -46,8 +46,7 @@ record InstanceStatusPlanner(
     }
 
     private InstanceStatus migrate(Resource<WorkerInstanceSpec, InstanceStatus> instance, InstanceMigration migration) {
-        MigrationArbiter.Decision decision = new MigrationArbiter(rescheduler.resources(), rescheduler, now)
-                .decide(instance, instance.status().orElseThrow(), migration);
+        MigrationPolicy.Decision decision = migrations.decide(rescheduler, now, instance, migration);
         if (!decision.migration().equals(migration)) {
             decision.migration().write(view(), instance.id(), builder);
         }

@@ -3,13 +3,13 @@ package dev.covey.master.guests.instances;
 import static java.util.stream.Collectors.toSet;
 
 import dev.covey.master.cluster.membership.ObservedNode;
-import dev.covey.master.elastic.state.ObservedBalancer;
-import dev.covey.master.elastic.state.ObservedStack;
-import dev.covey.master.guests.instances.scheduler.SpreadPlacer;
-import dev.covey.master.guests.instances.scheduler.WorkerInventory;
-import dev.covey.master.guests.migration.state.InstanceMigration;
-import dev.covey.master.guests.volumes.state.ObservedVolume;
-import dev.covey.master.guests.volumes.state.VolumeStatusPlanner;
+import dev.covey.master.guests.groups.ObservedBalancer;
+import dev.covey.master.guests.groups.ObservedStack;
+import dev.covey.master.guests.placement.InstanceMigration;
+import dev.covey.master.guests.placement.ObservedVolume;
+import dev.covey.master.guests.placement.VolumeStatusPlanner;
+import dev.covey.master.guests.scheduler.SpreadPlacer;
+import dev.covey.master.guests.scheduler.WorkerInventory;
 import dev.covey.master.platform.metrics.NodeLiveness;
 import dev.covey.model.EventSpec;
 import dev.covey.model.InstanceExit;
@@ -62,12 +62,14 @@ public final class InstancesController implements Controller {
     private static final Duration FAILING = Duration.ofSeconds(10);
 
     private final NodeLiveness liveness;
+    private final MigrationPolicy migrations;
     private final LeaseRevocationTracker tracker = new LeaseRevocationTracker();
     private final StartFailureTracker failures = new StartFailureTracker();
     private final Map<String, Long> cutOff = new HashMap<>();
 
     /** Creates a controller that detects lost workers by their heartbeats. */
-    public InstancesController(NodeLiveness liveness) {
+    public InstancesController(NodeLiveness liveness, MigrationPolicy migrations) {
+        this.migrations = migrations;
         this.liveness = liveness;
     }
 
@@ -135,7 +137,7 @@ public final class InstancesController implements Controller {
                 placer);
         TransactionBuilder builder = context.newTransaction();
         VolumeStatusPlanner volumes = new VolumeStatusPlanner(resources, context, builder);
-        var planner = new InstanceStatusPlanner(rescheduler, volumes, builder, context.time());
+        var planner = new InstanceStatusPlanner(rescheduler, migrations, volumes, builder, context.time());
         Set<String> watched = new HashSet<>();
         boolean migrating = false;
         Set<String> moving = new HashSet<>();

@@ -1,7 +1,7 @@
 package dev.covey.master.guests.instances;
 
 import dev.covey.master.cluster.membership.ObservedNode;
-import dev.covey.master.guests.migration.state.InstanceMigration;
+import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.model.HostPort;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;

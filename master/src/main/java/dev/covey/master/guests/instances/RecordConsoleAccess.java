@@ -1,6 +1,6 @@
 package dev.covey.master.guests.instances;
 
-import dev.covey.master.guests.instances.scheduler.InstanceShape;
+import dev.covey.master.guests.scheduler.InstanceShape;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;

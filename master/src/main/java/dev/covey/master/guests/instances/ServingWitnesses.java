@@ -1,7 +1,7 @@
 package dev.covey.master.guests.instances;
 
-import dev.covey.master.elastic.state.ElasticWorkerSetup;
-import dev.covey.master.elastic.state.ObservedBalancer;
+import dev.covey.master.guests.groups.ElasticWorkerSetup;
+import dev.covey.master.guests.groups.ObservedBalancer;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.ReportedState;
 import dev.covey.model.Resource;

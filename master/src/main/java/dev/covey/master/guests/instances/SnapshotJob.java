@@ -1,6 +1,6 @@
 package dev.covey.master.guests.instances;
 
-import dev.covey.master.guests.instances.scheduler.InstanceShape;
+import dev.covey.master.guests.scheduler.InstanceShape;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.model.ImageSpec;

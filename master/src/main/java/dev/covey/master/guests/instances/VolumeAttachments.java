@@ -1,6 +1,6 @@
 package dev.covey.master.guests.instances;
 
-import dev.covey.master.guests.volumes.state.PlacedVolume;
+import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.InstanceClass;

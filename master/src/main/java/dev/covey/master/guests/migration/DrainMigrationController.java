@@ -1,6 +1,6 @@
 package dev.covey.master.guests.migration;
 
-import dev.covey.master.guests.migration.state.InstanceMigration;
+import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.platform.operations.DueOperation;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceStatus;

@@ -1,11 +1,11 @@
 package dev.covey.master.guests.migration;
 
 import dev.covey.master.cluster.membership.ObservedNode;
-import dev.covey.master.guests.instances.scheduler.CandidateNode;
-import dev.covey.master.guests.instances.scheduler.ResourceRequirements;
-import dev.covey.master.guests.instances.scheduler.WorkerInventory;
+import dev.covey.master.guests.placement.PlacedVolume;
+import dev.covey.master.guests.scheduler.CandidateNode;
+import dev.covey.master.guests.scheduler.ResourceRequirements;
+import dev.covey.master.guests.scheduler.WorkerInventory;
 import dev.covey.master.guests.volumes.VolumeChecks;
-import dev.covey.master.guests.volumes.state.PlacedVolume;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.version.ReleaseVersion;
 import dev.covey.model.InstanceClass;

@@ -1,7 +1,7 @@
 package dev.covey.master.guests.migration;
 
 import dev.covey.master.guests.instances.WorkerInstanceCheck;
-import dev.covey.master.guests.migration.state.InstanceMigration;
+import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.CommandExecutor;

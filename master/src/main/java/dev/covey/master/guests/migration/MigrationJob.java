@@ -2,7 +2,7 @@ package dev.covey.master.guests.migration;
 
 import dev.covey.master.guests.instances.JobRequest;
 import dev.covey.master.guests.instances.NodeRequestBroker;
-import dev.covey.master.guests.migration.state.InstanceMigration;
+import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.platform.operations.JobCommandRunner;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;

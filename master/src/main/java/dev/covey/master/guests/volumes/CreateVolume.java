@@ -1,7 +1,7 @@
 package dev.covey.master.guests.volumes;
 
 import dev.covey.master.guests.instances.ImageChecks;
-import dev.covey.master.guests.instances.scheduler.VolumeRoom;
+import dev.covey.master.guests.scheduler.VolumeRoom;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;

@@ -1,7 +1,7 @@
 package dev.covey.master.guests.volumes;
 
-import dev.covey.master.guests.migration.state.InstanceMigration;
-import dev.covey.master.guests.volumes.state.PlacedVolume;
+import dev.covey.master.guests.placement.InstanceMigration;
+import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.model.Type;
 import dev.covey.model.VolumeStatus;

@@ -2,7 +2,7 @@ package dev.covey.master.guests.volumes;
 
 import dev.covey.master.guests.instances.JobRequest;
 import dev.covey.master.guests.instances.NodeRequestBroker;
-import dev.covey.master.guests.volumes.state.PlacedVolume;
+import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;

@@ -1,7 +1,7 @@
 package dev.covey.master.guests.volumes;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.covey.master.guests.volumes.state.PlacedVolume;
+import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.model.Kind;

@@ -3,7 +3,7 @@ package dev.covey.master.cluster.addresses;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.covey.master.elastic.state.ObservedBalancer;
+import dev.covey.master.guests.groups.ObservedBalancer;
 import dev.covey.model.ClientPolicy;
 import dev.covey.model.DnsZone;
 import dev.covey.model.ElasticClusterSpec;

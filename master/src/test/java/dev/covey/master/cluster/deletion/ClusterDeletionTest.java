@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.covey.master.cluster.backups.BackupArchive;
 import dev.covey.master.cluster.backups.BackupJob;
 import dev.covey.master.cluster.backups.BackupTargetResolver;
-import dev.covey.master.elastic.state.HeldStack;
+import dev.covey.master.guests.groups.HeldStack;
 import dev.covey.master.platform.command.CommandRunner;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.operations.JobCommandRunner;

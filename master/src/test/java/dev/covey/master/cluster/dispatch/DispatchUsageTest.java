@@ -2,8 +2,8 @@ package dev.covey.master.cluster.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.master.cluster.membership.UsageMark;
 import dev.covey.master.vpn.limits.UsageCounter;
-import dev.covey.master.vpn.limits.UsageMark;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.Type;

@@ -10,8 +10,8 @@ import static dev.covey.master.elastic.openstack.TestStacks.serverOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.elastic.openstack.DesiredStack.Server;
-import dev.covey.master.elastic.state.ObservedStack;
-import dev.covey.master.elastic.state.ObservedStack.State;
+import dev.covey.master.guests.groups.ObservedStack;
+import dev.covey.master.guests.groups.ObservedStack.State;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.time.Clock;
 import java.net.URI;

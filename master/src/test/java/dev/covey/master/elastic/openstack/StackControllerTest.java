@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.elastic.ElasticController;
 import dev.covey.master.elastic.InstanceLoadSource;
-import dev.covey.master.elastic.state.ElasticState;
-import dev.covey.master.elastic.state.HeldStack;
-import dev.covey.master.elastic.state.ObservedStack;
-import dev.covey.master.elastic.state.ObservedStack.Server;
+import dev.covey.master.guests.groups.ElasticState;
+import dev.covey.master.guests.groups.HeldStack;
+import dev.covey.master.guests.groups.ObservedStack;
+import dev.covey.master.guests.groups.ObservedStack.Server;
 import dev.covey.master.guests.instances.InstancesController;
+import dev.covey.master.guests.migration.MigrationArbiter;
 import dev.covey.master.platform.metrics.NoHeartbeats;
 import dev.covey.model.ClientPolicy;
 import dev.covey.model.CloudServerSpec;
@@ -45,7 +46,7 @@ class StackControllerTest {
     private static final Rollout ROLLING = new Rollout(Rollout.Mode.ROLLING, 1, 0, 0);
 
     private final EngineFixture bench = new EngineFixture(
-            new InstancesController(new NoHeartbeats()),
+            new InstancesController(new NoHeartbeats(), new MigrationArbiter()),
             new ElasticController((_, _, _) -> heard()),
             new StackController());
     private final Map<String, Server> servers = new HashMap<>();

@@ -9,8 +9,8 @@ import static dev.covey.master.elastic.openstack.TestStacks.serverOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.covey.master.elastic.state.ObservedStack;
-import dev.covey.master.elastic.state.ObservedStack.State;
+import dev.covey.master.guests.groups.ObservedStack;
+import dev.covey.master.guests.groups.ObservedStack.State;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.time.FakeClock;
 import java.time.Duration;

@@ -2,8 +2,8 @@ package dev.covey.master.elastic.openstack;
 
 import dev.covey.master.elastic.openstack.DesiredStack.ListenerConfig;
 import dev.covey.master.elastic.openstack.DesiredStack.Server;
-import dev.covey.master.elastic.state.ElasticWorkerSetup;
-import dev.covey.master.elastic.state.ObservedStack;
+import dev.covey.master.guests.groups.ElasticWorkerSetup;
+import dev.covey.master.guests.groups.ObservedStack;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

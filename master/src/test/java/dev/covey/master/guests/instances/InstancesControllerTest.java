@@ -3,6 +3,7 @@ package dev.covey.master.guests.instances;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.cluster.membership.ObservedNode;
+import dev.covey.master.guests.migration.MigrationArbiter;
 import dev.covey.master.platform.metrics.NodeLiveness;
 import dev.covey.model.FlavorSpec;
 import dev.covey.model.ImageSpec;
@@ -60,7 +61,7 @@ final class InstancesControllerTest {
         }
     };
 
-    private final EngineFixture bench = new EngineFixture(new InstancesController(heard));
+    private final EngineFixture bench = new EngineFixture(new InstancesController(heard, new MigrationArbiter()));
 
     @BeforeEach
     void begin() {

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.guests.instances.InstancesController;
 import dev.covey.master.guests.instances.ObservedInstance;
-import dev.covey.master.guests.migration.state.InstanceMigration;
-import dev.covey.master.guests.volumes.state.ObservedVolume;
-import dev.covey.master.guests.volumes.state.PlacedVolume;
+import dev.covey.master.guests.placement.InstanceMigration;
+import dev.covey.master.guests.placement.ObservedVolume;
+import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.metrics.NodeLiveness;
@@ -54,7 +54,7 @@ final class GuestPlacementTest {
 
     private final Map<String, Long> lost = new HashMap<>();
     private final EngineFixture engine =
-            new EngineFixture(new InstancesController(new Heartbeats()), new DrainMigrationController());
+            new EngineFixture(new InstancesController(new Heartbeats(), new MigrationArbiter()), new DrainMigrationController());
 
     private final class Heartbeats implements NodeLiveness {
         @Override

@@ -1,0 +1,145 @@
+package dev.covey.master.guests.groups;
+
+import dev.covey.model.ClusterStatus;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.json.Json;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * How an elastic cluster is and what is being done about it, in the row {@code e/elastic/ID}. All times are cluster
+ * time.
+ *
+ * @param size how many instances are wanted now
+ * @param decisions about the size, the latest last; at most 20
+ * @param last number of the instance that was made last; numbers are not used again
+ * @param proven what all instances were made of when they last all answered
+ * @param refused the version that was given up because its instances did not answer; 0 for none
+ * @param leaving instances that get no new connections, by id, since when
+ * @param seen how each instance was at the last look, by id
+ * @param status for people
+ * @param healthy how many instances are healthy
+ * @param refusal why the version {@code refused} was rolled back
+ * @param spread the state of rebalancing
+ */
+public record ElasticState(
+        int size,
+        List<Decision> decisions,
+        int last,
+        Optional<Version> proven,
+        int refused,
+        Map<String, Instant> leaving,
+        Map<String, Seen> seen,
+        ClusterStatus status,
+        int healthy,
+        Optional<Refusal> refusal,
+        SpreadState spread) {
+
+    /** The prefix of all these rows. */
+    public static final String PREFIX = "e/elastic/";
+
+    private static final int MAX_DECISIONS = 20;
+
+    /** Why the number of instances changed. */
+    public record Decision(Instant at, int from, int to, String why) {}
+
+    /** When an update was rolled back, and a message that names its image and the cause. */
+    public record Refusal(Instant at, String message) {}
+
+    /** An instance template and its version number. */
+    public record Version(int number, InstanceSpec member) {}
+
+    /**
+     * An instance's observed health.
+     *
+     * @param since when it entered this state
+     */
+    public record Seen(Presence presence, Instant since) {}
+
+    /** An instance's health according to its load balancers. */
+    public enum Presence {
+        /** It has not been started yet. */
+        COMING,
+        /** Started, but unhealthy. */
+        SILENT,
+        /** Healthy. */
+        HEALTHY
+    }
+
+    /** Copies the collections. */
+    public ElasticState {
+        decisions = List.copyOf(decisions);
+        leaving = Map.copyOf(leaving);
+        seen = Map.copyOf(seen);
+        // Rows of earlier releases lack this field.
+        spread = spread == null ? SpreadState.NONE : spread;
+    }
+
+    /** Returns the state before the first reconciliation. */
+    public static ElasticState first(int size) {
+        return new ElasticState(
+                size,
+                List.of(),
+                0,
+                Optional.empty(),
+                0,
+                Map.of(),
+                Map.of(),
+                new ClusterStatus(ClusterStatus.State.PROVISIONING, "It was just created.", List.of()),
+                0,
+                Optional.empty(),
+                SpreadState.NONE);
+    }
+
+    /** The key of a cluster's row. */
+    public static String row(String cluster) {
+        return PREFIX + cluster;
+    }
+
+    /** Reads a cluster's state from the store. */
+    public static Optional<ElasticState> of(StoreView view, String cluster) {
+        return view.get(row(cluster)).map(ElasticState::read);
+    }
+
+    private static ElasticState read(StoreRow row) {
+        return Json.read(row.value(), ElasticState.class);
+    }
+
+    /** The change that writes it. */
+    public RowMutation.Put put(String cluster) {
+        return new RowMutation.Put(row(cluster), Json.bytes(this));
+    }
+
+    /** Returns the state with a scaling decision applied, if it changes the size. */
+    public ElasticState sized(Decision decision) {
+        if (decision.to() == size) {
+            return this;
+        }
+        List<Decision> all = new ArrayList<>(decisions);
+        all.add(decision);
+        List<Decision> kept = all.subList(Math.max(0, all.size() - MAX_DECISIONS), all.size());
+        return new ElasticState(
+                decision.to(), kept, last, proven, refused, leaving, seen, status, healthy, refusal, spread);
+    }
+
+    /** Returns a copy that records the roll-back of a version. */
+    public ElasticState rolledBack(int version, Refusal why) {
+        return new ElasticState(
+                size, decisions, last, proven, version, leaving, seen, status, healthy, Optional.of(why), spread);
+    }
+
+    /** Returns the time of the last scale-out or scale-in; {@code Instant.EPOCH} if there was none. */
+    public Instant lastChange(boolean grown) {
+        return decisions.reversed().stream()
+                .filter(d -> d.to() > d.from() == grown)
+                .map(Decision::at)
+                .findFirst()
+                .orElse(Instant.EPOCH);
+    }
+}

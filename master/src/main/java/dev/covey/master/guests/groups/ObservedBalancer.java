@@ -1,0 +1,59 @@
+package dev.covey.master.guests.groups;
+
+import dev.covey.model.ReportedState;
+import dev.covey.model.json.Json;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What a worker last reported of a load balancer, in the row {@code o/load-balancer/ID}.
+ *
+ * @param why one sentence if it does not serve
+ * @param members how the instances behind it are, by id
+ */
+public record ObservedBalancer(String node, ReportedState state, String why, Map<String, Health> members) {
+
+    /** An instance's health as a load balancer reports it. */
+    public enum Health {
+        /** Failing health checks. */
+        DOWN,
+        /** Passing health checks. */
+        UP,
+        /** Drained: it has no connections and gets no new ones. */
+        IDLE
+    }
+
+    /** The prefix of all these rows. */
+    public static final String PREFIX = "o/load-balancer/";
+
+    public ObservedBalancer {
+        members = Map.copyOf(members);
+    }
+
+    /** The key of a load balancer's row. */
+    public static String row(String balancer) {
+        return PREFIX + balancer;
+    }
+
+    /** The last report of a load balancer. */
+    public static Optional<ObservedBalancer> of(StoreView view, String balancer) {
+        return view.get(row(balancer)).map(ObservedBalancer::read);
+    }
+
+    private static ObservedBalancer read(StoreRow row) {
+        return Json.read(row.value(), ObservedBalancer.class);
+    }
+
+    /** Whether it serves and has an instance to send requests to. */
+    public boolean hasHealthyMember() {
+        return state == ReportedState.ACTIVE && members.containsValue(Health.UP);
+    }
+
+    /** The change that writes it. */
+    public RowMutation put(String balancer) {
+        return new RowMutation.Put(row(balancer), Json.bytes(this));
+    }
+}

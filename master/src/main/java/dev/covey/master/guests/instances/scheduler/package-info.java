@@ -1,5 +1,0 @@
-/** Filters and scores workers for instances, and spreads groups over zones and workers. */
-@NullMarked
-package dev.covey.master.guests.instances.scheduler;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,139 @@
+package dev.covey.master.guests.placement;
+
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.model.InstanceStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.ResourceStatus;
+import dev.covey.model.Type;
+import dev.covey.model.json.Json;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The latest migration of an instance, in the row {@code e/migration/ID}. Workers act on this record alone, so a
+ * migration ends cleanly whichever process dies.
+ *
+ * @param number rises with each migration of the instance
+ * @param operation id of the operation that runs it
+ * @param source id of the worker that the instance leaves
+ * @param target id of the worker that it moves to
+ * @param copies by volume id
+ * @param at when it reached its phase
+ * @param why the reason for an abort, if the operation does not know it
+ */
+public record InstanceMigration(
+        long number,
+        String operation,
+        String source,
+        String target,
+        Map<String, Copies> copies,
+        Phase phase,
+        Instant at,
+        String why) {
+
+    /** The prefix of all these rows. */
+    public static final String PREFIX = "e/migration/";
+
+    /** The phases of a migration, in order. The last three end it. */
+    public enum Phase {
+        /** The source owns the instance and copies it. */
+        COPYING,
+        /** The source has stopped the instance, and the target has all of it. */
+        COMMITTED,
+        /** The target owns the instance. The source keeps its copy until the target has started. */
+        SWITCHED,
+        SUCCEEDED,
+        /** The instance never ran on the target, and continues at the source. */
+        ABORTED,
+        /** The target was lost and fenced after the switch. The source starts the instance anew. */
+        ABANDONED
+    }
+
+    /** The names of a volume's data on the two workers. They are equal in a shared pool. */
+    public record Copies(String source, String target) {}
+
+    public InstanceMigration {
+        copies = Map.copyOf(copies);
+    }
+
+    /** Returns the latest migration of an instance. */
+    public static Optional<InstanceMigration> of(StoreView view, String instance) {
+        return view.get(PREFIX + instance).map(row -> Json.read(row.value(), InstanceMigration.class));
+    }
+
+    /** Returns the migration that an instance is in now. */
+    public static Optional<InstanceMigration> active(StoreView view, String instance) {
+        return of(view, instance).filter(InstanceMigration::isActive);
+    }
+
+    /** Refuses a change while the instance migrates, also if a migration begins meanwhile. */
+    public static void requireNone(Resources resources, Resource<?, ?> instance, TransactionBuilder builder) {
+        // Once the target owns the instance, it may be silent for ever; that must lock nothing.
+        active(resources.view(), instance.id())
+                .filter(migration -> migration.phase != Phase.SWITCHED
+                        || instance.status()
+                                .filter(InstanceMigration::isUnreachable)
+                                .isEmpty())
+                .ifPresent(migration -> {
+                    String operation = resources
+                            .get(Type.OPERATION, migration.operation)
+                            .map(Resource::name)
+                            .orElse(migration.operation);
+                    throw CommandPreconditions.conflict(
+                            "migrating",
+                            "Cannot change instance '%s' while it is migrating. Wait, or run 'covey operation cancel %s'."
+                                    .formatted(instance.name(), operation));
+                });
+        expectUnchanged(resources.view(), instance.id(), builder);
+    }
+
+    private static boolean isUnreachable(ResourceStatus status) {
+        return status instanceof InstanceStatus instance
+                && (instance.state() == InstanceStatus.State.UNREACHABLE
+                        || instance.state() == InstanceStatus.State.FAILED);
+    }
+
+    /** Makes a transaction fail if the instance's migration changes first. */
+    public static void expectUnchanged(StoreView view, String instance, TransactionBuilder builder) {
+        builder.expect(
+                PREFIX + instance,
+                view.get(PREFIX + instance).map(StoreRow::modRevision).orElse(0L));
+    }
+
+    /** Stores this record, unless the stored one changes first. */
+    public void write(StoreView view, String instance, TransactionBuilder builder) {
+        expectUnchanged(view, instance, builder);
+        builder.put(PREFIX + instance, Json.bytes(this));
+    }
+
+    /** Returns whether both workers hold the instance. */
+    public boolean isActive() {
+        return phase.compareTo(Phase.SUCCEEDED) < 0;
+    }
+
+    /** Returns the id of the worker that holds the instance without owning it. */
+    public String standby() {
+        return phase == Phase.SWITCHED ? source : target;
+    }
+
+    /** Returns the names of the volumes' data on one of the two workers, by volume id. */
+    public Map<String, String> copiesOn(String node) {
+        return copies.entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey,
+                        each -> node.equals(source)
+                                ? each.getValue().source()
+                                : each.getValue().target()));
+    }
+
+    /** Returns a copy in another phase. */
+    public InstanceMigration in(Phase next, Instant now, String reason) {
+        return new InstanceMigration(number, operation, source, target, copies, next, now, reason);
+    }
+}

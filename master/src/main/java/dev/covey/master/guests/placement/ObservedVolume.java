@@ -1,0 +1,37 @@
+package dev.covey.master.guests.placement;
+
+import dev.covey.model.ReportedState;
+import dev.covey.model.json.Json;
+import dev.covey.runtime.store.StoreView;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * What a worker last reported of a volume or of its replica.
+ *
+ * @param copy the copy that the report is about
+ * @param open whether an instance has it open
+ * @param dataFrom of a replica: when its data was current
+ */
+public record ObservedVolume(
+        String node,
+        String copy,
+        long generation,
+        ReportedState state,
+        String why,
+        boolean open,
+        Optional<Instant> dataFrom) {
+
+    /** The prefix of the reports on volumes. */
+    public static final String PREFIX = "o/volume/";
+
+    /** The prefix of the reports on replicas. */
+    public static final String REPLICA_PREFIX = "o/replica/";
+
+    /** Returns the report in a row, if it is about this copy on this worker. */
+    static Optional<ObservedVolume> of(StoreView view, String row, String node, String copy) {
+        return view.get(row)
+                .map(found -> Json.read(found.value(), ObservedVolume.class))
+                .filter(report -> report.node.equals(node) && report.copy.equals(copy));
+    }
+}

@@ -1,0 +1,136 @@
+package dev.covey.master.guests.placement;
+
+import dev.covey.model.PoolSpec;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.model.VolumeSpec;
+import dev.covey.model.VolumeStatus;
+import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.StoreView;
+import java.util.List;
+import java.util.Optional;
+
+/** A volume with its pool and its location, which is the initial one until it has a status. */
+public record PlacedVolume(
+        Resource<VolumeSpec, VolumeStatus> resource, Optional<PoolSpec> pool, VolumeStatus.Location location) {
+
+    /** Reads the pool and the location of a volume. */
+    public static PlacedVolume of(Resources resources, Resource<VolumeSpec, VolumeStatus> volume) {
+        VolumeSpec.Origin origin = volume.spec().origin();
+        boolean exists = !origin.copy().isEmpty();
+        String copy = exists ? origin.copy() : volume.id() + "-0";
+        return new PlacedVolume(
+                volume,
+                volume.spec().pool().isEmpty()
+                        ? Optional.empty()
+                        : resources.get(Type.POOL, volume.spec().pool()).map(Resource::spec),
+                volume.status()
+                        .map(VolumeStatus::location)
+                        .orElse(new VolumeStatus.Location(origin.node(), copy, exists, false, "", 0)));
+    }
+
+    /** Finds a volume by id or name, or throws a not-found problem. */
+    public static PlacedVolume find(Resources resources, String volume) {
+        return of(resources, resources.find(Type.VOLUME, volume));
+    }
+
+    /** Returns the volumes that are attached to an instance, in the order of attachment. */
+    public static List<PlacedVolume> attachedTo(Resources resources, WorkerInstanceSpec instance) {
+        return instance.options().volumes().stream()
+                .flatMap(mount -> resources.get(Type.VOLUME, mount.volume()).stream())
+                .map(volume -> of(resources, volume))
+                .toList();
+    }
+
+    /** Returns the volume's id. */
+    public String id() {
+        return resource.id();
+    }
+
+    /** Returns the volume's name. */
+    public String name() {
+        return resource.name();
+    }
+
+    /** Returns the volume's specification. */
+    public VolumeSpec spec() {
+        return resource.spec();
+    }
+
+    /** Returns whether several workers see the same data. */
+    public boolean isShared() {
+        return pool.filter(PoolSpec::isShared).isPresent();
+    }
+
+    /** Returns whether a worker has the volume's pool. */
+    public boolean hasPoolOn(String node) {
+        return pool.map(spec -> spec.nodes().contains(node)).orElse(true);
+    }
+
+    /** Returns whether an instance on this worker can use the volume without a migration. */
+    public boolean isUsableOn(String node) {
+        if (location.node().equals(node)) {
+            return true;
+        }
+        boolean unbound = !location.provisioned() && spec().origin().node().isEmpty();
+        return (unbound || location.released()) && hasPoolOn(node);
+    }
+
+    /** Returns whether a singleton can use the volume here once its old worker is fenced. */
+    public boolean canFailOverTo(StoreView view, String node) {
+        if (isShared() || !location.provisioned()) {
+            return hasPoolOn(node);
+        }
+        return replica(view)
+                .filter(replica ->
+                        replica.node().equals(node) && replica.dataFrom().isPresent())
+                .isPresent();
+    }
+
+    /**
+     * Returns the id of the worker that keeps the replica. Replication reverses when the volume itself moves to the
+     * configured worker.
+     */
+    public Optional<String> replicaNode() {
+        return spec().replication()
+                .map(VolumeSpec.Replication::node)
+                .map(node -> node.equals(location.node()) ? location.previousNode() : node)
+                .filter(node -> !node.isEmpty() && location.provisioned());
+    }
+
+    /** Returns the name of the replica, which becomes the volume's copy at the next failover. */
+    public String replicaCopy() {
+        return id() + "-r" + location.failovers();
+    }
+
+    /** Returns the replica as its worker last reported it. */
+    public Optional<VolumeStatus.Replica> replica(StoreView view) {
+        return replicaNode()
+                .map(node -> new VolumeStatus.Replica(
+                        node,
+                        ObservedVolume.of(view, ObservedVolume.REPLICA_PREFIX + id(), node, replicaCopy())
+                                .flatMap(ObservedVolume::dataFrom)));
+    }
+
+    /** Returns the snapshots of the current data, oldest first. */
+    public List<VolumeSpec.VolumeSnapshot> snapshots() {
+        return spec().snapshots().stream()
+                .filter(snapshot -> snapshot.failovers() == location.failovers())
+                .toList();
+    }
+
+    /** Plans the volume's deletion. In a shared pool, its worker must delete the data first. */
+    public void delete(TransactionBuilder builder) {
+        if (isShared() && !location.node().isEmpty()) {
+            builder.update(resource, spec().asDeleting());
+        } else {
+            builder.delete(resource);
+        }
+    }
+
+    PlacedVolume at(VolumeStatus.Location other) {
+        return new PlacedVolume(resource, pool, other);
+    }
+}

@@ -1,0 +1,180 @@
+package dev.covey.master.guests.scheduler;
+
+import dev.covey.master.cluster.membership.ObservedNode;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** A worker and its allocated resources during scheduling. For one thread. */
+public final class CandidateNode {
+
+    /** CPU overcommit factor. Memory and disk are not overcommitted. */
+    private static final int CPU_OVERCOMMIT = 4;
+
+    /** Reserved for the operating system and Covey. */
+    private static final long OWN_MEMORY_BYTES = 256L << 20;
+
+    private static final long OWN_DISK_BYTES = 1L << 30;
+
+    private final String id;
+    private final String zone;
+    private final Optional<String> closed;
+    private final NodeCapacity all;
+    private final Set<Integer> ports = new HashSet<>();
+    private final Set<String> apart = new HashSet<>();
+    private final Set<String> together = new HashSet<>();
+    private long cpuMillis;
+    private long memoryBytes;
+    private long diskBytes;
+
+    /**
+     * The capacity that a worker reports.
+     *
+     * @param watchdog whether it has a singleton watchdog
+     * @param tunnels whether it supports private network tunnels
+     * @param containers whether it has a container engine
+     * @param machines absent if it cannot run virtual machines
+     */
+    public record NodeCapacity(
+            int cpuMillis,
+            long memoryBytes,
+            long diskBytes,
+            boolean watchdog,
+            boolean tunnels,
+            boolean containers,
+            Optional<ObservedNode.Machines> machines) {
+
+        /** Creates the capacity of a worker that runs only containers. */
+        public NodeCapacity(int cpuMillis, long memoryBytes, long diskBytes, boolean watchdog, boolean tunnels) {
+            this(cpuMillis, memoryBytes, diskBytes, watchdog, tunnels, true, Optional.empty());
+        }
+    }
+
+    /**
+     * Creates a worker with nothing allocated.
+     *
+     * @param closed why it is unschedulable, such as {@code not ready}; empty if it is schedulable
+     */
+    public CandidateNode(String id, String zone, Optional<String> closed, NodeCapacity all) {
+        this.id = id;
+        this.zone = zone;
+        this.closed = closed;
+        this.all = all;
+    }
+
+    /** The node's id. */
+    public String id() {
+        return id;
+    }
+
+    /** Allocates an instance's requirements without checking that they fit. */
+    public void allocate(ResourceRequirements requirements) {
+        cpuMillis += requirements.cpuMillis();
+        memoryBytes += requirements.memoryBytes();
+        diskBytes += requirements.diskBytes();
+        ports.addAll(requirements.ports());
+        if (!requirements.placement().apart().isEmpty()) {
+            apart.add(requirements.placement().apart());
+        }
+        if (!requirements.placement().together().isEmpty()) {
+            together.add(requirements.placement().together());
+        }
+    }
+
+    /** Allocates disk space to a volume. */
+    void allocateDisk(long bytes) {
+        diskBytes += bytes;
+    }
+
+    /** Marks a port as in use. */
+    public void occupy(int port) {
+        ports.add(port);
+    }
+
+    /** Returns whether this worker is schedulable and runs the instance's affinity group. */
+    boolean hasAffinity(ResourceRequirements requirements) {
+        return closed.isEmpty() && together.contains(requirements.placement().together());
+    }
+
+    /** Returns why the instance cannot run here; null if it can. */
+    @Nullable
+    UnschedulableReason obstacle(ResourceRequirements requirements) {
+        if (!requirements.placement().node().isEmpty()
+                && !requirements.placement().node().equals(id)) {
+            return UnschedulableReason.ANOTHER_NODE;
+        }
+        if (!requirements.placement().zone().isEmpty()
+                && !requirements.placement().zone().equals(zone)) {
+            return UnschedulableReason.ANOTHER_ZONE;
+        }
+        if (closed.isPresent()) {
+            return UnschedulableReason.CLOSED;
+        }
+        if (requirements.failedOn().contains(id)) {
+            return UnschedulableReason.FAILED;
+        }
+        return unmetRequirement(requirements);
+    }
+
+    /** Returns what this worker lacks, whether or not it is schedulable; null if nothing. */
+    @Nullable
+    UnschedulableReason unmetRequirement(ResourceRequirements requirements) {
+        UnschedulableReason lacking = requirements.host().obstacle(id, all);
+        if (lacking != null) {
+            return lacking;
+        }
+        if (requirements.watchdog() && !all.watchdog()) {
+            return UnschedulableReason.NO_WATCHDOG;
+        }
+        if (requirements.network() && !all.tunnels()) {
+            return UnschedulableReason.NETWORK;
+        }
+        if (apart.contains(requirements.placement().apart())) {
+            return UnschedulableReason.APART;
+        }
+        if (requirements.ports().stream().anyMatch(ports::contains)) {
+            return UnschedulableReason.PORTS;
+        }
+        return room(requirements);
+    }
+
+    private @Nullable UnschedulableReason room(ResourceRequirements requirements) {
+        if (memoryBytes + requirements.memoryBytes() > all.memoryBytes() - OWN_MEMORY_BYTES) {
+            return UnschedulableReason.MEMORY;
+        }
+        if (requirements.diskBytes() > freeDiskBytes()) {
+            return UnschedulableReason.DISK;
+        }
+        long promised = (long) all.cpuMillis() * CPU_OVERCOMMIT;
+        return requirements.cpuMillis() > all.cpuMillis() || cpuMillis + requirements.cpuMillis() > promised
+                ? UnschedulableReason.CPU
+                : null;
+    }
+
+    /** Returns why this worker is unschedulable; empty if it is not. */
+    String closed() {
+        return closed.orElse("");
+    }
+
+    /** Returns the unallocated space in the default pool. */
+    public long freeDiskBytes() {
+        return Math.max(0, all.diskBytes() - OWN_DISK_BYTES - diskBytes);
+    }
+
+    /** Returns the unallocated memory. */
+    long freeMemoryBytes() {
+        return Math.max(0, all.memoryBytes() - OWN_MEMORY_BYTES - memoryBytes);
+    }
+
+    /** Returns the scheduling score: the highest allocated fraction of CPU, memory or disk. May exceed 1. */
+    double load() {
+        double memory = share(memoryBytes, all.memoryBytes());
+        double cpu = share(cpuMillis, (long) all.cpuMillis() * CPU_OVERCOMMIT);
+        return Math.max(Math.max(memory, cpu), share(diskBytes, all.diskBytes()));
+    }
+
+    private static double share(long part, long total) {
+        return total <= 0 ? 1 : (double) part / total;
+    }
+}

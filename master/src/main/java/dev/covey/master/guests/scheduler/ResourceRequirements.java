@@ -1,0 +1,91 @@
+package dev.covey.master.guests.scheduler;
+
+import dev.covey.model.FlavorSpec;
+import dev.covey.model.InstanceClass;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.PublishedPort;
+import dev.covey.model.WorkerInstanceSpec;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The resources and constraints that a worker must satisfy for an instance.
+ *
+ * @param ports of the worker
+ * @param watchdog whether it must never run twice, so that the worker must be able to stop it
+ * @param network whether it is in a network, in which others must reach it
+ * @param failedOn ids of workers on which it did not run
+ */
+public record ResourceRequirements(
+        int cpuMillis,
+        long memoryBytes,
+        long diskBytes,
+        Set<Integer> ports,
+        boolean watchdog,
+        boolean network,
+        InstanceSpec.Placement placement,
+        Set<String> failedOn,
+        HostRequirements host) {
+
+    /** Creates the requirements of a container without volumes. */
+    public ResourceRequirements(
+            int cpuMillis,
+            long memoryBytes,
+            long diskBytes,
+            Set<Integer> ports,
+            boolean watchdog,
+            boolean network,
+            InstanceSpec.Placement placement,
+            Set<String> failedOn) {
+        this(
+                cpuMillis,
+                memoryBytes,
+                diskBytes,
+                ports,
+                watchdog,
+                network,
+                placement,
+                failedOn,
+                HostRequirements.CONTAINER);
+    }
+
+    /** Copies the sets. */
+    public ResourceRequirements {
+        ports = Set.copyOf(ports);
+        failedOn = Set.copyOf(failedOn);
+    }
+
+    /** Returns a copy that excludes the workers on which the instance failed. */
+    public ResourceRequirements failedOn(Set<String> workers) {
+        return new ResourceRequirements(
+                cpuMillis, memoryBytes, diskBytes, ports, watchdog, network, placement, workers, host);
+    }
+
+    /** Returns the requirements of a flavor, without placement constraints. */
+    public static ResourceRequirements of(FlavorSpec flavor) {
+        return new ResourceRequirements(
+                flavor.cpuMillis(),
+                flavor.memoryBytes(),
+                flavor.diskBytes(),
+                Set.of(),
+                false,
+                false,
+                InstanceSpec.Placement.NONE,
+                Set.of());
+    }
+
+    /** Returns the requirements of an instance that needs {@code diskBytes} of new disk space. */
+    static ResourceRequirements of(
+            WorkerInstanceSpec instance, FlavorSpec flavor, long diskBytes, HostRequirements host) {
+        return new ResourceRequirements(
+                flavor.cpuMillis(),
+                flavor.memoryBytes(),
+                diskBytes,
+                instance.ports().stream().map(PublishedPort::outside).collect(Collectors.toUnmodifiableSet()),
+                instance.kind() == InstanceClass.SINGLETON,
+                !instance.setting().network().isEmpty(),
+                instance.placement(),
+                Set.of(),
+                host);
+    }
+}

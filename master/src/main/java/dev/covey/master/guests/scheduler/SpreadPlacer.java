@@ -1,0 +1,103 @@
+package dev.covey.master.guests.scheduler;
+
+import dev.covey.master.guests.groups.ElasticState;
+import dev.covey.model.ElasticSpec;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.InstanceStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.runtime.resource.Resources;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Places instances, and spreads those of an elastic cluster over zones, then workers. Spreading is a preference: it
+ * never keeps an instance from running. Used for one pass, by one thread.
+ */
+public final class SpreadPlacer {
+
+    private final Resources resources;
+    private final WorkerInventory workers;
+    private final Scheduler scheduler;
+    private final Map<String, Group> groups = new HashMap<>();
+
+    /**
+     * The instances of one cluster.
+     *
+     * @param lasting those that are not about to be replaced; they decide, so that an update ends evenly spread
+     * @param present also those that still wait for their replacement; they break ties
+     */
+    private record Group(SpreadCounts lasting, SpreadCounts present, Set<String> avoided) {
+        long rank(String worker) {
+            long penalty = avoided.contains(worker) ? SpreadCounts.LIMIT : 0;
+            return (penalty + lasting.crowding(worker)) * SpreadCounts.LIMIT + present.crowding(worker);
+        }
+
+        void add(String worker, boolean lasts) {
+            present.add(worker, 1);
+            lasting.add(worker, lasts ? 1 : 0);
+        }
+    }
+
+    /** Places on these workers. */
+    public SpreadPlacer(Resources resources, WorkerInventory workers) {
+        this.resources = resources;
+        this.workers = workers;
+        this.scheduler = workers.scheduler();
+    }
+
+    /** Chooses a worker and reserves the need there; empty if none can take the instance. */
+    public Optional<CandidateNode> place(InstanceSpec instance, ResourceRequirements requirements) {
+        Optional<String> cluster = cluster(instance);
+        if (cluster.isEmpty()) {
+            return scheduler.place(requirements);
+        }
+        Group group = groups.computeIfAbsent(cluster.get(), this::read);
+        Optional<CandidateNode> chosen = scheduler.choose(requirements, group::rank);
+        chosen.ifPresent(node -> {
+            node.allocate(requirements);
+            group.add(node.id(), true);
+        });
+        return chosen;
+    }
+
+    /** The underlying scheduler, which explains why there is no place. */
+    public Scheduler scheduler() {
+        return scheduler;
+    }
+
+    private static Optional<String> cluster(InstanceSpec instance) {
+        return instance.owner().filter(owner -> !owner.isBastion()).map(InstanceSpec.Owner::cluster);
+    }
+
+    private Group read(String cluster) {
+        ElasticState state = ElasticState.of(resources.view(), cluster).orElseGet(() -> ElasticState.first(0));
+        Optional<ElasticSpec> rolling = resources
+                .get(Type.CLUSTER, cluster)
+                .flatMap(c -> c.spec().elastic())
+                .filter(spec -> spec.rollout().mode() == ElasticSpec.Rollout.Mode.ROLLING)
+                .filter(spec -> spec.rollout().canary() == 0);
+        Group group = new Group(
+                new SpreadCounts(resources, List.of()),
+                new SpreadCounts(resources, List.of()),
+                state.spread().avoided().keySet());
+        for (Resource<InstanceSpec, InstanceStatus> instance : resources.list(Type.INSTANCE)) {
+            String worker = instance.status().map(InstanceStatus::node).orElse("");
+            if (cluster(instance.spec()).equals(Optional.of(cluster))
+                    && workers.isOpen(worker)
+                    && !state.leaving().containsKey(instance.id())) {
+                int version = instance.spec()
+                        .owner()
+                        .flatMap(InstanceSpec.Owner::memberVersion)
+                        .orElseThrow();
+                boolean outdated =
+                        rolling.filter(spec -> spec.version() != version).isPresent();
+                group.add(worker, !outdated && !state.spread().isMoving(instance.id()));
+            }
+        }
+        return group;
+    }
+}

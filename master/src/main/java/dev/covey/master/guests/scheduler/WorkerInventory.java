@@ -1,0 +1,178 @@
+package dev.covey.master.guests.scheduler;
+
+import dev.covey.master.cluster.membership.ObservedNode;
+import dev.covey.master.guests.placement.InstanceMigration;
+import dev.covey.master.guests.placement.PlacedVolume;
+import dev.covey.model.FlavorSpec;
+import dev.covey.model.InstanceStatus;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.runtime.resource.Resources;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Reads the workers and their allocations from the store for the scheduler. */
+public final class WorkerInventory {
+
+    private static final CandidateNode.NodeCapacity NONE = new CandidateNode.NodeCapacity(0, 0, 0, false, false);
+
+    private final Resources resources;
+    private final Predicate<String> silent;
+    private final Map<String, CandidateNode> hosts = new LinkedHashMap<>();
+
+    /**
+     * Reads all workers from the store.
+     *
+     * @param silent whether a node is unreachable, regardless of its stored state
+     */
+    public WorkerInventory(Resources resources, Predicate<String> silent) {
+        this(resources, silent, "");
+    }
+
+    /** Reads all workers as they would be without one instance, to check a change to it. */
+    public static WorkerInventory without(Resources resources, String instance) {
+        return new WorkerInventory(resources, _ -> false, instance);
+    }
+
+    private WorkerInventory(Resources resources, Predicate<String> silent, String ignored) {
+        this.resources = resources;
+        this.silent = silent;
+        for (Resource<NodeSpec, NodeStatus> node : resources.list(Type.NODE)) {
+            if (node.spec().worker()) {
+                hosts.put(node.id(), host(node));
+            }
+        }
+        resources
+                .list(Type.INBOUND)
+                .forEach(i -> occupy(i.spec().node(), i.spec().port()));
+        resources
+                .list(Type.LOAD_BALANCER)
+                .forEach(b -> b.spec().ports().forEach(port -> occupy(b.spec().node(), port)));
+        resources.list(Type.WORKER_INSTANCE).stream()
+                .filter(instance -> !instance.id().equals(ignored))
+                .forEach(this::take);
+        resources.list(Type.VOLUME).forEach(volume -> take(PlacedVolume.of(resources, volume)));
+    }
+
+    /** Returns a scheduler that starts from the current allocations. */
+    public Scheduler scheduler() {
+        return new Scheduler(hosts.values());
+    }
+
+    /** Whether a worker is ready and accepts instances, room permitting. */
+    public boolean isOpen(String worker) {
+        CandidateNode candidateNode = hosts.get(worker);
+        return candidateNode != null && candidateNode.closed().isEmpty();
+    }
+
+    /** Returns the unallocated space in a worker's default pool, in bytes. */
+    public long freeDiskBytes(String worker) {
+        return host(worker).map(CandidateNode::freeDiskBytes).orElse(0L);
+    }
+
+    /** Returns an instance's requirements while its volumes stay where they are. */
+    public ResourceRequirements need(WorkerInstanceSpec instance) {
+        return need(
+                instance,
+                PlacedVolume::isUsableOn,
+                volume -> volume.location().node().isEmpty());
+    }
+
+    /** Returns an instance's requirements after its worker was lost and fenced. */
+    public ResourceRequirements needAfterLoss(WorkerInstanceSpec instance) {
+        return need(instance, (volume, node) -> volume.canFailOverTo(resources.view(), node), _ -> false);
+    }
+
+    /** Returns what the target of a migration must offer, including room for the volumes. */
+    public ResourceRequirements needToMigrate(WorkerInstanceSpec instance) {
+        return need(instance, PlacedVolume::hasPoolOn, _ -> true);
+    }
+
+    private ResourceRequirements need(
+            WorkerInstanceSpec instance, BiPredicate<PlacedVolume, String> usable, Predicate<PlacedVolume> needsRoom) {
+        FlavorSpec size = InstanceShape.size(resources, instance);
+        List<PlacedVolume> volumes = PlacedVolume.attachedTo(resources, instance);
+        long root = instance.options().rootVolume().isPresent() ? 0 : size.diskBytes();
+        long disk = root
+                + volumes.stream()
+                        .filter(needsRoom)
+                        .mapToLong(WorkerInventory::reserved)
+                        .sum();
+        return ResourceRequirements.of(
+                instance,
+                size,
+                disk,
+                new HostRequirements(
+                        InstanceShape.isMachine(resources, instance),
+                        instance.options().machine(),
+                        node -> volumes.stream().allMatch(volume -> usable.test(volume, node))));
+    }
+
+    /** Workers report the size of the default pool only. */
+    private static long reserved(PlacedVolume volume) {
+        return volume.pool().isEmpty() ? volume.spec().bytes() : 0;
+    }
+
+    private Optional<CandidateNode> host(String id) {
+        return Optional.ofNullable(hosts.get(id));
+    }
+
+    private void take(PlacedVolume volume) {
+        Stream.concat(Stream.of(volume.location().node()), volume.replicaNode().stream())
+                .flatMap(node -> host(node).stream())
+                .forEach(host -> host.allocateDisk(reserved(volume)));
+    }
+
+    private void occupy(String node, int port) {
+        host(node).ifPresent(host -> host.occupy(port));
+    }
+
+    private void take(Resource<WorkerInstanceSpec, InstanceStatus> instance) {
+        instance.status()
+                .flatMap(status -> host(status.node()))
+                .ifPresent(host -> host.allocate(need(instance.spec())));
+        InstanceMigration.active(resources.view(), instance.id())
+                .flatMap(migration -> host(migration.standby()))
+                .ifPresent(host -> host.allocate(needToMigrate(instance.spec())));
+    }
+
+    private CandidateNode host(Resource<NodeSpec, NodeStatus> node) {
+        ObservedNode observed = ObservedNode.of(resources.view(), node.id());
+        CandidateNode.NodeCapacity capacity = observed.capacity()
+                .map(c -> new CandidateNode.NodeCapacity(
+                        c.cpuMillis(),
+                        c.memoryBytes(),
+                        c.diskBytes(),
+                        c.watchdog(),
+                        !c.tunnelKey().isEmpty(),
+                        c.containers(),
+                        c.machines()))
+                .orElse(NONE);
+        CandidateNode candidateNode =
+                new CandidateNode(node.id(), node.spec().zone(), closed(node, observed), capacity);
+        node.spec().ports().own().forEach(candidateNode::occupy);
+        return candidateNode;
+    }
+
+    private Optional<String> closed(Resource<NodeSpec, NodeStatus> node, ObservedNode observed) {
+        if (node.status().filter(s -> s.state() == NodeStatus.State.READY).isEmpty() || silent.test(node.id())) {
+            return Optional.of("not ready");
+        }
+        if (node.spec().availability() != NodeSpec.Availability.ACTIVE) {
+            return Optional.of("drained or in maintenance");
+        }
+        return observed.capacity()
+                        .filter(c -> c.containers() || c.machines().isPresent())
+                        .isPresent()
+                ? Optional.empty()
+                : Optional.of("without Podman, Docker or QEMU");
+    }
+}
