@@ -1,6 +1,6 @@
 package dev.covey.simulation;
 
-import dev.covey.master.cluster.dispatch.MasterListBuilder;
+import dev.covey.master.platform.dispatch.MasterListBuilder;
 import dev.covey.model.FlavorSpec;
 import dev.covey.model.ImageSpec;
 import dev.covey.model.InstanceClass;

@@ -133,7 +133,7 @@ final class ArchitectureTest {
                 "java.util.concurrent.locks.",
                 PLATFORM + "api.",
                 PLATFORM + "http.",
-                "dev.covey.master.cluster.dispatch.",
+                PLATFORM + "dispatch.",
                 "dev.covey.master.cluster.membership.ssh.");
         planningCode().forEach(type -> forbid(type, acting, violations));
         violations.assertNone();

@@ -34,7 +34,7 @@ final class LibraryFenceTest {
                 fence("com.fasterxml.jackson.", ANY, "model.json", "master"),
                 fence("org.snakeyaml.", 2, "cli.apply", "cli.output"),
                 fence("io.grpc.", ANY, "wire", "store", "agent.vpn.xray"),
-                fence("com.google.protobuf.", ANY, "wire", "store", "agent", "master.cluster.dispatch"),
+                fence("com.google.protobuf.", ANY, "wire", "store", "agent", "master.platform.dispatch", "master.cluster.certificates"),
                 fence("org.eclipse.jetty.", 1, "master.platform.server"),
                 fence("org.apache.sshd.", 1, "master.cluster.membership.ssh"),
                 fence("org.bouncycastle.", ANY, "pki"),

@@ -1,6 +1,6 @@
 package dev.covey.master.wiring;
 
-import dev.covey.master.cluster.dispatch.MasterListBuilder;
+import dev.covey.master.platform.dispatch.MasterListBuilder;
 import dev.covey.model.Epoch;
 import dev.covey.model.NodeRole;
 import dev.covey.model.Type;

@@ -13,7 +13,6 @@ import dev.covey.master.cluster.backups.ScheduledBackups;
 import dev.covey.master.cluster.certificates.CertificatesController;
 import dev.covey.master.cluster.certificates.DomainCertificateOrders;
 import dev.covey.master.cluster.certificates.PublicCertificateOrders;
-import dev.covey.master.cluster.dispatch.AgentDispatcher;
 import dev.covey.master.cluster.firewall.FirewallExpiryController;
 import dev.covey.master.cluster.membership.MembershipController;
 import dev.covey.master.cluster.membership.StandInController;
@@ -39,6 +38,7 @@ import dev.covey.master.guests.instances.InstancesController;
 import dev.covey.master.guests.instances.NetworkController;
 import dev.covey.master.guests.migration.DrainMigrationController;
 import dev.covey.master.guests.migration.MigrationArbiter;
+import dev.covey.master.platform.dispatch.AgentDispatcher;
 import dev.covey.master.platform.metrics.NodeLiveness;
 import dev.covey.master.platform.metrics.NodeMetrics;
 import dev.covey.master.platform.operations.OperationEffect;
@@ -88,12 +88,11 @@ final class LeaderTerm {
                 new AgentDispatcher.Dependencies(
                         context.store().store(),
                         context.store().cache(),
-                        this::mayBeInGroup,
                         context.time().cluster(),
                         context.metrics(),
                         context.secrets().unsealer(),
-                        context.secrets().issuer(),
                         context.secrets().signer()),
+                DispatchWiring.features(context.secrets().unsealer(), context.secrets().issuer(), this::mayBeInGroup),
                 context.ids(),
                 sessions,
                 this::heardAfterSilence);

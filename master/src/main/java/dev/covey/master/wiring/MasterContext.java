@@ -1,9 +1,9 @@
 package dev.covey.master.wiring;
 
 import dev.covey.master.cluster.addresses.HostAddresses;
-import dev.covey.master.cluster.dispatch.MasterListSigner;
-import dev.covey.master.cluster.dispatch.NodeCertificateIssuer;
+import dev.covey.master.cluster.certificates.NodeCertificateIssuer;
 import dev.covey.master.platform.command.SecretUnsealer;
+import dev.covey.master.platform.dispatch.MasterListSigner;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.operations.JobRegistry;
 import dev.covey.runtime.clustertime.ClusterTime;

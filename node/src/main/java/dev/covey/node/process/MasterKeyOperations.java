@@ -1,7 +1,7 @@
 package dev.covey.node.process;
 
 import dev.covey.master.cluster.certificates.NextKeys;
-import dev.covey.master.cluster.dispatch.NodeCertificateIssuer;
+import dev.covey.master.cluster.certificates.NodeCertificateIssuer;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.wiring.MasterContext;
 import dev.covey.model.NodeSpec;

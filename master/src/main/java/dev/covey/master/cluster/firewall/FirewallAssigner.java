@@ -1,0 +1,94 @@
+package dev.covey.master.cluster.firewall;
+
+import dev.covey.master.cluster.firewall.FirewallSnapshot;
+import dev.covey.master.cluster.firewall.StoredFirewall;
+import dev.covey.master.platform.dispatch.AgentSession;
+import dev.covey.master.platform.dispatch.DispatchContext;
+import dev.covey.master.platform.dispatch.DispatchFeature;
+import dev.covey.master.platform.dispatch.PlacedItem;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.wire.v1.FirewallItem;
+import dev.covey.wire.v1.Item;
+import dev.covey.wire.v1.Register;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Recompiles the nodes' firewall assignments when their inputs change. For one thread. */
+public final class FirewallAssigner implements DispatchFeature {
+    /** The inputs that the dispatcher does not watch for other reasons. */
+    private static final List<String> WATCHED =
+            List.of(StoredFirewall.ROW, Key.specPrefix(Kind.JOIN_STRING), Key.specPrefix(Kind.CLUSTER));
+
+    private final DispatchContext context;
+    private Set<String> assigned = Set.of();
+    private Instant validUntil = Instant.MIN;
+
+    public FirewallAssigner(DispatchContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public List<String> watched() {
+        return WATCHED;
+    }
+
+    @Override
+    public void itemsLoaded(Resources resources) {
+        invalidate();
+        refresh();
+    }
+
+    @Override
+    public void opened(AgentSession session, Register register) {
+        context.reports().then("firewall", this::invalidate);
+    }
+
+    @Override
+    public void tick(long nanos) {
+        refresh();
+    }
+
+    @Override
+    public void changed(Resources resources, List<String> rows) {
+        if (!rows.stream()
+                .allMatch(row ->
+                        row.startsWith(Key.specPrefix(Kind.USER)) || row.startsWith(Key.statusPrefix(Kind.USER)))) {
+            invalidate();
+        }
+    }
+
+    private void invalidate() {
+        validUntil = Instant.MIN;
+    }
+
+    /** Queues the assignments that have changed. A cluster without a firewall has none. */
+    private void refresh() {
+        Resources resources = context.resources();
+        if (resources.view().get(StoredFirewall.ROW).isEmpty()
+                || context.dependencies().time().now().isBefore(validUntil)) {
+            return;
+        }
+        FirewallSnapshot snapshot =
+                FirewallSnapshot.read(resources, context.dependencies().time().now());
+        validUntil = snapshot.validUntil();
+        Map<String, FirewallItem> items = snapshot.assignments();
+        assigned.stream()
+                .filter(node -> !items.containsKey(node))
+                .forEach(node -> context.catalog().place(key(node), null));
+        items.forEach(this::assign);
+        assigned = items.keySet();
+    }
+
+    private void assign(String node, FirewallItem firewall) {
+        Item item = Item.newBuilder().setKey(key(node)).setFirewall(firewall).build();
+        context.assignments().place(item.getKey(), new PlacedItem(node, item));
+    }
+
+    private static String key(String node) {
+        return "firewall/" + node;
+    }
+}

@@ -1,0 +1,80 @@
+package dev.covey.master.cluster.membership;
+
+import dev.covey.master.cluster.membership.ObservedNode;
+import dev.covey.master.platform.dispatch.AgentSession;
+import dev.covey.master.platform.dispatch.DispatchContext;
+import dev.covey.master.platform.dispatch.EventLimiter;
+import dev.covey.model.EventSpec;
+import dev.covey.model.EventSpec.Severity;
+import dev.covey.model.HostAlert;
+import dev.covey.model.HostAlert.Cause;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.Resource;
+import dev.covey.wire.v1.StatusReport;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Writes an event when an alert of a node begins or ends. For one thread. */
+final class AlertEvents {
+
+    private static final int EVENTS_PER_HOUR = 6;
+
+    private final DispatchContext context;
+    private final EventLimiter events;
+
+    AlertEvents(DispatchContext context) {
+        this.context = context;
+        this.events = new EventLimiter(context, EVENTS_PER_HOUR);
+    }
+
+    /** Stores a report's alerts in the session and writes an event for each change. */
+    void update(AgentSession session, StatusReport report) {
+        Map<Cause, HostAlert> current = new EnumMap<>(Cause.class);
+        report.getAlertsList().stream()
+                .limit(16)
+                .flatMap(alert -> HostAlert.parse(alert.getKind(), ObservedNode.cut(alert.getText())).stream())
+                .forEach(alert -> current.put(alert.cause(), alert));
+        List<HostAlert> before = session.alerts();
+        session.setAlerts(List.copyOf(current.values()));
+        if (!before.equals(session.alerts())) {
+            context.member(session.node()).ifPresent(node -> changed(node, before, current));
+        }
+    }
+
+    private void changed(Resource<NodeSpec, NodeStatus> node, List<HostAlert> before, Map<Cause, HostAlert> current) {
+        for (HostAlert alert : before) {
+            boolean worse = alert.cause() == Cause.DISK_LOW && current.containsKey(Cause.DISK_FULL);
+            if (!current.containsKey(alert.cause()) && !worse) {
+                cleared(alert.cause())
+                        .ifPresent(text ->
+                                write(node, Severity.NOTICE, alert.cause().code() + "_cleared", text));
+            }
+        }
+        for (HostAlert alert : current.values()) {
+            // The membership controller announces that a node is slow.
+            if (!before.contains(alert) && !alert.cause().slowsNode()) {
+                boolean alarm = alert.cause() == Cause.DISK_FULL && node.spec().mayVote();
+                write(
+                        node,
+                        alarm ? Severity.ALARM : Severity.WARNING,
+                        alert.cause().code(),
+                        alert.text() + " " + alert.remedy());
+            }
+        }
+    }
+
+    private static Optional<String> cleared(Cause cause) {
+        return switch (cause) {
+            case MACHINE_PAUSED, CORE_RESTARTED, CPU_STARVED, DISK_SLOW -> Optional.empty();
+            case DISK_LOW, DISK_FULL -> Optional.of("The disk has space again.");
+        };
+    }
+
+    private void write(Resource<?, ?> node, Severity severity, String reason, String text) {
+        events.write(
+                new EventSpec(severity, reason, node.key().toString(), "Node '%s': %s".formatted(node.name(), text)));
+    }
+}

@@ -1,0 +1,56 @@
+package dev.covey.master.cluster.membership;
+
+import dev.covey.master.platform.dispatch.AgentSession;
+import dev.covey.master.platform.dispatch.DispatchContext;
+import dev.covey.master.platform.dispatch.NodeAdmission;
+import dev.covey.model.Epoch;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.Resource;
+import dev.covey.runtime.store.StoreView;
+import dev.covey.wire.v1.Register;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Decides about agents that register: copies of a node, and nodes from before or after a recovery. For one thread. */
+public final class MemberAdmission implements NodeAdmission {
+    private final DispatchContext context;
+    private final DuplicateDetector duplicates;
+
+    public MemberAdmission(DispatchContext context) {
+        this.context = context;
+        this.duplicates = new DuplicateDetector(context);
+    }
+
+    @Override
+    public Duration nodeTimeout() {
+        return MembershipController.nodeTimeout(context.resources());
+    }
+
+    @Override
+    public boolean admit(AgentSession session, Register register, Resource<NodeSpec, NodeStatus> node) {
+        return duplicates.admit(session, register, node);
+    }
+
+    @Override
+    public Optional<String> whyLeftOutside(String node, Epoch seen) {
+        StoreView view = context.dependencies().store().view();
+        Optional<RecoveryRecord> excluding = RecoveryRecord.without(view, node);
+        boolean sameIncarnation = seen.equals(Epoch.NONE)
+                || seen.incarnation() == context.term().epoch().incarnation();
+        if (excluding.isEmpty() && sameIncarnation) {
+            return Optional.empty();
+        }
+        return Optional.of(excluding
+                .or(() -> RecoveryRecord.all(view).reversed().stream().findFirst())
+                .map(recovery -> recovery.explanation(node))
+                .orElse("The cluster was restored to a state without this node."));
+    }
+
+    @Override
+    public void sawLaterIncarnation(Resource<NodeSpec, NodeStatus> node, Epoch seen) {
+        new RivalIncarnation(seen.incarnation(), node.name(), context.dependencies().time().now())
+                .put(context.dependencies().store().view())
+                .ifPresent(context.reports()::write);
+    }
+}

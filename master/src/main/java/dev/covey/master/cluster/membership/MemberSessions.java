@@ -1,0 +1,107 @@
+package dev.covey.master.cluster.membership;
+
+import dev.covey.master.platform.dispatch.AgentSession;
+import dev.covey.master.platform.dispatch.DispatchContext;
+import dev.covey.master.platform.dispatch.DispatchFeature;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.wire.v1.Capacity;
+import dev.covey.wire.v1.FromAgent;
+import dev.covey.wire.v1.Register;
+import dev.covey.wire.v1.StatusReport;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Tells each node its role, and stores what it reports about itself. For the dispatcher's thread. */
+public final class MemberSessions implements DispatchFeature {
+    private final DispatchContext context;
+    private final RoleAssignmentSender roles;
+    private final AlertEvents alerts;
+
+    /**
+     * Creates the feature for one leader term.
+     *
+     * @param group whether a node may still be a Raft member
+     */
+    public MemberSessions(DispatchContext context, Predicate<String> group) {
+        this.context = context;
+        this.roles = new RoleAssignmentSender(context, group);
+        this.alerts = new AlertEvents(context);
+    }
+
+    @Override
+    public List<String> watched() {
+        return List.of(Key.specPrefix(Kind.NODE), Key.statusPrefix(Kind.NODE));
+    }
+
+    @Override
+    public void itemsLoaded(Resources resources) {
+        Set<String> nodes = Set.copyOf(resources.view().ids(Kind.NODE));
+        for (StoreRow row : resources.view().list(ObservedNode.PREFIX)) {
+            if (!nodes.contains(row.id())) {
+                context.reports().write(new RowMutation.Delete(row.key()));
+            }
+        }
+    }
+
+    @Override
+    public void nodeDeleted(String node) {
+        context.reports().write(new RowMutation.Delete(ObservedNode.row(node)));
+        context.reports().write(new RowMutation.Delete(ObservedAddresses.row(node)));
+    }
+
+    @Override
+    public void opened(AgentSession session, Register register) {
+        roles.send(session);
+        ObservedNode before = ObservedNode.of(context.dependencies().store().view(), session.node());
+        session.setAlerts(before.alerts());
+        context.reports()
+                .write(new ObservedNode(register.getVersion(), before.warnings(), before.capacity(), before.alerts())
+                        .put(session.node()));
+    }
+
+    @Override
+    public void received(AgentSession session, FromAgent message) {
+        if (!message.hasReport()) {
+            return;
+        }
+        StatusReport report = message.getReport();
+        alerts.update(session, report);
+        ObservedNode node = ObservedNode.of(context.dependencies().store().view(), session.node());
+        context.reports()
+                .write(new ObservedNode(node.version(), report.getWarningsList(), capacity(report), session.alerts())
+                        .put(session.node()));
+    }
+
+    @Override
+    public void everySecond() {
+        roles.sendChanges();
+    }
+
+    private static Optional<ObservedNode.Capacity> capacity(StatusReport report) {
+        Capacity said = report.getCapacity();
+        return report.hasCapacity()
+                ? Optional.of(new ObservedNode.Capacity(
+                        said.getCpuMillis(),
+                        said.getMemoryBytes(),
+                        said.getDiskBytes(),
+                        said.getContainers(),
+                        said.getWatchdog(),
+                        said.getBalancer(),
+                        said.getTunnelKey(),
+                        Optional.of(said.getMachines())
+                                .filter(_ -> said.hasMachines())
+                                .map(machines -> new ObservedNode.Machines(
+                                        machines.getAccelerator(),
+                                        machines.getVersion(),
+                                        machines.getCpuModel(),
+                                        machines.getUefi(),
+                                        machines.getBridgesList()))))
+                : Optional.empty();
+    }
+}

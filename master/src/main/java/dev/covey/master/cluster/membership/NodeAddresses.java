@@ -1,0 +1,118 @@
+package dev.covey.master.cluster.membership;
+
+import dev.covey.master.cluster.membership.ObservedAddresses;
+import dev.covey.master.platform.dispatch.AgentSession;
+import dev.covey.master.platform.dispatch.DispatchContext;
+import dev.covey.master.platform.dispatch.DispatchFeature;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.StableAddress;
+import dev.covey.model.Type;
+import dev.covey.model.VirtualIp;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.wire.v1.NodeAddress;
+import dev.covey.wire.v1.Register;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Lists the cluster's own addresses for workers, which keep VPN users away from them. For one thread. */
+public final class NodeAddresses implements DispatchFeature {
+    private final DispatchContext context;
+    private final List<Kind> dependents;
+    private List<NodeAddress> current = List.of();
+
+    /**
+     * Creates the list. It adds no watch, because the kinds that it reads are watched for their own sake.
+     *
+     * @param dependents the kinds whose assignments are rebuilt when the list changes
+     */
+    public NodeAddresses(DispatchContext context, List<Kind> dependents) {
+        this.context = context;
+        this.dependents = List.copyOf(dependents);
+    }
+
+    /** Returns the addresses, ordered by host. */
+    public List<NodeAddress> current() {
+        return current;
+    }
+
+    @Override
+    public void reset(Resources resources) {
+        current = of(resources);
+    }
+
+    @Override
+    public void changed(Resources resources, List<String> rows) {
+        if (rows.stream().anyMatch(NodeAddresses::dependOn)) {
+            refresh();
+        }
+    }
+
+    @Override
+    public void opened(AgentSession session, Register register) {
+        context.reports().write(ObservedAddresses.update(session.node(), register.getAddressesList()));
+        context.reports().then("addresses", this::refresh);
+    }
+
+    private void refresh() {
+        Resources resources = context.resources();
+        List<NodeAddress> before = current;
+        current = of(resources);
+        if (!before.equals(current)) {
+            dependents.forEach(kind -> context.assignments().reloadAll(resources, kind));
+        }
+    }
+
+    /** Returns whether a change of this row can change the list. */
+    private static boolean dependOn(String row) {
+        return Stream.of(Kind.NODE, Kind.INBOUND, Kind.LOAD_BALANCER, Kind.CLUSTER)
+                .anyMatch(kind -> row.startsWith(Key.specPrefix(kind)));
+    }
+
+    /** Reads the addresses. The public ports are those for subscriptions, inbounds and load balancers. */
+    public static List<NodeAddress> of(Resources resources) {
+        Map<String, Set<Integer>> byNode = new HashMap<>();
+        resources
+                .list(Type.INBOUND)
+                .forEach(each ->
+                        ports(byNode, each.spec().node()).add(each.spec().port()));
+        resources
+                .list(Type.LOAD_BALANCER)
+                .forEach(each ->
+                        ports(byNode, each.spec().node()).addAll(each.spec().ports()));
+        Optional<String> virtualIp = resources
+                .ownCluster()
+                .flatMap(cluster -> cluster.spec().address())
+                .flatMap(StableAddress::virtualIp)
+                .map(VirtualIp::address);
+        Map<String, Set<Integer>> byHost = new TreeMap<>();
+        for (Resource<NodeSpec, NodeStatus> node : resources.list(Type.NODE)) {
+            Set<Integer> open = ports(byNode, node.id());
+            open.add(node.spec().ports().https());
+            List<String> hosts = new ArrayList<>(ObservedAddresses.of(resources.view(), node.id()));
+            hosts.addAll(node.spec().hosts());
+            virtualIp.filter(_ -> node.spec().master()).ifPresent(hosts::add);
+            hosts.forEach(host -> ports(byHost, host).addAll(open));
+        }
+        return byHost.entrySet().stream()
+                .map(each -> NodeAddress.newBuilder()
+                        .setHost(each.getKey())
+                        .addAllPublicPorts(each.getValue())
+                        .build())
+                .toList();
+    }
+
+    private static Set<Integer> ports(Map<String, Set<Integer>> all, String key) {
+        return all.computeIfAbsent(key, _ -> new TreeSet<>());
+    }
+}

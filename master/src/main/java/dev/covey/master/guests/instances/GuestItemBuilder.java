@@ -1,0 +1,315 @@
+package dev.covey.master.guests.instances;
+
+import dev.covey.master.guests.placement.InstanceMigration;
+import dev.covey.master.guests.placement.PlacedVolume;
+import dev.covey.master.guests.scheduler.InstanceShape;
+import dev.covey.master.platform.command.SecretUnsealer;
+import dev.covey.master.platform.dispatch.PlacedItem;
+import dev.covey.model.FlavorSpec;
+import dev.covey.model.ImageSpec;
+import dev.covey.model.InstanceClass;
+import dev.covey.model.InstanceOptions;
+import dev.covey.model.InstanceStatus;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.LaunchSettings;
+import dev.covey.model.MachineSettings;
+import dev.covey.model.NodePorts;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.ProblemException;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.model.VolumeMount;
+import dev.covey.model.VolumeSpec;
+import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.json.EnumNames;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.wire.v1.InstanceItem;
+import dev.covey.wire.v1.Item;
+import dev.covey.wire.v1.MachineItem;
+import dev.covey.wire.v1.MigrationItem;
+import dev.covey.wire.v1.NetworkAttachmentItem;
+import dev.covey.wire.v1.PoolItem;
+import dev.covey.wire.v1.PortItem;
+import dev.covey.wire.v1.ReplicationItem;
+import dev.covey.wire.v1.TransferEndpoint;
+import dev.covey.wire.v1.VolumeItem;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Builds the assignments for instances, their volumes, replicas and migrations. */
+public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
+
+    /** The key prefix of the assignment that a migration's other worker holds. */
+    static final String MIGRATION = "migration/";
+
+    /** The key prefix of the assignment for a volume's replica. */
+    public static final String REPLICA = "replica/";
+
+    private static final Logger LOG = LoggerFactory.getLogger(GuestItemBuilder.class);
+
+    /** The environment variable with the host of an instance's published ports. */
+    private static final String HOST = "COVEY_HOST";
+
+    /** Returns the assignments for the instance's worker and for its migration's other worker. */
+    List<PlacedItem> instance(Resource<WorkerInstanceSpec, InstanceStatus> instance) {
+        String node = instance.status().map(InstanceStatus::node).orElse("");
+        if (node.isEmpty()) {
+            return List.of();
+        }
+        Stream<PlacedItem> standby = InstanceMigration.active(resources.view(), instance.id())
+                .map(migration -> placed(instance, MIGRATION + instance.id(), migration.standby()))
+                .stream();
+        return Stream.concat(Stream.of(placed(instance, instance.key().toString(), node)), standby)
+                .toList();
+    }
+
+    /** Returns the assignments for the volume's worker and for its replica's. */
+    public List<PlacedItem> volume(PlacedVolume volume) {
+        String node = volume.location().node();
+        if (node.isEmpty()) {
+            return List.of();
+        }
+        List<PlacedItem> all = new ArrayList<>();
+        VolumeItem.Builder item = item(volume);
+        volume.replicaNode().flatMap(replica -> endpoint(replica, node)).ifPresent(target -> {
+            item.setReplication(ReplicationItem.newBuilder()
+                    .setTarget(target)
+                    .setIntervalSeconds(
+                            volume.spec().replication().orElseThrow().everyMinutes() * 60));
+            VolumeItem.Builder replica = blank(item(volume), volume.replicaCopy())
+                    .clearSnapshots()
+                    .clearInstance()
+                    .setPrimaryNode(node);
+            all.add(new PlacedItem(
+                    target.getNode(),
+                    Item.newBuilder()
+                            .setKey(REPLICA + volume.id())
+                            .setVolume(replica)
+                            .build()));
+        });
+        all.add(new PlacedItem(
+                node,
+                Item.newBuilder()
+                        .setKey(volume.resource().key().toString())
+                        .setVolume(item)
+                        .build()));
+        return all;
+    }
+
+    private VolumeItem.Builder item(PlacedVolume volume) {
+        VolumeSpec spec = volume.spec();
+        VolumeItem.Builder item = VolumeItem.newBuilder()
+                .setId(volume.id())
+                .setGeneration(volume.resource().meta().generation())
+                .setName(volume.name())
+                .setCopy(volume.location().copy())
+                .setSize(spec.bytes())
+                .setCreate(!volume.location().provisioned())
+                .setInstance(spec.instance())
+                .setDelete(spec.deleting());
+        volume.pool()
+                .ifPresent(pool -> item.setPool(PoolItem.newBuilder()
+                        .setId(spec.pool())
+                        .setDriver(EnumNames.of(pool.driver()))
+                        .setSource(pool.source())));
+        volume.snapshots().forEach(snapshot -> item.addSnapshots(snapshot.id()));
+        if (item.getCreate()) {
+            resources.get(Type.IMAGE, spec.origin().image()).ifPresent(image -> fill(item, image.spec()));
+        }
+        return item;
+    }
+
+    private static VolumeItem.Builder fill(VolumeItem.Builder item, ImageSpec image) {
+        return image.layout().isDisk()
+                ? item.setImage(image.digest()).setImageLength(image.bytes()).setLayout(EnumNames.of(image.layout()))
+                : item;
+    }
+
+    /** Turns the item into that of an empty copy, which another worker will fill. */
+    private static VolumeItem.Builder blank(VolumeItem.Builder item, String copy) {
+        return item.setCopy(copy)
+                .setCreate(true)
+                .clearImage()
+                .clearImageLength()
+                .clearLayout();
+    }
+
+    private Optional<TransferEndpoint> endpoint(String node, String source) {
+        return resources.get(Type.NODE, node).map(found -> endpoint(found, source));
+    }
+
+    private TransferEndpoint endpoint(Resource<NodeSpec, NodeStatus> node, String source) {
+        NodeSpec spec = node.spec();
+        String host = resources
+                .get(Type.NODE, source)
+                .map(from -> spec.addressFrom(from.spec()))
+                .orElse(spec.address());
+        return TransferEndpoint.newBuilder()
+                .setNode(node.id())
+                .setHost(host)
+                .addAllOtherHosts(spec.bestLink().hosts().stream()
+                        .filter(other -> !other.equals(host))
+                        .toList())
+                .setPort(NodePorts.transfers(spec.ports()))
+                .build();
+    }
+
+    /** Always returns an item: a worker would delete an omitted instance, including its disk. */
+    private PlacedItem placed(
+            Resource<WorkerInstanceSpec, InstanceStatus> instance, String key, String node) {
+        WorkerInstanceSpec spec = instance.spec();
+        InstanceItem.Builder item = InstanceItem.newBuilder()
+                .setId(instance.id())
+                .setGeneration(instance.meta().generation())
+                .setName(instance.name())
+                .setSingleton(spec.kind() == InstanceClass.SINGLETON);
+        if (InstanceShape.isMachine(resources, spec)) {
+            item.setMachine(
+                    spec.options().machine().map(GuestItemBuilder::machine).orElse(MachineItem.getDefaultInstance()));
+        }
+        Optional<InstanceMigration> migration = InstanceMigration.of(resources.view(), instance.id());
+        migration.ifPresent(latest -> item.setMigration(migration(latest)));
+        try {
+            addVolumes(item, spec, node, migration.filter(InstanceMigration::isActive));
+            addSettings(item, instance, node);
+        } catch (ProblemException e) {
+            LOG.error(
+                    "cannot build the full assignment for {}: {}",
+                    instance.key(),
+                    e.problem().message());
+            item.setError(e.problem().message());
+        }
+        return new PlacedItem(
+                node, Item.newBuilder().setKey(key).setInstance(item).build());
+    }
+
+    private static MachineItem machine(MachineSettings machine) {
+        return MachineItem.newBuilder()
+                .setUefi(machine.firmware() == MachineSettings.Firmware.UEFI)
+                .setCpuModel(machine.cpuModel())
+                .addAllBridges(machine.bridges())
+                .build();
+    }
+
+    private MigrationItem migration(InstanceMigration migration) {
+        MigrationItem.Builder item = MigrationItem.newBuilder()
+                .setNumber(migration.number())
+                .setAbandoned(migration.phase() == InstanceMigration.Phase.ABANDONED);
+        if (migration.isActive()) {
+            item.setPhase(
+                            migration.phase() == InstanceMigration.Phase.SWITCHED
+                                    ? MigrationItem.Phase.SWITCHED
+                                    : MigrationItem.Phase.COPYING)
+                    .setSource(migration.source());
+            endpoint(migration.target(), migration.source()).ifPresent(item::setTarget);
+        }
+        return item.build();
+    }
+
+    private void addVolumes(
+            InstanceItem.Builder item, WorkerInstanceSpec spec, String node, Optional<InstanceMigration> migration) {
+        for (VolumeMount mount : spec.options().volumes()) {
+            PlacedVolume volume = PlacedVolume.find(resources, mount.volume());
+            VolumeItem.Builder disk = item(volume).setPath(mount.path()).setSerial(mount.serialOr(volume.name()));
+            if (!volume.location().node().equals(node)) {
+                Optional<String> copy =
+                        migration.map(active -> active.copiesOn(node).get(volume.id()));
+                if (copy.isEmpty()) {
+                    // It arrives with the volume's next status. A name without a copy says so.
+                    disk.clear().setId(volume.id()).setName(volume.name()).setPath(mount.path());
+                } else if (migration.get().target().equals(node) && !volume.isShared()) {
+                    blank(disk, copy.get());
+                } else {
+                    disk.setCopy(copy.get());
+                }
+            }
+            item.addVolumes(disk);
+        }
+        if (item.hasMachine() && spec.options().rootVolume().isEmpty()) {
+            // Without a size, the disk is as large as its image.
+            long size = Math.ceilDiv(InstanceShape.size(resources, spec).diskBytes(), VolumeSpec.ALIGNMENT)
+                    * VolumeSpec.ALIGNMENT;
+            item.addVolumes(
+                    0,
+                    fill(
+                                    VolumeItem.newBuilder(),
+                                    resources.require(Type.IMAGE, spec.image()).spec())
+                            .setId(item.getId())
+                            .setName("root")
+                            .setSerial("root")
+                            .setCopy(item.getId() + "-root")
+                            .setSize(size)
+                            .setCreate(true)
+                            .setEphemeral(true)
+                            .setInstance(item.getId())
+                            .setPath(VolumeMount.ROOT));
+        }
+    }
+
+    private void addSettings(
+            InstanceItem.Builder item, Resource<WorkerInstanceSpec, InstanceStatus> instance, String node) {
+        WorkerInstanceSpec spec = instance.spec();
+        FlavorSpec size = InstanceShape.size(resources, spec);
+        InstanceOptions options = spec.options();
+        boolean moving = instance.status()
+                .filter(status -> status.state() == InstanceStatus.State.MOVING)
+                .isPresent();
+        item.setRunning(spec.running() && !moving)
+                .setCpuMillis(size.cpuMillis())
+                .setMemoryBytes(size.memoryBytes())
+                .setDiskBytes(size.diskBytes())
+                .addAllCapabilities(spec.setting().privileges().capabilities())
+                .setMaxProcesses(spec.setting().privileges().maxProcesses())
+                .addAllCommand(spec.command())
+                .setShutdownSeconds(options.shutdownSeconds())
+                .setBootOrder(options.bootOrder())
+                .setBootDelaySeconds(options.bootDelaySeconds());
+        if (options.restart() != InstanceOptions.RestartPolicy.ALWAYS) {
+            item.setRestartPolicy(EnumNames.of(options.restart()));
+        }
+        if (!spec.image().isEmpty()) {
+            ImageSpec image = resources.require(Type.IMAGE, spec.image()).spec();
+            item.setImage(image.digest()).setImageLength(image.bytes()).setLayout(EnumNames.of(image.layout()));
+        }
+        String sealedFor = spec.owner()
+                .map(owner -> new Key(Kind.CLUSTER, owner.cluster()))
+                .orElse(instance.key())
+                .specRow();
+        Map<String, String> variables = new TreeMap<>();
+        resources
+                .get(Type.NODE, node)
+                .ifPresent(found -> variables.put(HOST, found.spec().publicAddress()));
+        spec.environment().forEach((name, value) -> variables.put(name, unsealer.open(sealedFor, value)));
+        variables.forEach((name, value) -> item.addEnvironment(name + "=" + value));
+        spec.ports()
+                .forEach(port -> item.addPorts(
+                        PortItem.newBuilder().setOutside(port.outside()).setInside(port.inside())));
+        addAccess(item, spec, sealedFor);
+    }
+
+    private void addAccess(InstanceItem.Builder item, WorkerInstanceSpec spec, String sealedFor) {
+        LaunchSettings setting = spec.setting();
+        if (!setting.network().isEmpty()) {
+            item.setNetwork(NetworkAttachmentItem.newBuilder()
+                    .setNetwork(setting.network())
+                    .setRange(resources
+                            .require(Type.NETWORK, setting.network())
+                            .spec()
+                            .range())
+                    .setAddress(setting.address()));
+        }
+        String keypair = setting.keypair().isEmpty()
+                ? ""
+                : resources.require(Type.KEYPAIR, setting.keypair()).spec().publicKey();
+        item.setAuthorizedKey((keypair + "\n" + spec.options().sshKey()).strip());
+        setting.userData().ifPresent(data -> item.setUserData(unsealer.open(sealedFor, data)));
+    }
+}

@@ -1,0 +1,125 @@
+package dev.covey.master.guests.instances;
+
+import dev.covey.master.cluster.membership.ObservedNode;
+import dev.covey.master.guests.placement.InstanceMigration;
+import dev.covey.master.platform.dispatch.AgentSession;
+import dev.covey.master.platform.dispatch.AssignmentSource;
+import dev.covey.master.platform.dispatch.DispatchContext;
+import dev.covey.master.platform.dispatch.ObservedStatusRows;
+import dev.covey.master.platform.dispatch.PlacedItem;
+import dev.covey.model.InstanceExit;
+import dev.covey.model.InstanceStatus;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.wire.v1.ExitReport;
+import dev.covey.wire.v1.Heartbeat;
+import dev.covey.wire.v1.HeartbeatSeen;
+import dev.covey.wire.v1.ItemStatus;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Assigns instances to their workers, parses the reports on them and renews singletons' leases. */
+public record InstanceAssignments(DispatchContext context) implements AssignmentSource {
+    private static final int MAX_SINGLETONS = 1_000;
+    private static final int MAX_DETAILS = 16;
+
+    @Override
+    public Kind kind() {
+        return Kind.INSTANCE;
+    }
+
+    @Override
+    public List<PlacedItem> build(Resources resources, String id) {
+        return resources
+                .get(Type.WORKER_INSTANCE, id)
+                .map(new GuestItemBuilder(resources, context.dependencies().unsealer())::instance)
+                .orElse(List.of());
+    }
+
+    @Override
+    public List<String> itemKeys(Key key) {
+        return List.of(key.toString(), GuestItemBuilder.MIGRATION + key.id());
+    }
+
+    @Override
+    public List<Key> affected(Resources resources, Key key) {
+        return withVolumes(resources, key.id());
+    }
+
+    /** Returns the keys of an instance and its volumes, which a worker must see change together. */
+    public static List<Key> withVolumes(Resources resources, String id) {
+        Stream<Key> volumes = resources.get(Type.WORKER_INSTANCE, id).stream()
+                .flatMap(instance -> instance.spec().options().volumes().stream())
+                .map(mount -> new Key(Kind.VOLUME, mount.volume()));
+        return Stream.concat(Stream.of(new Key(Kind.INSTANCE, id)), volumes).toList();
+    }
+
+    @Override
+    public void answer(AgentSession session, Heartbeat heartbeat, HeartbeatSeen.Builder answer) {
+        answer.addAllSingletons(renewableLeases(session.node(), heartbeat.getSingletonsList()));
+    }
+
+    /**
+     * Returns the singletons whose leases may be renewed on this node. Reads the store because the catalog may lag, and
+     * a revoked lease must never be renewed.
+     */
+    private List<String> renewableLeases(String node, List<String> singletons) {
+        if (singletons.isEmpty()) {
+            return singletons;
+        }
+        Resources resources = context.resources();
+        return singletons.stream()
+                .limit(MAX_SINGLETONS)
+                .filter(id -> resources
+                        .get(Type.INSTANCE, id)
+                        .flatMap(Resource::status)
+                        .filter(s -> s.node().equals(node) ? !s.state().isWithdrawn() : isStandby(resources, id, node))
+                        .isPresent())
+                .toList();
+    }
+
+    /** A migration's other worker holds a lease so as not to lengthen the pause. It runs nothing. */
+    private static boolean isStandby(Resources resources, String instance, String node) {
+        return InstanceMigration.active(resources.view(), instance)
+                .filter(migration -> migration.standby().equals(node))
+                .isPresent();
+    }
+
+    @Override
+    public List<ReportRows> reportRows() {
+        return List.of(new ReportRows("instance/", ObservedInstance.PREFIX, InstanceAssignments::observed));
+    }
+
+    private static ObservedInstance observed(String node, ItemStatus said) {
+        String why = ObservedNode.cut(said.getWhy());
+        var applied = new InstanceStatus.Applied(
+                said.getGeneration(), bounded(said.getAfterRestartList()), bounded(said.getAddressesList()));
+        return new ObservedInstance(
+                node,
+                ObservedStatusRows.state(said),
+                why,
+                Optional.of(applied),
+                Optional.of(said.getMigration().getNumber()).filter(number -> number > 0),
+                Optional.of(said.getExit()).flatMap(InstanceAssignments::exit));
+    }
+
+    private static Optional<InstanceExit> exit(ExitReport said) {
+        return Stream.of(InstanceExit.ExitReason.values())
+                .filter(reason -> reason.name().equals(said.getReason()))
+                .findFirst()
+                .map(reason -> new InstanceExit(
+                        Instant.ofEpochMilli(said.getAtMillis()),
+                        reason,
+                        Optional.of(said.getCode()).filter(_ -> said.hasCode()),
+                        ObservedNode.cut(said.getMessage())));
+    }
+
+    private static List<String> bounded(List<String> texts) {
+        return texts.stream().limit(MAX_DETAILS).map(ObservedNode::cut).toList();
+    }
+}

@@ -1,0 +1,71 @@
+package dev.covey.master.guests.volumes;
+
+import dev.covey.master.cluster.membership.ObservedNode;
+import dev.covey.master.guests.instances.GuestItemBuilder;
+import dev.covey.master.guests.instances.InstanceAssignments;
+import dev.covey.master.guests.placement.ObservedVolume;
+import dev.covey.master.guests.placement.PlacedVolume;
+import dev.covey.master.platform.command.SecretUnsealer;
+import dev.covey.master.platform.dispatch.AssignmentSource;
+import dev.covey.master.platform.dispatch.ObservedStatusRows;
+import dev.covey.master.platform.dispatch.PlacedItem;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.Type;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.wire.v1.ItemStatus;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Assigns volumes and their replicas to workers and parses the reports on them. */
+public record VolumeAssignments(SecretUnsealer unsealer) implements AssignmentSource {
+
+    @Override
+    public Kind kind() {
+        return Kind.VOLUME;
+    }
+
+    @Override
+    public List<PlacedItem> build(Resources resources, String id) {
+        return resources
+                .get(Type.VOLUME, id)
+                .map(volume -> new GuestItemBuilder(resources, unsealer).volume(PlacedVolume.of(resources, volume)))
+                .orElse(List.of());
+    }
+
+    @Override
+    public List<String> itemKeys(Key key) {
+        return List.of(key.toString(), GuestItemBuilder.REPLICA + key.id());
+    }
+
+    @Override
+    public List<Key> affected(Resources resources, Key key) {
+        Stream<Key> guest = resources.get(Type.VOLUME, key.id()).stream()
+                .map(volume -> volume.spec().instance())
+                .filter(instance -> !instance.isEmpty())
+                .flatMap(instance -> InstanceAssignments.withVolumes(resources, instance).stream());
+        return Stream.concat(Stream.of(key), guest).toList();
+    }
+
+    @Override
+    public List<ReportRows> reportRows() {
+        return List.of(new ReportRows("volume/", ObservedVolume.PREFIX, VolumeAssignments::observed),
+                new ReportRows(GuestItemBuilder.REPLICA, ObservedVolume.REPLICA_PREFIX, VolumeAssignments::observed));
+    }
+
+    private static ObservedVolume observed(String node, ItemStatus said) {
+        String why = ObservedNode.cut(said.getWhy());
+        return new ObservedVolume(
+                node,
+                ObservedNode.cut(said.getCopy()),
+                said.getGeneration(),
+                ObservedStatusRows.state(said),
+                why,
+                said.getOpen(),
+                Optional.of(said.getReplicatedMillis())
+                        .filter(millis -> millis > 0)
+                        .map(Instant::ofEpochMilli));
+    }
+}

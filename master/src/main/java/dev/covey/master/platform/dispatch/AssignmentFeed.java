@@ -1,0 +1,164 @@
+package dev.covey.master.platform.dispatch;
+
+import com.google.protobuf.ByteString;
+import dev.covey.model.Epoch;
+import dev.covey.wire.SetHash;
+import dev.covey.wire.server.AgentStream;
+import dev.covey.wire.v1.Assignments;
+import dev.covey.wire.v1.EpochMark;
+import dev.covey.wire.v1.FromMaster;
+import dev.covey.wire.v1.Item;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Streams assignments to one agent: a full set first, then deltas. For one thread.
+ *
+ * <p>A full set is walked through in order of the shared items' numbers while the catalog goes on changing: a change behind the
+ * cursor is remembered and sent as a delta after the walk, one before it is met on the way. So nothing is copied, and
+ * no more is in memory than one chunk and the keys that changed.
+ */
+public final class AssignmentFeed {
+    private static final int CHUNK = 500;
+
+    private enum Phase {
+        SILENT,
+        WALKING,
+        LIVE
+    }
+
+    private final String node;
+    private final AssignmentCatalog catalog;
+    private final AgentStream stream;
+    private final EpochMark epoch;
+    private Phase phase = Phase.SILENT;
+    private long cursor;
+    private SetHash sent = SetHash.EMPTY;
+
+    /** The item hash that the agent holds for each changed shared item; the empty hash if it has none. */
+    private final Map<Long, SetHash> changedShared = new LinkedHashMap<>();
+
+    private final Map<String, SetHash> changedItems = new LinkedHashMap<>();
+
+    AssignmentFeed(String node, AssignmentCatalog catalog, AgentStream stream, Epoch epoch) {
+        this.node = node;
+        this.catalog = catalog;
+        this.stream = stream;
+        this.epoch = EpochMark.newBuilder()
+                .setIncarnation(epoch.incarnation())
+                .setTerm(epoch.term())
+                .build();
+    }
+
+    /** Starts from the agent's reported set hash, which is empty if it has no assignments. */
+    void start(ByteString applied) {
+        if (!applied.isEmpty() && SetHash.from(applied).equals(catalog.hash(node))) {
+            phase = Phase.LIVE;
+            sent = SetHash.from(applied);
+        } else {
+            startOver();
+        }
+    }
+
+    /** Restarts with a full set. */
+    void startOver() {
+        phase = Phase.WALKING;
+        cursor = -1;
+        sent = SetHash.EMPTY;
+        changedShared.clear();
+        changedItems.clear();
+    }
+
+    /** Queues a changed shared item, given the hash that the agent holds for it. */
+    public void sharedChanged(long number, SetHash had) {
+        if (phase == Phase.LIVE || (phase == Phase.WALKING && number <= cursor)) {
+            changedShared.putIfAbsent(number, had);
+        }
+    }
+
+    /** Queues a changed resource, given the hash that the agent holds for it. */
+    void itemChanged(String key, SetHash had) {
+        if (phase == Phase.LIVE || (phase == Phase.WALKING && cursor >= 0)) {
+            changedItems.putIfAbsent(key, had);
+        }
+    }
+
+    /** Returns whether there is anything to send. */
+    boolean hasMore() {
+        return phase == Phase.WALKING || !changedShared.isEmpty() || !changedItems.isEmpty();
+    }
+
+    /** Sends until the stream applies back-pressure. */
+    void pump() {
+        while (phase != Phase.SILENT && hasMore() && stream.ready()) {
+            Assignments next = phase == Phase.WALKING ? walk() : delta();
+            if (next.getFull() || next.getSetCount() + next.getRemoveCount() > 0) {
+                stream.send(FromMaster.newBuilder().setAssignments(next).build());
+            }
+        }
+    }
+
+    private Assignments walk() {
+        Assignments.Builder chunk = Assignments.newBuilder().setFull(true).setEpoch(epoch);
+        NodeAssignments set = catalog.node(node);
+        if (cursor < 0) {
+            set.items().values().forEach(t -> give(chunk, t.item(), t.hash()));
+            cursor = 0;
+        }
+        for (SharedAssignments.SharedItem assignment :
+                catalog.shared().byNumber().tailMap(cursor, false).values()) {
+            if (chunk.getSetCount() >= CHUNK) {
+                return chunk.setMore(true).build();
+            }
+            SetHash share = assignment.shareOf(set);
+            if (!share.equals(SetHash.EMPTY)) {
+                give(chunk, assignment.item(), share);
+            }
+            cursor = assignment.number();
+        }
+        phase = Phase.LIVE;
+        return chunk.setResultsIn(sent.bytes()).build();
+    }
+
+    private void give(Assignments.Builder chunk, Item item, SetHash hash) {
+        chunk.addSet(item);
+        sent = sent.xor(hash);
+    }
+
+    private Assignments delta() {
+        Assignments.Builder delta = Assignments.newBuilder().setEpoch(epoch).setAppliesTo(sent.bytes());
+        NodeAssignments set = catalog.node(node);
+        for (Map.Entry<String, SetHash> changed : changedItems.entrySet()) {
+            NodeAssignments.AssignedItem now = set.items().get(changed.getKey());
+            SetHash hash = now == null ? SetHash.EMPTY : now.hash();
+            if (change(delta, changed.getKey(), changed.getValue(), hash) && now != null) {
+                delta.addSet(now.item());
+            }
+        }
+        changedItems.clear();
+        var left = changedShared.entrySet().iterator();
+        while (left.hasNext() && delta.getSetCount() + delta.getRemoveCount() < CHUNK) {
+            Map.Entry<Long, SetHash> changed = left.next();
+            SharedAssignments.SharedItem now = catalog.shared().byNumber().get(changed.getKey());
+            SetHash hash = now == null ? SetHash.EMPTY : now.shareOf(set);
+            if (change(delta, catalog.shared().key(changed.getKey()), changed.getValue(), hash) && now != null) {
+                delta.addSet(now.item());
+            }
+            left.remove();
+        }
+        return delta.setResultsIn(sent.bytes()).build();
+    }
+
+    /** Returns true if the item is to be set; removes it where it is gone. */
+    private boolean change(Assignments.Builder delta, String key, SetHash had, SetHash hash) {
+        if (had.equals(hash)) {
+            return false;
+        }
+        sent = sent.xor(had).xor(hash);
+        if (hash.equals(SetHash.EMPTY)) {
+            delta.addRemove(key);
+            return false;
+        }
+        return true;
+    }
+}

@@ -1,0 +1,122 @@
+package dev.covey.master.platform.dispatch;
+
+import dev.covey.master.platform.metrics.NodeMetrics;
+import dev.covey.master.platform.metrics.NodeMetrics.Beat;
+import dev.covey.master.platform.metrics.NodeMetrics.InboundMetrics;
+import dev.covey.master.platform.metrics.NodeMetrics.InstanceMetrics;
+import dev.covey.master.platform.metrics.NodeMetrics.LinkMetrics;
+import dev.covey.master.platform.metrics.NodeMetrics.MemberMetrics;
+import dev.covey.wire.v1.InstanceLoad;
+import dev.covey.wire.v1.LinkReport;
+import dev.covey.wire.v1.MemberLoad;
+import dev.covey.wire.v1.Metrics;
+import dev.covey.wire.v1.Online;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Converts the metrics in a heartbeat, clamping impossible values. */
+final class HeartbeatMetricsParser {
+    private static final int MAX_USERS = 100_000;
+    private static final int MAX_LINKS = 128;
+    private static final int MAX_INSTANCES = 1_000;
+    private static final int MAX_NAME = 253;
+
+    /**
+     * The arrival time of a heartbeat.
+     *
+     * @param at cluster time
+     * @param clockAhead how far the node's wall clock is ahead of it, if known
+     */
+    record Arrival(Instant at, Optional<Duration> clockAhead) {}
+
+    /** Parses a node's metrics, ignoring inbounds that are not assigned to it. */
+    static Beat of(String node, Metrics metrics, Arrival arrival, Predicate<String> own) {
+        List<Online> online = metrics.getOnlineList().stream()
+                .filter(o -> own.test(o.getInbound()))
+                .toList();
+        Set<Long> users = new HashSet<>();
+        online.stream()
+                .flatMap(o -> o.getUserNumbersList().stream())
+                .limit(MAX_USERS)
+                .forEach(users::add);
+        NodeMetrics figures = new NodeMetrics(
+                node,
+                share(metrics.getCpu()),
+                count(metrics.getMemoryUsedBytes()),
+                count(metrics.getMemoryTotalBytes()),
+                count(metrics.getRxBytesPerSecond()),
+                count(metrics.getTxBytesPerSecond()),
+                count(metrics.getDiskUsedBytes()),
+                count(metrics.getDiskTotalBytes()),
+                users.size(),
+                arrival.at(),
+                arrival.clockAhead().map(Duration::toMillis),
+                online.stream().map(HeartbeatMetricsParser::inbound).toList(),
+                metrics.getLinksList().stream()
+                        .limit(MAX_LINKS)
+                        .map(HeartbeatMetricsParser::link)
+                        .toList(),
+                metrics.getInstancesList().stream()
+                        .limit(MAX_INSTANCES)
+                        .map(HeartbeatMetricsParser::instance)
+                        .toList(),
+                metrics.getMembersList().stream()
+                        .limit(MAX_INSTANCES)
+                        .map(HeartbeatMetricsParser::member)
+                        .toList());
+        return new Beat(figures, users);
+    }
+
+    private static InboundMetrics inbound(Online online) {
+        return new InboundMetrics(
+                online.getInbound(), Math.max(0, online.getUsers()), count(online.getBytesPerSecond()));
+    }
+
+    private static InstanceMetrics instance(InstanceLoad load) {
+        return new InstanceMetrics(
+                name(load.getId()),
+                share(load.getCpu()),
+                count(load.getMemoryUsedBytes()),
+                new NodeMetrics.ContentionFigures(
+                        share(Math.max(load.getCpu(), load.getCpuDemand())),
+                        share(load.getCpuStalled()),
+                        Math.max(0, load.getQueuedRequests())));
+    }
+
+    private static MemberMetrics member(MemberLoad load) {
+        double rate = load.getRequestsPerSecond();
+        return new MemberMetrics(
+                name(load.getInstance()),
+                Double.isFinite(rate) ? Math.max(0, rate) : 0,
+                Math.max(0, load.getConnections()));
+    }
+
+    private static LinkMetrics link(LinkReport link) {
+        return new LinkMetrics(
+                name(link.getMaster()),
+                name(link.getAddress()),
+                link.getReachable(),
+                link.getInUse(),
+                count(link.getRoundTripMicros()),
+                share(link.getLate()));
+    }
+
+    private static String name(String text) {
+        return text.substring(0, Math.min(text.length(), MAX_NAME));
+    }
+
+    private static double share(double value) {
+        return Double.isFinite(value) ? Math.clamp(value, 0, 1) : 0;
+    }
+
+    private static long count(long value) {
+        return Math.max(0, value);
+    }
+
+    private HeartbeatMetricsParser() {}
+}

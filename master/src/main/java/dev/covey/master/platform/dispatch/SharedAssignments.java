@@ -1,0 +1,36 @@
+package dev.covey.master.platform.dispatch;
+
+import dev.covey.wire.SetHash;
+import dev.covey.wire.v1.Item;
+import java.util.NavigableMap;
+
+/**
+ * Numbered assignments that many nodes receive, selected by the tags of each node's own items. They are too many to be
+ * copied for each node, so a feed walks through them. Called on the dispatcher's thread.
+ */
+public interface SharedAssignments {
+
+    /** One assignment. */
+    interface SharedItem {
+        /** Returns its number, which is positive. */
+        long number();
+
+        /** Returns its wire form. */
+        Item item();
+
+        /** Returns its contribution to a node's set hash; empty if the node does not receive it. */
+        SetHash shareOf(NodeAssignments node);
+    }
+
+    /** Returns all assignments by number, including those that no node receives. */
+    NavigableMap<Long, ? extends SharedItem> byNumber();
+
+    /** Returns the item key for a number, even if that assignment is gone. */
+    String key(long number);
+
+    /** Returns the hash of all assignments that a node receives. */
+    SetHash hash(NodeAssignments node);
+
+    /** Queues the assignments that a node gains or loses because its own items have changed. */
+    void nodeChanged(NodeAssignments before, NodeAssignments now, AssignmentFeed feed);
+}

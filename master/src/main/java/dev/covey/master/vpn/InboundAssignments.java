@@ -1,0 +1,75 @@
+package dev.covey.master.vpn;
+
+import dev.covey.master.cluster.membership.ObservedNode;
+import dev.covey.master.platform.command.SecretUnsealer;
+import dev.covey.master.platform.dispatch.AssignmentSource;
+import dev.covey.master.platform.dispatch.PlacedItem;
+import dev.covey.model.InboundSpec;
+import dev.covey.model.InboundStatus;
+import dev.covey.model.Kind;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.model.json.EnumNames;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.wire.v1.EgressItem;
+import dev.covey.wire.v1.InboundItem;
+import dev.covey.wire.v1.Item;
+import dev.covey.wire.v1.ItemStatus;
+import dev.covey.wire.v1.NodeAddress;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** Assigns inbounds to their workers. Each is tagged with its route, which selects the worker's users. */
+public record InboundAssignments(SecretUnsealer unsealer, Supplier<List<NodeAddress>> nodeAddresses) implements AssignmentSource {
+
+    /** The tag that every inbound has. No route has this id. */
+    public static final String ANY_INBOUND = "*";
+
+    @Override
+    public Kind kind() {
+        return Kind.INBOUND;
+    }
+
+    @Override
+    public List<PlacedItem> build(Resources resources, String id) {
+        return resources.get(Type.INBOUND, id).map(this::inbound).stream().toList();
+    }
+
+    private PlacedItem inbound(Resource<InboundSpec, InboundStatus> inbound) {
+        InboundSpec spec = inbound.spec();
+        String privateKey = unsealer.open(inbound.key().specRow(), spec.privateKey());
+        InboundItem.Builder item = InboundItem.newBuilder()
+                .setId(inbound.id())
+                .setGeneration(inbound.meta().generation())
+                .setProtocol(EnumNames.of(spec.protocol()))
+                .setPort(spec.port())
+                .setMasqueradeHost(spec.site().host())
+                .setMasqueradePort(spec.site().port())
+                .setBlockTorrents(spec.blockTorrents())
+                .setEgress(EgressItem.newBuilder()
+                        .addAllAllowedNetworks(spec.allowedNetworks())
+                        .addAllNodes(nodeAddresses.get()))
+                .setPrivateKey(privateKey)
+                .setProbeCredential(ProbeCoordinator.credential(privateKey))
+                .addAllShortIds(spec.shortIds())
+                .setRoute(spec.route());
+        return new PlacedItem(
+                spec.node(),
+                Item.newBuilder()
+                        .setKey(inbound.key().toString())
+                        .setInbound(item)
+                        .build(),
+                spec.route().isEmpty() ? Set.of(ANY_INBOUND) : Set.of(ANY_INBOUND, spec.route()));
+    }
+
+    @Override
+    public List<ReportRows> reportRows() {
+        return List.of(new ReportRows("inbound/", ObservedInbound.PREFIX, InboundAssignments::observed));
+    }
+
+    private static ObservedInbound observed(String node, ItemStatus said) {
+        return new ObservedInbound(
+                node, said.getGeneration(), said.getState() == ItemStatus.State.ACTIVE, ObservedNode.cut(said.getWhy()));
+    }
+}

@@ -1,0 +1,161 @@
+package dev.covey.master.vpn;
+
+import dev.covey.master.platform.dispatch.AgentSession;
+import dev.covey.master.platform.dispatch.DispatchContext;
+import dev.covey.master.platform.dispatch.DispatchFeature;
+import dev.covey.master.platform.dispatch.NodeAssignments;
+import dev.covey.master.vpn.InboundProbeRound;
+import dev.covey.master.vpn.ObservedInbound;
+import dev.covey.master.vpn.ProbeHysteresis;
+import dev.covey.master.vpn.ProbeVerdict;
+import dev.covey.master.vpn.ProbedInbound;
+import dev.covey.model.InboundSpec;
+import dev.covey.model.InboundStatus;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.model.json.Json;
+import dev.covey.pki.Sha256Digests;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
+import dev.covey.wire.v1.FromAgent;
+import dev.covey.wire.v1.FromMaster;
+import dev.covey.wire.v1.ProbeTarget;
+import dev.covey.wire.v1.Register;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/** Runs rounds of probes over the agents' sessions and stores the verdicts. For one thread. */
+public final class ProbeCoordinator implements DispatchFeature {
+
+    /** Agents give up on a probe after 7 seconds and report with their next heartbeat. */
+    public static final Duration INTERVAL = Duration.ofSeconds(10);
+
+    /** Whether a session's agent answers probe requests. */
+    private static final class ProbeSupport {
+        boolean answers;
+    }
+
+    private final DispatchContext context;
+    private final ProbeHysteresis hysteresis = new ProbeHysteresis();
+    private InboundProbeRound round = new InboundProbeRound(0, List.of(), Map.of(), (_, _) -> false);
+    private long rounds;
+    private long nextRoundAt = Long.MIN_VALUE;
+
+    public ProbeCoordinator(DispatchContext context) {
+        this.context = context;
+    }
+
+    /** The probe user's UUID. It is derived one-way from the inbound's key, and never stored. */
+    static String credential(String privateKey) {
+        ByteBuffer hash = ByteBuffer.wrap(Sha256Digests.sha256(Json.utf8("covey probe user " + privateKey)));
+        return new UUID(hash.getLong(), hash.getLong()).toString();
+    }
+
+    @Override
+    public void opened(AgentSession session, Register register) {
+        session.attachment(ProbeSupport.class, ProbeSupport::new).answers = register.getProbes();
+    }
+
+    @Override
+    public void received(AgentSession session, FromAgent message) {
+        if (message.hasProbes()) {
+            round.record(session.node(), message.getProbes());
+        }
+    }
+
+    /** Ends the current round and starts the next one, if that is due. */
+    @Override
+    public void tick(long now) {
+        if (now < nextRoundAt) {
+            return;
+        }
+        nextRoundAt = now + INTERVAL.toNanos();
+        Resources resources = context.resources();
+        Map<String, ProbeVerdict> changed = hysteresis.advance(round);
+        changed.forEach((id, verdict) -> context.reports().write(verdict.change(id)));
+        for (StoreRow row : resources.view().list(ProbeVerdict.PREFIX)) {
+            if (resources
+                    .get(Type.INBOUND, row.id())
+                    .filter(ProbeCoordinator::isEnabled)
+                    .isEmpty()) {
+                context.reports().write(new RowMutation.Delete(row.key()));
+            }
+        }
+        Map<String, String> workers = workers();
+        round = new InboundProbeRound(
+                ++rounds, workers.isEmpty() ? List.of() : inbounds(resources, changed), workers, this::isBehindSameNat);
+        for (AgentSession session : context.sessions().open()) {
+            round.request(session.node())
+                    .ifPresent(request -> session.send(FromMaster.newBuilder().setProbes(request)));
+        }
+    }
+
+    private static boolean isEnabled(Resource<InboundSpec, InboundStatus> inbound) {
+        return !"off".equals(inbound.meta().labels().get("probes"));
+    }
+
+    private boolean isBehindSameNat(String witness, String owner) {
+        Optional<NodeSpec> from = context.member(witness).map(Resource::spec);
+        return context.member(owner)
+                .map(Resource::spec)
+                .filter(to -> to.bestLink().local().isPresent())
+                .filter(to -> from.map(to::addressFrom).equals(to.bestLink().local()))
+                .isPresent();
+    }
+
+    private Map<String, String> workers() {
+        return context.sessions().open().stream()
+                .filter(session -> session.attachment(ProbeSupport.class, ProbeSupport::new).answers)
+                .flatMap(session -> context.member(session.node()).stream())
+                .filter(node -> node.spec().worker())
+                .collect(Collectors.toMap(Resource::id, node -> node.spec().publicAddress()));
+    }
+
+    private List<ProbedInbound> inbounds(Resources resources, Map<String, ProbeVerdict> changed) {
+        List<ProbedInbound> inbounds = new ArrayList<>();
+        StoreView view = resources.view();
+        for (Resource<InboundSpec, InboundStatus> inbound : resources.list(Type.INBOUND)) {
+            String id = inbound.id();
+            if (isEnabled(inbound)
+                    && ObservedInbound.of(view, id)
+                            .filter(ObservedInbound::active)
+                            .isPresent()) {
+                ProbeVerdict verdict = changed.getOrDefault(id, ProbeVerdict.of(view, id));
+                target(inbound)
+                        .map(target -> new ProbedInbound(inbound.spec().node(), target, verdict))
+                        .ifPresent(inbounds::add);
+            }
+        }
+        return inbounds;
+    }
+
+    private Optional<ProbeTarget> target(Resource<InboundSpec, InboundStatus> inbound) {
+        InboundSpec spec = inbound.spec();
+        NodeAssignments.AssignedItem assigned =
+                context.catalog().node(spec.node()).items().get(inbound.key().toString());
+        Optional<String> host =
+                context.member(spec.node()).map(node -> node.spec().publicAddress());
+        if (assigned == null || host.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(ProbeTarget.newBuilder()
+                .setInbound(inbound.id())
+                .setHost(host.get())
+                .setPort(spec.port())
+                .setMasqueradeHost(spec.site().host())
+                .setMasqueradePort(spec.site().port())
+                .setPublicKey(spec.publicKey())
+                .setShortId(spec.shortIds().getFirst())
+                .setCredential(assigned.item().getInbound().getProbeCredential())
+                .build());
+    }
+}

@@ -1,0 +1,55 @@
+package dev.covey.master.vpn.users;
+
+import dev.covey.master.cluster.membership.UsageMark;
+import dev.covey.master.vpn.limits.UsageCounter;
+import dev.covey.master.vpn.users.NodeLedger.Sum;
+import dev.covey.model.Epoch;
+import dev.covey.runtime.store.CommitCondition;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreTransaction;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.LongFunction;
+
+/**
+ * Traffic totals that are being committed to the store. Sent again unchanged until it is known what became of them.
+ *
+ * @param parts by node
+ * @param deletions rows of users and nodes that are gone
+ */
+record PendingUsageCommit(Map<NodeLedger, Part> parts, List<RowMutation> deletions) {
+    /**
+     * One node's usage.
+     *
+     * @param mark the node's usage mark after the commit
+     */
+    record Part(UsageMark mark, Map<Long, Sum> sums) {}
+
+    /** Returns each user's counter after the commit. */
+    Map<Long, UsageCounter> counters(LongFunction<UsageCounter> before) {
+        Map<Long, UsageCounter> counters = new TreeMap<>();
+        for (Part part : parts.values()) {
+            part.sums()
+                    .forEach((number, sum) -> counters.put(
+                            number,
+                            counters.computeIfAbsent(number, before::apply).plus(sum.up, sum.down, sum.weighted)));
+        }
+        return counters;
+    }
+
+    /** Asserts that the marks are unchanged, and writes marks and counters at one revision. */
+    StoreTransaction transaction(Epoch epoch, Map<Long, UsageCounter> counters) {
+        List<CommitCondition> conditions = new ArrayList<>();
+        List<RowMutation> changes = new ArrayList<>();
+        parts.forEach((node, part) -> {
+            conditions.add(new CommitCondition.RowAt(UsageMark.row(node.node), node.rowRevision()));
+            changes.add(part.mark().put(node.node));
+        });
+        counters.forEach((number, counter) -> changes.add(counter.put(number)));
+        changes.addAll(deletions);
+        String reason = "traffic of " + parts.size() + " nodes";
+        return StoreTransaction.of(conditions, changes, "dispatch", reason).under(epoch);
+    }
+}

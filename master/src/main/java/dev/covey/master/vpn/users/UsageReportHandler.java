@@ -1,0 +1,118 @@
+package dev.covey.master.vpn.users;
+
+import dev.covey.master.cluster.membership.UsageMark;
+import dev.covey.master.platform.dispatch.AgentSession;
+import dev.covey.master.platform.dispatch.DispatchContext;
+import dev.covey.model.EventSpec.Severity;
+import dev.covey.wire.v1.FromMaster;
+import dev.covey.wire.v1.UsageBatch;
+import dev.covey.wire.v1.UsageSeen;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/**
+ * Passes agents' traffic reports to the ledger and acknowledges the committed ones. Batches wait while users are still
+ * being read, and while a node has much to commit. For one thread.
+ */
+final class UsageReportHandler {
+    private static final int MAX_USERS_A_BATCH = 1_000;
+    private static final int MAX_HELD = 20;
+    private static final int MAX_CORE_EPOCH = 64;
+
+    /** A session's batches that wait until they can be counted, oldest first. */
+    private static final class HeldBatches {
+        final Deque<UsageBatch> batches = new ArrayDeque<>();
+    }
+
+    private final DispatchContext context;
+    private final UsageLedger ledger;
+
+    UsageReportHandler(DispatchContext context, UserCatalog users) {
+        this.context = context;
+        this.ledger = new UsageLedger(
+                context.term().epoch(),
+                context.dependencies().store(),
+                context.ids(),
+                context.mailbox(),
+                users,
+                node -> context.sessions().of(node).ifPresent(this::acknowledge));
+    }
+
+    UsageLedger ledger() {
+        return ledger;
+    }
+
+    private static Deque<UsageBatch> held(AgentSession session) {
+        return session.attachment(HeldBatches.class, HeldBatches::new).batches;
+    }
+
+    /** Counts a batch, now or later. */
+    void handle(AgentSession session, UsageBatch batch) {
+        int name = batch.getCoreEpoch().length();
+        if (batch.getBytesCount() > MAX_USERS_A_BATCH || batch.getSeq() < 1 || name < 1 || name > MAX_CORE_EPOCH) {
+            session.refuse(
+                    "malformed", "A batch must have at most 1,000 users, a number and its core's id.", false, null);
+            return;
+        }
+        if (mustWait(session) || !held(session).isEmpty()) {
+            held(session).add(batch);
+        } else {
+            count(session, batch);
+        }
+    }
+
+    /** Returns whether users are still loading or the node's ledger is full. */
+    private boolean mustWait(AgentSession session) {
+        return !context.watchBarrier().isLoaded() || ledger.isFull(session.node());
+    }
+
+    private void count(AgentSession session, UsageBatch batch) {
+        String node = session.node();
+        int coefficient =
+                context.member(node).map(n -> n.spec().coefficientMilli()).orElse(1000);
+        switch (ledger.take(node, batch, coefficient, context.now().getAsLong())) {
+            case COUNTED -> {}
+            case COUNTED_AFTER_GAP ->
+                context.event(DispatchContext.nodeEvent(
+                        Severity.WARNING,
+                        "usage_gap",
+                        node,
+                        "Up to one interval of traffic may be uncounted: the core"
+                                + " exited before its final reading."));
+            case KNOWN_ALREADY -> acknowledge(session);
+        }
+    }
+
+    /** Acknowledges committed usage, so that the agent can discard it. */
+    void acknowledge(AgentSession session) {
+        ledger.committed(session.node()).all().stream()
+                .findFirst()
+                .ifPresent(last -> session.send(
+                        FromMaster.newBuilder().setUsage(UsageSeen.newBuilder().setCommitted(mark(last)))));
+        takeHeld(session);
+    }
+
+    /** Counts as many queued batches as possible. */
+    void takeHeld(AgentSession session) {
+        while (!held(session).isEmpty() && !mustWait(session)) {
+            count(session, held(session).remove());
+        }
+        if (!isQueueFull(session)) {
+            session.resume();
+        }
+    }
+
+    /** The queue is longer while users load, so that usage batches do not block heartbeats. */
+    boolean isQueueFull(AgentSession session) {
+        int most = context.watchBarrier().isLoaded() ? 1 : MAX_HELD;
+        return held(session).size() >= most;
+    }
+
+    /** Converts a usage mark to its wire form. */
+    static dev.covey.wire.v1.UsageMark mark(UsageMark.Last last) {
+        return dev.covey.wire.v1.UsageMark.newBuilder()
+                .setCoreEpoch(last.coreEpoch())
+                .setSeq(last.seq())
+                .build();
+    }
+}

@@ -1,0 +1,122 @@
+package dev.covey.master.vpn.users;
+
+import dev.covey.master.platform.dispatch.AgentSession;
+import dev.covey.master.platform.dispatch.ChangedRows;
+import dev.covey.master.platform.dispatch.DispatchContext;
+import dev.covey.master.platform.dispatch.DispatchFeature;
+import dev.covey.master.platform.dispatch.NodeAssignments;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.Type;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.wire.SetHash;
+import dev.covey.wire.v1.FromAgent;
+import dev.covey.wire.v1.Welcome;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Sends users to the workers that they may use, and counts the traffic that the workers report. For one thread. */
+public final class UserAssigner implements DispatchFeature {
+    private final DispatchContext context;
+    private final UserCatalog users;
+    private final UsageReportHandler usage;
+    private final UsageLedger ledger;
+    private IncrementalUserLoader loader;
+
+    public UserAssigner(DispatchContext context, UserCatalog users) {
+        this.context = context;
+        this.users = users;
+        this.usage = new UsageReportHandler(context, users);
+        this.ledger = usage.ledger();
+        this.loader = new IncrementalUserLoader(context, users, ledger);
+    }
+
+    @Override
+    public List<String> watched() {
+        return List.of(Key.specPrefix(Kind.USER), Key.statusPrefix(Kind.USER));
+    }
+
+    @Override
+    public void reset(Resources resources) {
+        users.clear();
+        ledger.forgetMarks(resources.view(), Set.copyOf(resources.view().ids(Kind.NODE)));
+        loader = new IncrementalUserLoader(context, users, ledger);
+    }
+
+    @Override
+    public boolean loadMore() {
+        return loader.step();
+    }
+
+    @Override
+    public void loadCompleted() {
+        context.sessions().open().forEach(usage::takeHeld);
+    }
+
+    @Override
+    public void changed(Resources resources, List<String> rows) {
+        ChangedRows.ids(rows, Kind.USER).forEach(id -> user(resources, id));
+    }
+
+    private void user(Resources resources, String id) {
+        UserCatalog.Changed<UserAssignment> changed = users.user(resources, id);
+        UserAssignment before = changed.before();
+        UserAssignment now = changed.now();
+        for (AgentSession session : context.sessions().open()) {
+            NodeAssignments set = context.catalog().node(session.node());
+            if (before != null && (now == null || before.number() != now.number())) {
+                tell(session, before.number(), before.shareOf(set), SetHash.EMPTY);
+            }
+            if (now != null) {
+                SetHash had = before != null && before.number() == now.number() ? before.shareOf(set) : SetHash.EMPTY;
+                tell(session, now.number(), had, now.shareOf(set));
+            }
+        }
+        if (before != null && now == null && resources.get(Type.USER, id).isEmpty()) {
+            ledger.forgetUser(before.number());
+        }
+    }
+
+    private void tell(AgentSession session, long number, SetHash had, SetHash has) {
+        if (!had.equals(has)) {
+            context.sessions().touch(session).sharedChanged(number, had);
+        }
+    }
+
+    @Override
+    public void nodeDeleted(String node) {
+        ledger.forgetNode(node);
+    }
+
+    @Override
+    public void welcome(AgentSession session, Welcome.Builder welcome) {
+        ledger.committed(session.node())
+                .all()
+                .reversed()
+                .forEach(last -> welcome.addCommitted(UsageReportHandler.mark(last)));
+    }
+
+    @Override
+    public void received(AgentSession session, FromAgent message) {
+        if (message.hasUsage()) {
+            usage.handle(session, message.getUsage());
+        }
+    }
+
+    @Override
+    public boolean isBackedUp(AgentSession session) {
+        return usage.isQueueFull(session);
+    }
+
+    @Override
+    public void flush(long nanos) {
+        ledger.flush(nanos);
+    }
+
+    @Override
+    public Optional<Duration> due(long nanos) {
+        return ledger.due(nanos);
+    }
+}

@@ -1,0 +1,70 @@
+package dev.covey.master.vpn.users;
+
+import dev.covey.master.platform.dispatch.NodeAssignments;
+import dev.covey.master.platform.dispatch.SharedAssignments;
+import dev.covey.wire.SetHash;
+import dev.covey.wire.v1.Item;
+import dev.covey.wire.v1.UserItem;
+
+/**
+ * The data about a user that assignments and traffic accounting need.
+ *
+ * @param specRevision of the row it was made from
+ * @param credential empty if it cannot be opened
+ * @param expiresAtMillis cluster time; 0 for never
+ * @param allowed whether nodes are told of it
+ * @param limit in weighted bytes of the counter, offset included; 0 for none
+ * @param hash of its item
+ */
+record UserAssignment(
+        String id,
+        long specRevision,
+        long number,
+        AccessGroupKey access,
+        String credential,
+        long expiresAtMillis,
+        boolean allowed,
+        long limit,
+        SetHash hash)
+        implements SharedAssignments.SharedItem {
+    static String key(long number) {
+        return "user/" + number;
+    }
+
+    static Item item(long number, AccessGroupKey access, String credential, long expiresAtMillis) {
+        return Item.newBuilder()
+                .setKey(key(number))
+                .setUser(UserItem.newBuilder()
+                        .setNumber(number)
+                        .setCredential(credential)
+                        .addAllRoutes(access.routes())
+                        .setExpiresAtMillis(expiresAtMillis))
+                .build();
+    }
+
+    @Override
+    public Item item() {
+        return item(number, access, credential, expiresAtMillis);
+    }
+
+    /** Returns whether the credential could be unsealed; otherwise the user cannot be assigned. */
+    boolean hasCredential() {
+        return !credential.isEmpty();
+    }
+
+    UserAssignment allowed(boolean now) {
+        return new UserAssignment(id, specRevision, number, access, credential, expiresAtMillis, now, limit, hash);
+    }
+
+    /** Returns the user's contribution to a node's set hash; empty if not allowed there. */
+    @Override
+    public SetHash shareOf(NodeAssignments node) {
+        return allowed && access.reaches(node) ? hash : SetHash.EMPTY;
+    }
+
+    /** Omits the credential. */
+    @Override
+    public String toString() {
+        return "Account[" + number + "]";
+    }
+}

@@ -1,0 +1,60 @@
+package dev.covey.master.wiring;
+
+import dev.covey.master.cluster.certificates.ClusterTrust;
+import dev.covey.master.cluster.certificates.NodeCertificateIssuer;
+import dev.covey.master.cluster.certificates.NodeCertificateSessions;
+import dev.covey.master.cluster.deletion.WorkerDismissal;
+import dev.covey.master.cluster.files.ConfigRevisionSender;
+import dev.covey.master.cluster.firewall.FirewallAssigner;
+import dev.covey.master.cluster.membership.MemberAdmission;
+import dev.covey.master.cluster.membership.MemberSessions;
+import dev.covey.master.cluster.membership.NodeAddresses;
+import dev.covey.master.elastic.LoadBalancerAssignments;
+import dev.covey.master.guests.instances.InstanceAssignments;
+import dev.covey.master.guests.instances.SegmentAssignments;
+import dev.covey.master.guests.migration.MigrationWatcher;
+import dev.covey.master.guests.volumes.VolumeAssignments;
+import dev.covey.master.platform.command.SecretUnsealer;
+import dev.covey.master.platform.dispatch.DispatchFeatures;
+import dev.covey.master.vpn.InboundAssignments;
+import dev.covey.master.vpn.ProbeCoordinator;
+import dev.covey.master.vpn.users.UserAssigner;
+import dev.covey.master.vpn.users.UserCatalog;
+import dev.covey.model.Kind;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Lists the features that take part in the agent protocol. */
+public final class DispatchWiring {
+
+    private DispatchWiring() {}
+
+    /**
+     * Returns new features for one leader term.
+     *
+     * @param group whether a node may still be a Raft member
+     */
+    public static DispatchFeatures features(
+            SecretUnsealer unsealer, NodeCertificateIssuer issuer, Predicate<String> group) {
+        UserCatalog users = new UserCatalog(unsealer);
+        return new DispatchFeatures(users, ClusterTrust.ROW, MemberAdmission::new, context -> {
+            NodeAddresses addresses = new NodeAddresses(context, List.of(Kind.INBOUND, Kind.VOLUME));
+            // This is the order of the watches, of the messages after a welcome and of the rows in a commit.
+            return List.of(
+                    addresses,
+                    new UserAssigner(context, users),
+                    new InboundAssignments(unsealer, addresses::current),
+                    new InstanceAssignments(context),
+                    new LoadBalancerAssignments(context),
+                    new SegmentAssignments(),
+                    new VolumeAssignments(unsealer),
+                    new MemberSessions(context, group),
+                    new NodeCertificateSessions(context, issuer),
+                    new MigrationWatcher(context),
+                    new ProbeCoordinator(context),
+                    new FirewallAssigner(context),
+                    new ConfigRevisionSender(context),
+                    new WorkerDismissal(context));
+        });
+    }
+}

@@ -1,0 +1,327 @@
+package dev.covey.master.platform.dispatch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.covey.master.cluster.membership.UsageMark;
+import dev.covey.master.vpn.limits.UsageCounter;
+import dev.covey.model.Kind;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.Type;
+import dev.covey.model.UserStatus;
+import dev.covey.model.json.Json;
+import dev.covey.runtime.resource.ResourceSeeder;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.wire.v1.FromAgent;
+import dev.covey.wire.v1.FromMaster.MessageCase;
+import dev.covey.wire.v1.UsageBatch;
+import dev.covey.wire.v1.UserBytes;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class DispatchUsageTest {
+    private static final Duration FLUSH = Duration.ofSeconds(11);
+
+    private final DispatchFixture bench = new DispatchFixture();
+
+    private FakeAgent registered(String node) {
+        FakeAgent agent = bench.agent(node).register();
+        bench.settle();
+        return agent;
+    }
+
+    private long counted(long user) {
+        return UsageCounter.of(bench.store.view(), user).weighted();
+    }
+
+    @Test
+    void batchesAreSummedAndCommittedTogetherAndThenAcknowledged() {
+        bench.activeUser("u", 1);
+        FakeAgent agent = registered("w1");
+        agent.usage("e1", 1, 1, 100).usage("e1", 2, 1, 50);
+        bench.settle();
+        assertThat(counted(1)).isZero();
+        long before = bench.store.view().revision();
+
+        agent.beat(1);
+        bench.pass(FLUSH);
+
+        assertThat(counted(1)).isEqualTo(150);
+        assertThat(bench.store.view().revision()).isEqualTo(before + 1);
+        assertThat(agent.told.getLast().getUsage().getCommitted().getSeq()).isEqualTo(2);
+        assertThat(UsageMark.of(bench.store.view(), "w1").bytes()).isEqualTo(150);
+    }
+
+    @Test
+    void aBatchThatIsSentTwiceIsCountedOnce() {
+        bench.activeUser("u", 1);
+        FakeAgent agent = registered("w1");
+        agent.usage("e1", 1, 1, 100).usage("e1", 1, 1, 100);
+        bench.pass(FLUSH);
+        agent.usage("e1", 1, 1, 100);
+        bench.pass(FLUSH);
+
+        assertThat(counted(1)).isEqualTo(100);
+        assertThat(agent.count(MessageCase.USAGE)).isGreaterThanOrEqualTo(2);
+    }
+
+    @Test
+    void aResumedSessionContinuesAfterTheLastCommittedBatch() {
+        bench.activeUser("u", 1);
+        registered("w1").usage("e1", 1, 1, 100);
+        bench.pass(FLUSH);
+        FakeAgent again = registered("w1");
+
+        assertThat(again.told.getFirst().getWelcome().getCommitted(0).getSeq()).isEqualTo(1);
+        again.usage("e1", 1, 1, 100).usage("e1", 2, 1, 7);
+        bench.pass(FLUSH);
+
+        assertThat(counted(1)).isEqualTo(107);
+    }
+
+    @Test
+    void usageThatADeadMasterDidNotCommitIsCountedByTheNext() {
+        bench.activeUser("u", 1);
+        registered("w1").usage("e1", 1, 1, 100);
+        bench.settle();
+        bench.cluster.elect("m1");
+        bench.dispatch = bench.start();
+        FakeAgent again = registered("w1");
+        assertThat(again.told.getFirst().getWelcome().getCommittedCount()).isZero();
+        again.usage("e1", 1, 1, 100);
+        bench.pass(FLUSH);
+
+        assertThat(counted(1)).isEqualTo(100);
+    }
+
+    @Test
+    void aCommitOfUnknownOutcomeIsCountedOnceWhetherItHappenedOrNot() {
+        bench.activeUser("u", 1);
+        FakeAgent agent = registered("w1");
+        bench.cluster.loseAnswers(1);
+        agent.usage("e1", 1, 1, 100);
+        bench.pass(FLUSH);
+        assertThat(counted(1)).isEqualTo(100);
+        assertThat(agent.told.getLast().getUsage().getCommitted().getSeq()).isEqualTo(1);
+
+        bench.cluster.hold();
+        agent.usage("e1", 2, 1, 1);
+        bench.pass(FLUSH);
+        bench.cluster.dropPending();
+        bench.cluster.release();
+        bench.pass(FLUSH);
+
+        assertThat(counted(1)).isEqualTo(101);
+    }
+
+    @Test
+    void aCommitThatSucceedsAfterItsTimeoutIsNotCountedTwice() {
+        bench.activeUser("u", 1);
+        FakeAgent agent = registered("w1");
+        bench.cluster.hold();
+        agent.usage("e1", 1, 1, 100);
+        bench.pass(FLUSH);
+        bench.cluster.expire("m1");
+        bench.pass(Duration.ofSeconds(2));
+        bench.cluster.release();
+        agent.usage("e1", 2, 1, 10);
+        bench.pass(FLUSH);
+
+        assertThat(counted(1)).isEqualTo(110);
+    }
+
+    @Test
+    void aLostWriteIsRetriedWithBackoff() {
+        bench.activeUser("u", 1);
+        FakeAgent agent = registered("w1");
+        bench.cluster.hold();
+        agent.usage("e1", 1, 1, 100);
+        int attempts = 0;
+        for (int i = 0; i < 120; i++) {
+            bench.pass(Duration.ofMillis(500));
+            attempts += bench.cluster.pendingCount();
+            bench.cluster.dropPending();
+        }
+
+        assertThat(attempts).isBetween(5, 20);
+        assertThat(counted(1)).isZero();
+    }
+
+    @Test
+    void usageThatCrossesALimitIsCommittedAtOnce() {
+        bench.seed.create("u", ResourceSeeder.userSpec(1, 1000, Optional.empty()));
+        bench.status("u", UserStatus.State.ACTIVE);
+        FakeAgent agent = registered("w1");
+        FakeAgent other = registered("w2");
+        agent.usage("e1", 1, 1, 600);
+        bench.settle();
+        assertThat(counted(1)).isZero();
+
+        other.usage("e9", 1, 1, 400);
+        bench.settle();
+
+        assertThat(counted(1)).isEqualTo(1000);
+    }
+
+    @Test
+    void usageIsWeightedByNodeAndRawBytesAreKept() {
+        bench.activeUser("u", 1);
+        bench.seed.change(
+                Type.NODE,
+                "w1",
+                n -> new NodeSpec(
+                        n.roles(),
+                        n.zone(),
+                        n.links(),
+                        n.publicAddress(),
+                        n.ports(),
+                        n.keyPin(),
+                        n.availability(),
+                        1500));
+        registered("w1").usage("e1", 1, 1, 1001);
+        bench.pass(FLUSH);
+
+        assertThat(UsageCounter.of(bench.store.view(), 1)).isEqualTo(new UsageCounter(0, 1001, 1501));
+    }
+
+    @Test
+    void batchesAfterAGapAreCountedAndTheGapIsReported() {
+        bench.activeUser("u", 1);
+        FakeAgent agent = registered("w1");
+        agent.usage("e1", 1, 1, 10).usage("e1", 5, 1, 10).usage("e2", 1, 1, 10);
+        bench.pass(FLUSH);
+
+        assertThat(counted(1)).isEqualTo(30);
+        assertThat(bench.store.view().list("r/event/")).hasSize(1);
+    }
+
+    @Test
+    void aLateBatchOfAnEarlierCoreEpochIsIgnored() {
+        bench.activeUser("u", 1);
+        FakeAgent agent = registered("w1");
+        agent.usage("e1", 1, 1, 10).usage("e2", 1, 1, 10).usage("e1", 2, 1, 10);
+        bench.pass(FLUSH);
+
+        assertThat(counted(1)).isEqualTo(20);
+        assertThat(registered("w1").told.getFirst().getWelcome().getCommittedList())
+                .extracting(m -> m.getCoreEpoch() + " " + m.getSeq())
+                .containsExactly("e1 1", "e2 1");
+    }
+
+    @Test
+    void nineHundredUsersAreCountedInOneRevision() {
+        UsageBatch.Builder batch = UsageBatch.newBuilder().setCoreEpoch("e1").setSeq(1);
+        for (int n = 1; n <= 900; n++) {
+            bench.seed.user("u" + n, n);
+            batch.addBytes(UserBytes.newBuilder().setNumber(n).setUp(n));
+        }
+        registered("w1").say(FromAgent.newBuilder().setUsage(batch));
+        bench.settle();
+        long before = bench.store.view().revision();
+        bench.pass(FLUSH);
+
+        assertThat(counted(900)).isEqualTo(900);
+        assertThat(counted(1)).isEqualTo(1);
+        assertThat(bench.store.view().revision()).isEqualTo(before + 1);
+    }
+
+    @Test
+    void usageTooLargeForOneRequestIsCommittedBatchByBatch() {
+        for (int n = 1; n <= 3000; n++) {
+            bench.seed.user("u" + n, n);
+        }
+        FakeAgent one = registered("w1");
+        FakeAgent two = registered("w2");
+        for (int from = 1; from <= 3000; from += 1000) {
+            one.say(batch(from / 1000 + 1, from));
+            two.say(batch(from / 1000 + 1, from));
+            bench.settle();
+        }
+        bench.pass(FLUSH);
+
+        assertThat(counted(1)).isEqualTo(2);
+        assertThat(counted(3000)).isEqualTo(2);
+        assertThat(one.told.getLast().getUsage().getCommitted().getSeq()).isEqualTo(3);
+        assertThat(two.told.getLast().getUsage().getCommitted().getSeq()).isEqualTo(3);
+    }
+
+    private static FromAgent.Builder batch(int seq, int from) {
+        UsageBatch.Builder batch = UsageBatch.newBuilder().setCoreEpoch("e1").setSeq(seq);
+        for (int n = from; n < from + 1000; n++) {
+            batch.addBytes(UserBytes.newBuilder().setNumber(n).setUp(1));
+        }
+        return FromAgent.newBuilder().setUsage(batch);
+    }
+
+    @Test
+    void manyUsersDeletedAtOnceDoNotKeepTheOthersFromBeingCounted() {
+        for (int from = 1; from <= 3000; from += 100) {
+            TransactionBuilder builder = new TransactionBuilder(bench.store.view());
+            for (int n = from; n < from + 100; n++) {
+                builder.put(UsageCounter.row(n), Json.utf8("{}"));
+            }
+            bench.seed.commit(builder);
+        }
+        bench.activeUser("u", 3001);
+        registered("w1").usage("e1", 1, 3001, 10);
+        bench.pass(FLUSH);
+
+        assertThat(counted(3001)).isEqualTo(10);
+        assertThat(bench.store.view().list(UsageCounter.PREFIX)).hasSize(1);
+    }
+
+    @Test
+    void aUsersCounterIsDeletedWithTheUser() {
+        bench.activeUser("u", 1);
+        FakeAgent agent = registered("w1");
+        agent.usage("e1", 1, 1, 10);
+        bench.pass(FLUSH);
+        agent.usage("e1", 2, 1, 10);
+        bench.settle();
+        bench.seed.delete(Type.USER, "u");
+        bench.pass(FLUSH.multipliedBy(2));
+
+        assertThat(bench.store.view().get("c/1")).isEmpty();
+    }
+
+    @Test
+    void countersOfUsersDeletedBetweenLeaderTermsAreRemoved() {
+        bench.activeUser("u", 1);
+        registered("w1").usage("e1", 1, 1, 10);
+        bench.pass(FLUSH);
+        bench.dispatch.stop();
+        bench.settle();
+        bench.seed.delete(Type.USER, "u");
+        bench.cluster.elect("m1");
+        bench.dispatch = bench.start();
+        bench.pass(Duration.ofSeconds(1));
+
+        assertThat(bench.store.view().get("c/1")).isEmpty();
+        assertThat(bench.store.view().list("s/" + Kind.USER.word() + "/")).isEmpty();
+        assertThat(Instant.EPOCH).isBefore(bench.clock.instant());
+    }
+
+    @Test
+    void aBatchWithAnInvalidCoreEpochIsRefused() {
+        FakeAgent nameless = registered("w1").usage("", 1, 1, 10);
+        FakeAgent hostile = registered("w2").usage("e".repeat(1 << 20), 1, 1, 10);
+        bench.settle();
+
+        assertThat(nameless.refusals()).containsExactly("malformed");
+        assertThat(hostile.refusals()).containsExactly("malformed");
+    }
+
+    @Test
+    void anOverlongBatchIsRefused() {
+        FakeAgent agent = registered("w1");
+        UsageBatch.Builder batch = UsageBatch.newBuilder().setCoreEpoch("e1").setSeq(1);
+        for (int n = 0; n <= 1_000; n++) {
+            batch.addBytes(UserBytes.newBuilder().setNumber(1));
+        }
+        agent.say(FromAgent.newBuilder().setUsage(batch));
+        bench.settle();
+
+        assertThat(agent.refusals()).containsExactly("malformed");
+    }
+}

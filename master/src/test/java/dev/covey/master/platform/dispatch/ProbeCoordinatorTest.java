@@ -1,0 +1,252 @@
+package dev.covey.master.platform.dispatch;
+
+import static dev.covey.master.vpn.ProbeVerdict.MASQUERADE_DOWN;
+import static dev.covey.master.vpn.ProbeVerdict.SERVING_SILENTLY;
+import static dev.covey.master.vpn.ProbeVerdict.SUSPECT;
+import static dev.covey.master.vpn.ProbeVerdict.UNREACHABLE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.covey.master.vpn.ProbeCoordinator;
+import dev.covey.master.vpn.ProbeVerdict;
+import dev.covey.model.NodeLink;
+import dev.covey.model.NodeRole;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.Type;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
+import dev.covey.wire.v1.FromAgent;
+import dev.covey.wire.v1.FromMaster;
+import dev.covey.wire.v1.ItemStatus;
+import dev.covey.wire.v1.ProbeOutcome;
+import dev.covey.wire.v1.ProbeReport;
+import dev.covey.wire.v1.ProbeTarget;
+import dev.covey.wire.v1.Register;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+/** Rounds of probes over sessions. Worker {@code wN} has the inbound {@code iN}. */
+final class ProbeCoordinatorTest {
+
+    private final DispatchFixture bench = new DispatchFixture();
+    private final Map<String, FakeAgent> agents = new TreeMap<>();
+
+    /** Whether a worker's probe of another worker's inbound fails. */
+    private BiPredicate<String, String> blocked = (_, _) -> false;
+
+    private ProbeOutcome own = ProbeOutcome.PASSED;
+    private int probesInLastRound;
+
+    @Test
+    void threeRoundsWithdrawAnInboundAndThreeBringItBack() {
+        workers(3);
+        block("i1");
+        assertThat(after(2)).isEmpty();
+        assertThat(after(1)).isEqualTo(Map.of("i1", UNREACHABLE));
+        block();
+        assertThat(after(2)).containsKey("i1");
+        assertThat(after(1)).isEmpty();
+    }
+
+    @Test
+    void shortFailuresAndAgentRestartsWriteNothing() {
+        workers(3);
+        long revision = bench.store.view().revision();
+        for (int i = 0; i < 5; i++) {
+            block("i1");
+            disconnect("w" + (1 + i % 3));
+            after(1);
+            connect("w" + (1 + i % 3), true);
+            after(1);
+            block();
+            after(1);
+        }
+        assertThat(bench.store.view().revision()).isEqualTo(revision);
+    }
+
+    @Test
+    void oneFailingProberOnlyMarksTheInboundSuspect() {
+        workers(2);
+        block("i1");
+        assertThat(after(9)).isEqualTo(Map.of("i1", SUSPECT));
+    }
+
+    @Test
+    void workersWithTheSameAddressCountAsOneProber() {
+        workers(3);
+        NodeSpec second =
+                new Resources(bench.store.view()).require(Type.NODE, "w2").spec();
+        bench.seed.change(Type.NODE, "w3", _ -> second);
+        block("i1");
+        assertThat(after(9)).isEqualTo(Map.of("i1", SUSPECT));
+    }
+
+    @Test
+    void workersBehindTheSameNatDoNotJudgeEachOther() {
+        workers(3);
+        for (int i = 1; i <= 3; i++) {
+            NodeLink link = NodeLink.parse(0, "w%1$d.example,local=10.0.0.%1$d".formatted(i));
+            bench.seed.change(Type.NODE, "w" + i, spec -> spec.withLinks(List.of(link)));
+        }
+        block("i1");
+        assertThat(after(9)).isEmpty();
+    }
+
+    @Test
+    void probersThatFailHalfOfTheirTargetsAreIgnored() {
+        workers(5);
+        blocked = (worker, inbound) -> worker.matches("w[345]") && inbound.matches("i[12]");
+        assertThat(after(9)).isEmpty();
+    }
+
+    @Test
+    void nothingIsWithdrawnWhenEveryProbeFailsAtOnce() {
+        workers(8);
+        blocked = (_, _) -> true;
+        own = ProbeOutcome.FAILED;
+        assertThat(after(9).values()).hasSize(8).containsOnly(SUSPECT);
+    }
+
+    @Test
+    void knownFailuresDoNotDiscreditProbers() {
+        workers(4);
+        disconnect("w4");
+        block("i1", "i4");
+        after(3);
+        block("i1", "i2", "i4");
+        assertThat(after(3)).isEqualTo(Map.of("i1", UNREACHABLE, "i2", UNREACHABLE));
+    }
+
+    @Test
+    void aSingleWorkerDetectsThatItsMasqueradeSiteFailsAndRecovers() {
+        workers(1);
+        own = ProbeOutcome.SITE_DOWN;
+        assertThat(after(3)).isEqualTo(Map.of("i1", MASQUERADE_DOWN));
+        own = ProbeOutcome.PASSED;
+        assertThat(after(3)).isEmpty();
+    }
+
+    @Test
+    void aDisconnectedWorkerThatStillServesIsDistinguishedFromADeadOne() {
+        workers(3);
+        disconnect("w1");
+        assertThat(after(3)).isEqualTo(Map.of("i1", SERVING_SILENTLY));
+        block("i1");
+        assertThat(after(3)).isEmpty();
+    }
+
+    @Test
+    void anOlderAgentThatRejectsProbesKeepsItsInbound() {
+        workers(3);
+        disconnect("w1");
+        connect("w1", false);
+        block("i1");
+        assertThat(after(9)).isEmpty();
+    }
+
+    @Test
+    void aVerdictSurvivesAFailoverAndIsDeletedWithItsInbound() {
+        workers(3);
+        block("i1");
+        after(3);
+        bench.dispatch.stop();
+        bench.settle();
+        bench.dispatch = bench.start();
+        List.copyOf(agents.keySet()).forEach(node -> connect(node, true));
+        for (int i = 0; i < 6; i++) {
+            assertThat(after(1)).isEqualTo(Map.of("i1", UNREACHABLE));
+        }
+        bench.seed.delete(Type.INBOUND, "i1");
+        assertThat(after(1)).isEmpty();
+    }
+
+    @Test
+    void switchingProbesOffClearsTheVerdict() {
+        workers(3);
+        block("i1");
+        after(3);
+        var inbound = new Resources(bench.store.view()).require(Type.INBOUND, "i1");
+        bench.seed.commit(new TransactionBuilder(bench.store.view())
+                .update(
+                        inbound,
+                        inbound.meta().labelled(Map.of("probes", "off")).next(),
+                        inbound.spec()));
+        assertThat(after(1)).isEmpty();
+        assertThat(after(5)).isEmpty();
+    }
+
+    @Test
+    void threeHundredWorkersNeedSixProbesEachAndFindTheTenthThatIsBlocked() {
+        workers(300);
+        blocked = (_, inbound) -> inbound.endsWith("0");
+        assertThat(after(9).values()).hasSize(30).containsOnly(UNREACHABLE);
+        assertThat(probesInLastRound).isEqualTo(300 * 6);
+    }
+
+    private void workers(int count) {
+        for (int n = 1; n <= count; n++) {
+            if (n > 2) {
+                bench.seed.node("w" + n, NodeRole.WORKER);
+            }
+            bench.seed.inbound("i" + n, "w" + n, "");
+        }
+        for (int n = 1; n <= count; n++) {
+            connect("w" + n, true).report(1, "i" + n, 1, ItemStatus.State.ACTIVE);
+        }
+        after(2);
+    }
+
+    private FakeAgent connect(String node, boolean probes) {
+        FakeAgent agent = bench.agent(node)
+                .say(FromAgent.newBuilder()
+                        .setRegister(Register.newBuilder().setBootId("boot").setProbes(probes)));
+        agents.put(node, agent);
+        bench.settle();
+        return agent;
+    }
+
+    private void disconnect(String node) {
+        Objects.requireNonNull(agents.remove(node)).close();
+    }
+
+    private void block(String... inbounds) {
+        blocked = (_, inbound) -> List.of(inbounds).contains(inbound);
+    }
+
+    /** Plays rounds and returns the stored verdicts. */
+    private Map<String, ProbeVerdict> after(int rounds) {
+        for (int i = 0; i < rounds; i++) {
+            probesInLastRound = 0;
+            agents.forEach(this::answer);
+            bench.settle();
+            bench.clock.advance(ProbeCoordinator.INTERVAL);
+            bench.settle();
+        }
+        StoreView view = bench.store.view();
+        return view.list(ProbeVerdict.PREFIX).stream()
+                .collect(Collectors.toMap(StoreRow::id, row -> ProbeVerdict.of(view, row.id())));
+    }
+
+    private void answer(String node, FakeAgent agent) {
+        for (FromMaster message :
+                agent.told.stream().filter(FromMaster::hasProbes).toList()) {
+            ProbeReport.Builder report =
+                    ProbeReport.newBuilder().setRound(message.getProbes().getRound());
+            for (ProbeTarget target : message.getProbes().getTargetsList()) {
+                ProbeOutcome remote =
+                        blocked.test(node, target.getInbound()) ? ProbeOutcome.FAILED : ProbeOutcome.PASSED;
+                report.putOutcomes(target.getInbound(), target.getOwn() ? own : remote);
+                probesInLastRound++;
+            }
+            agent.say(FromAgent.newBuilder().setProbes(report));
+        }
+        agent.told.clear();
+        agent.beat(1);
+    }
+}
