@@ -8,13 +8,30 @@ package dev.covey.model;
  * @param diskBytes Disk space to reserve.
  */
 public record FlavorSpec(
-        @Setting(byDefault = "1000", fixed = true, option = "--cpu", format = ValueFormat.CORES, min = MIN_CPU_MILLIS, max = MAX_CPU_MILLIS)
+        @Setting(
+                byDefault = "1000",
+                fixed = true,
+                option = "--cpu",
+                format = ValueFormat.CORES,
+                min = MIN_CPU_MILLIS,
+                max = MAX_CPU_MILLIS)
         int cpuMillis,
 
-        @Setting(fixed = true, option = "--memory", format = ValueFormat.CAPACITY, min = MIN_MEMORY_BYTES, max = MAX_BYTES)
+        @Setting(
+                fixed = true,
+                option = "--memory",
+                format = ValueFormat.CAPACITY,
+                min = MIN_MEMORY_BYTES,
+                max = MAX_BYTES)
         long memoryBytes,
 
-        @Setting(byDefault = "0", fixed = true, option = "--disk", format = ValueFormat.CAPACITY, min = 0, max = MAX_BYTES)
+        @Setting(
+                byDefault = "0",
+                fixed = true,
+                option = "--disk",
+                format = ValueFormat.CAPACITY,
+                min = 0,
+                max = MAX_BYTES)
         long diskBytes)
         implements ResourceSpec {
 

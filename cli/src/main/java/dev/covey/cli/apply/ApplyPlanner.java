@@ -57,8 +57,7 @@ final class ApplyPlanner {
         if (unmanaged.isPresent()) {
             errors.add(
                     manifest.place(),
-                    "%s %s, so files cannot declare it."
-                            .formatted(manifest.title(), unmanaged.get()),
+                    "%s %s, so files cannot declare it.".formatted(manifest.title(), unmanaged.get()),
                     ExitCode.CONFLICT);
             return Optional.empty();
         }

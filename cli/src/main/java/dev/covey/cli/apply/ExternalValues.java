@@ -83,9 +83,7 @@ final class ExternalValues {
         String value = environment.getOrDefault(name, "");
         if (value.isEmpty()) {
             throw new CliException(
-                    ExitCode.USAGE,
-                    "The environment variable %s has no value."
-                            .formatted(CellFormatter.quoted(name)));
+                    ExitCode.USAGE, "The environment variable %s has no value.".formatted(CellFormatter.quoted(name)));
         }
         return value;
     }
@@ -97,8 +95,7 @@ final class ExternalValues {
         } catch (IOException | InvalidPathException e) {
             throw new CliException(
                     ExitCode.USAGE,
-                    "'%s' is not a readable text file of at most 256 KiB."
-                            .formatted(CellFormatter.quoted(name)));
+                    "'%s' is not a readable text file of at most 256 KiB.".formatted(CellFormatter.quoted(name)));
         }
     }
 }

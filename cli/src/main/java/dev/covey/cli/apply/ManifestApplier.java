@@ -64,9 +64,7 @@ public final class ManifestApplier {
     private static void add(Map<List<String>, ResourceManifest> all, ResourceManifest manifest, ManifestErrors errors) {
         ResourceManifest first = all.putIfAbsent(List.of(manifest.kind().word(), manifest.name()), manifest);
         if (first != null) {
-            errors.add(
-                    manifest.place(),
-                    "%s is also declared at %s.".formatted(manifest.title(), first.place()));
+            errors.add(manifest.place(), "%s is also declared at %s.".formatted(manifest.title(), first.place()));
         }
     }
 

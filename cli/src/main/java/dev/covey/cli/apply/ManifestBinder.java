@@ -89,9 +89,7 @@ final class ManifestBinder {
         for (NodeTuple entry : mapping.getValue()) {
             String key = text(entry.getKeyNode()).orElse("");
             if (entries.put(key, entry) != null) {
-                error(
-                        entry.getKeyNode(),
-                        "'%s' is given twice.".formatted(CellFormatter.quoted(key)));
+                error(entry.getKeyNode(), "'%s' is given twice.".formatted(CellFormatter.quoted(key)));
             }
         }
         return entries;
@@ -117,8 +115,7 @@ final class ManifestBinder {
         if (++values > MAX_VALUES) {
             throw new CliException(
                     ExitCode.USAGE,
-                    "%s: The document has more than %d values."
-                            .formatted(document.place(document.root()), MAX_VALUES));
+                    "%s: The document has more than %d values.".formatted(document.place(document.root()), MAX_VALUES));
         }
         if (schema.nullable() && node.getTag().equals(Tag.NULL)) {
             return NODES.nullNode();

@@ -85,8 +85,7 @@ public final class ManifestReader {
         } catch (IOException e) {
             // reported below, like a directory that is too large
         }
-        throw usage("'%s' is not a readable directory of at most %d YAML files."
-                .formatted(source, MAX_FILES));
+        throw usage("'%s' is not a readable directory of at most %d YAML files.".formatted(source, MAX_FILES));
     }
 
     private static String text(Path file, InputStream standardInput) {

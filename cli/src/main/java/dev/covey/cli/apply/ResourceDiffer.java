@@ -94,9 +94,7 @@ record ResourceDiffer(
         }
         List<String> notes = skipped.isEmpty() ? List.of() : List.of("not compared: " + String.join(", ", skipped));
         return change(
-                diffs.isEmpty() ? new PlannedChange.Unchanged() : new PlannedChange.Update(view, patch),
-                diffs,
-                notes);
+                diffs.isEmpty() ? new PlannedChange.Unchanged() : new PlannedChange.Update(view, patch), diffs, notes);
     }
 
     private boolean differs(String field, JsonNode actual) {
@@ -152,8 +150,7 @@ record ResourceDiffer(
         return JsonNodeFactory.instance.stringNode(ExternalValues.HIDDEN);
     }
 
-    private PlannedChange change(
-            PlannedChange.Action action, List<PlannedChange.FieldDiff> diffs, List<String> notes) {
+    private PlannedChange change(PlannedChange.Action action, List<PlannedChange.FieldDiff> diffs, List<String> notes) {
         return new PlannedChange(manifest.kind(), manifest.name(), action, diffs, notes);
     }
 }

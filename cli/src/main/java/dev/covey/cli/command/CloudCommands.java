@@ -68,7 +68,8 @@ public final class CloudCommands {
         offer.forEachEntry((kind, items) -> {
             ArrayNode names = cloud.putArray(kind);
             items.forEach(item -> names.add(item.path("name")));
-            offered.add(Column.of("Its " + CellFormatter.safe(kind).replaceAll("[A-Z]", " $0").toLowerCase(Locale.ROOT), kind));
+            offered.add(Column.of(
+                    "Its " + CellFormatter.safe(kind).replaceAll("[A-Z]", " $0").toLowerCase(Locale.ROOT), kind));
         });
         KindCommands.columns(Kind.CLOUD).and(offered).show(options.output(), cloud);
     }

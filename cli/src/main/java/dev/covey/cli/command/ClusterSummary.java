@@ -12,10 +12,10 @@ final class ClusterSummary {
 
     static ResourceColumns of(JsonNode cluster) {
         return new ResourceColumns(List.of(
-                Column.of("Name", "name"),
-                Column.of("State", "status.state"),
-                Column.of("Why", "status.why"),
-                Column.of("Warnings", "status.warnings")))
+                        Column.of("Name", "name"),
+                        Column.of("State", "status.state"),
+                        Column.of("Why", "status.why"),
+                        Column.of("Warnings", "status.warnings")))
                 .and(cluster.path("elastic").isObject() ? elastic() : ofNodes());
     }
 
@@ -23,7 +23,8 @@ final class ClusterSummary {
         return List.of(
                 Column.of("Nodes", "counts", "masters {masters}, workers {workers}"),
                 Column.of("VPN", "counts", "inbounds {inbounds}, routes {routes}, users {users}, online {online}"),
-                Column.of("Link", "link", "{reached:reachable/unreachable}[ at {addresses}][, last seen {seenAt:date}]"),
+                Column.of(
+                        "Link", "link", "{reached:reachable/unreachable}[ at {addresses}][, last seen {seenAt:date}]"),
                 Column.of("Deleted", "deletion", "{at:date}[ by {by}]"),
                 Column.of("Backup", "deletion", "{backup}[ on {node}]"),
                 Column.of("Restore with", "deletion.restoreCommand"),
@@ -43,20 +44,30 @@ final class ClusterSummary {
     private static List<Column> elastic() {
         return List.of(
                 Column.of("Size", "elastic", "{healthy} healthy of {size} desired (min {minSize}, max {maxSize})"),
-                Column.of("Load balancers", "elastic.balancers", "{address} port {port}[ on {nodeName}], {serves:serving/not serving}[: {why}]"),
+                Column.of(
+                        "Load balancers",
+                        "elastic.balancers",
+                        "{address} port {port}[ on {nodeName}], {serves:serving/not serving}[: {why}]"),
                 Column.of("Domains", "elastic.domains", "{name}[, expires {expiresAt:date}][: {why}]"),
                 Column.of("DNS name", "elastic.dnsName"),
                 Column.of("Bastion", "elastic.bastion", "{state}[, {address} port {port}]"),
-                Column.of("Instances", "elastic.instances", "{name} {state}[ on {nodeName}][ at {address}], {healthy:healthy/not healthy}"
-                        + "[, {current:/outdated}][, {leaving:leaving/}][: {why}]"),
+                Column.of(
+                        "Instances",
+                        "elastic.instances",
+                        "{name} {state}[ on {nodeName}][ at {address}], {healthy:healthy/not healthy}"
+                                + "[, {current:/outdated}][, {leaving:leaving/}][: {why}]"),
                 Column.of("Runs in", "elastic.cloudName").orElse("your workers"),
                 Column.of("Image", "elastic.imageName"),
                 Column.of("Flavor", "elastic.flavorName"),
                 Column.text("Command", "{elastic.command:words}"),
-                Column.of("Scaling", "elastic", "by {scaleBy}, out above {scaleOutThreshold}, in below {scaleInThreshold}"),
+                Column.of(
+                        "Scaling",
+                        "elastic",
+                        "by {scaleBy}, out above {scaleOutThreshold}, in below {scaleInThreshold}"),
                 Column.of("Fixed size", "elastic.fixedSize").orElse("no"),
                 Column.of("Schedules", "elastic.schedules"),
-                Column.of("Rollout", "elastic.rollout", "{mode}, max surge {maxSurge}, max unavailable {maxUnavailable}"),
+                Column.of(
+                        "Rollout", "elastic.rollout", "{mode}, max surge {maxSurge}, max unavailable {maxUnavailable}"),
                 Column.of("Health path", "elastic.healthPath"),
                 Column.of("Masquerade", "elastic.masquerade"),
                 Column.of("Size changes", "elastic.decisions", "{at:date} from {from} to {to}: {why}"));

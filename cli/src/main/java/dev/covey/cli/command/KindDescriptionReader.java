@@ -36,7 +36,10 @@ final class KindDescriptionReader {
                         .valueStream()
                         .map(flag -> new Flag(text(flag, "verb"), text(flag, "name"), text(flag, "description")))
                         .toList(),
-                kind.path("notes").valueStream().map(KindDescriptionReader::note).toList());
+                kind.path("notes")
+                        .valueStream()
+                        .map(KindDescriptionReader::note)
+                        .toList());
     }
 
     private static Column column(JsonNode node) {

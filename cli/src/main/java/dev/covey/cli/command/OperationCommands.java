@@ -67,12 +67,15 @@ public final class OperationCommands {
         }
         JsonNode operation = options.client().get(ApiRequests.of(ALL, id)).json();
         new ResourceColumns(List.of(
-                Column.text("Operation", "{type}[ {subject}]"),
-                Column.of("State", "status.state"),
-                Column.of("Result", "status.result"),
-                Column.of("Confirm", "confirmation", "{given:code given/code needed} by {until:date}, tries left: {triesLeft}"),
-                Column.of("By", "actor"),
-                Column.of("Attempt", "attempt")))
+                        Column.text("Operation", "{type}[ {subject}]"),
+                        Column.of("State", "status.state"),
+                        Column.of("Result", "status.result"),
+                        Column.of(
+                                "Confirm",
+                                "confirmation",
+                                "{given:code given/code needed} by {until:date}, tries left: {triesLeft}"),
+                        Column.of("By", "actor"),
+                        Column.of("Attempt", "attempt")))
                 .show(options.output(), operation);
         if (options.output().isMachineReadable()) {
             return;

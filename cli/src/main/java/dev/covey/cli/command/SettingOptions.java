@@ -63,7 +63,11 @@ final class SettingOptions {
             case "boolean", "switch" -> spec.type(Boolean.class).negatable(true).build();
             case "array" -> spec.type(List.class).auxiliaryTypes(String.class).build();
             case "csv" ->
-                spec.type(List.class).auxiliaryTypes(String.class).splitRegex(" *, *").splitRegexSynopsisLabel(",").build();
+                spec.type(List.class)
+                        .auxiliaryTypes(String.class)
+                        .splitRegex(" *, *")
+                        .splitRegexSynopsisLabel(",")
+                        .build();
             case "integer" ->
                 spec.type(
                                 switch (option.format()) {
@@ -102,7 +106,8 @@ final class SettingOptions {
         String field = option.field();
         switch (value) {
             case Boolean on
-            when option.type().equals("switch") -> body.withObjectProperty("labels").put(field, on ? null : "off");
+            when option.type().equals("switch") ->
+                body.withObjectProperty("labels").put(field, on ? null : "off");
             case Boolean flag -> body.put(field, flag);
             case Long number -> body.put(field, number);
             case BigDecimal cores -> body.put(field, ApiRequests.milli(option.name(), cores));

@@ -48,7 +48,10 @@ public final class FieldTemplate {
     }
 
     private static List<String> fields(String template, JsonNode object) {
-        return FIELD.matcher(template).results().map(each -> field(each, object)).toList();
+        return FIELD.matcher(template)
+                .results()
+                .map(each -> field(each, object))
+                .toList();
     }
 
     private static String field(MatchResult field, JsonNode object) {

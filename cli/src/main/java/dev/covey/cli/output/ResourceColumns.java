@@ -17,7 +17,8 @@ public record ResourceColumns(List<Column> columns) {
 
     /** Returns a copy with further columns at the end. */
     public ResourceColumns and(List<Column> more) {
-        return new ResourceColumns(Stream.concat(columns.stream(), more.stream()).toList());
+        return new ResourceColumns(
+                Stream.concat(columns.stream(), more.stream()).toList());
     }
 
     /** Returns the table for {@code list}. */

@@ -3,6 +3,7 @@ package dev.covey.e2e.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.e2e.lab.LabHost;
+import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.MethodOrderer;
@@ -33,7 +34,7 @@ final class LiveMigrationTest {
 
     @Test
     @Order(1)
-    void noConnectionBreaksAndNoWriteIsLost() {
+    void noConnectionBreaksAndNoWriteIsLost() throws IOException {
         GuestLab lab = CLUSTER.get();
         System.out.println(MigrationComparison.run(lab, workers, ROUND_TRIPS));
         assertThat(Integer.parseInt(lab.exec("vm", LINES_ON_DISK))).isGreaterThan(ROUND_TRIPS);

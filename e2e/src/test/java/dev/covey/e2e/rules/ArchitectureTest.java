@@ -54,8 +54,8 @@ final class ArchitectureTest {
     /** Assigns each class of the master and the agent to its feature, which includes all its sub-packages. */
     private static final class Features implements SliceAssignment {
         /** The areas vpn and elastic are one feature each; the others hold several. */
-        private static final Pattern FEATURE = Pattern.compile(
-                "dev\\.covey\\.((?:master|agent)\\.(?:(?:cluster|guests|platform)\\.)?\\w+)(?:\\..*)?");
+        private static final Pattern FEATURE =
+                Pattern.compile("dev\\.covey\\.((?:master|agent)\\.(?:(?:cluster|guests|platform)\\.)?\\w+)(?:\\..*)?");
 
         @Override
         public SliceIdentifier getIdentifierOf(JavaClass type) {

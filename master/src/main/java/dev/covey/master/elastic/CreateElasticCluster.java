@@ -24,7 +24,13 @@ import tools.jackson.databind.node.ObjectNode;
  * @param secrets environment and user data
  */
 public record CreateElasticCluster(
-        String cluster, String operation, String name, LabelPatch labels, ObjectNode fields, ElasticSecrets secrets, StoreSealer seals)
+        String cluster,
+        String operation,
+        String name,
+        LabelPatch labels,
+        ObjectNode fields,
+        ElasticSecrets secrets,
+        StoreSealer seals)
         implements Command {
 
     /** The type of the operation. */
@@ -64,7 +70,6 @@ public record CreateElasticCluster(
 
     /** Returns the command that starts the rollout operation. */
     static StartOperation rolloutOperation(String operation, String name, String cluster, ElasticSpec spec) {
-        return new StartOperation(
-                operation, TYPE, name, new Parameters(cluster, spec.version()));
+        return new StartOperation(operation, TYPE, name, new Parameters(cluster, spec.version()));
     }
 }

@@ -125,7 +125,9 @@ public record LoadBalancerAssignments(DispatchContext context) implements Assign
                         .limit(MAX_MEMBERS)
                         .filter(m -> m.getInstance().length() <= FieldChecks.MAX_ID)
                         .collect(toMap(
-                                MemberStatus::getInstance, LoadBalancerAssignments::health, (first, second) -> second)));
+                                MemberStatus::getInstance,
+                                LoadBalancerAssignments::health,
+                                (first, second) -> second)));
     }
 
     private static Health health(MemberStatus member) {

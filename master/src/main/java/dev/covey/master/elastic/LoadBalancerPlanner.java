@@ -84,7 +84,8 @@ record LoadBalancerPlanner(
     private boolean hasAcmeDomain() {
         return resources.list(Type.DOMAIN).stream()
                 .map(Resource::spec)
-                .anyMatch(domain -> domain.cluster().equals(cluster.id()) && domain.acme().isPresent());
+                .anyMatch(domain ->
+                        domain.cluster().equals(cluster.id()) && domain.acme().isPresent());
     }
 
     /** Returns the domains that have a certificate and can be served over TLS. */

@@ -21,7 +21,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /** Assigns inbounds to their workers. Each is tagged with its route, which selects the worker's users. */
-public record InboundAssignments(SecretUnsealer unsealer, Supplier<List<NodeAddress>> nodeAddresses) implements AssignmentSource {
+public record InboundAssignments(SecretUnsealer unsealer, Supplier<List<NodeAddress>> nodeAddresses)
+        implements AssignmentSource {
 
     /** The tag that every inbound has. No route has this id. */
     public static final String ANY_INBOUND = "*";
@@ -70,6 +71,9 @@ public record InboundAssignments(SecretUnsealer unsealer, Supplier<List<NodeAddr
 
     private static ObservedInbound observed(String node, ItemStatus said) {
         return new ObservedInbound(
-                node, said.getGeneration(), said.getState() == ItemStatus.State.ACTIVE, ObservedNode.cut(said.getWhy()));
+                node,
+                said.getGeneration(),
+                said.getState() == ItemStatus.State.ACTIVE,
+                ObservedNode.cut(said.getWhy()));
     }
 }

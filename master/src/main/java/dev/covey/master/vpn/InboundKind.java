@@ -41,8 +41,7 @@ public record InboundKind(StoreSealer seals, IdGenerator ids, SiteProbe probe) {
                 .write("create", "Creates an inbound on a worker.", CreateInboundRequest.class, this::create, FORCE)
                 .write("update", "Updates an inbound.", UpdateInboundRequest.class, this::update, FORCE)
                 .write("delete", "Deletes an inbound.", write -> new DeleteInbound(write.target()))
-                .deletionPlan(
-                        (inbound, views) -> new DeletionPlanner(views.resources(), views.live()).inbound(inbound))
+                .deletionPlan((inbound, views) -> new DeletionPlanner(views.resources(), views.live()).inbound(inbound))
                 .afterCreation("It is on node '{nodeName}', port {port}.")
                 .note("create", OPENED, "allowedNetworks")
                 .note("update", OPENED, "allowedNetworks")
@@ -58,7 +57,8 @@ public record InboundKind(StoreSealer seals, IdGenerator ids, SiteProbe probe) {
                         Column.of("Online", "online"),
                         Column.of("Why", "status.why"),
                         Column.text("Traffic", "{bytesPerSecond:traffic}/s").detail(),
-                        Column.text("BitTorrent", "{blockTorrents:blocked/allowed}").detail(),
+                        Column.text("BitTorrent", "{blockTorrents:blocked/allowed}")
+                                .detail(),
                         Column.of("Allowed networks", "allowedNetworks").detail(),
                         Column.of("Probes", "labels.probes").detail(),
                         Column.of("Public key", "publicKey").detail());
@@ -110,14 +110,20 @@ public record InboundKind(StoreSealer seals, IdGenerator ids, SiteProbe probe) {
      */
     record UpdateInboundRequest(
             Optional<String> name,
+
             @RequestOption(label = "P", help = "A new inbound gets the first free port from 8446.")
-                    @IntRange(min = 1, max = 65535)
-                    Optional<Integer> port,
-            @RequestOption(label = "HOST[:PORT]", required = true) Optional<String> masquerade,
+            @IntRange(min = 1, max = 65535)
+            Optional<Integer> port,
+
+            @RequestOption(label = "HOST[:PORT]", required = true)
+            Optional<String> masquerade,
+
             @RequestOption(label = "ROUTE") Optional<String> route,
             @RequestOption Optional<Boolean> blockTorrents,
+
             @RequestOption(name = "--allow-network", label = "CIDR", help = "Replaces the list; '' empties it.")
-                    Optional<List<String>> allowedNetworks,
+            Optional<List<String>> allowedNetworks,
+
             Map<String, Optional<String>> labels) {
         InboundInput input() {
             return new InboundInput(

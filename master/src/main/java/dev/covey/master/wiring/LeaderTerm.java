@@ -92,7 +92,8 @@ final class LeaderTerm {
                         context.metrics(),
                         context.secrets().unsealer(),
                         context.secrets().signer()),
-                DispatchWiring.features(context.secrets().unsealer(), context.secrets().issuer(), this::mayBeInGroup),
+                DispatchWiring.features(
+                        context.secrets().unsealer(), context.secrets().issuer(), this::mayBeInGroup),
                 context.ids(),
                 sessions,
                 this::heardAfterSilence);

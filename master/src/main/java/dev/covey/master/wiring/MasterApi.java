@@ -387,7 +387,11 @@ public final class MasterApi implements AutoCloseable {
                     dependencies.trust().seals());
             all.addAll(new BackupEndpoints(executor, files, dependencies.trust().seals(), machine.ids()).endpoints());
             all.addAll(new CertificateEndpoints(
-                            executor, dependencies.trust().seals(), dependencies.trust().authorities(), machine.time(), machine.ids())
+                            executor,
+                            dependencies.trust().seals(),
+                            dependencies.trust().authorities(),
+                            machine.time(),
+                            machine.ids())
                     .endpoints());
             all.addAll(new OverviewEndpoints(executor).endpoints());
             all.addAll(new UpgradeEndpoints(

@@ -75,7 +75,9 @@ final class ElasticFixture {
 
     private final Map<String, Long> beats = new HashMap<>();
     final EngineFixture bench = new EngineFixture(
-            new InstancesController(liveness(), new MigrationArbiter()), new FailureHistoryController(), new ElasticController(loads()));
+            new InstancesController(liveness(), new MigrationArbiter()),
+            new FailureHistoryController(),
+            new ElasticController(loads()));
 
     ElasticFixture(int workers) {
         this(workers, 1);

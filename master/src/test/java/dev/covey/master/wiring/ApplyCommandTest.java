@@ -300,7 +300,10 @@ final class ApplyCommandTest {
                 """.formatted(SECRET)))
                 .contains("cluster.yaml:4: There is no kind 'rout'. Did you mean 'route'?")
                 .contains("cluster.yaml:9: There is no field 'enabeld'. Did you mean 'enabled'?")
-                .contains(":10: 'dataLimitBytes' must be", ":12: 'note' is given twice", ":14: route 'fine' is also declared")
+                .contains(
+                        ":10: 'dataLimitBytes' must be",
+                        ":12: 'note' is given twice",
+                        ":14: route 'fine' is also declared")
                 .contains(":19: 'password' must be {fromEnv", "Found 6 errors.")
                 .doesNotContain(SECRET);
         assertThat(refused(2, """

@@ -54,7 +54,10 @@ final class DerivedCommandsTest {
     }
 
     private List<String> names(String command) {
-        return lines(command).stream().skip(1).map(line -> line.split(" ", 2)[0]).toList();
+        return lines(command).stream()
+                .skip(1)
+                .map(line -> line.split(" ", 2)[0])
+                .toList();
     }
 
     @Test
@@ -81,7 +84,8 @@ final class DerivedCommandsTest {
 
         String key = "ssh-ed25519 " + "A".repeat(68) + " ops";
         Path file = Files.writeString(directory.resolve("key.pub"), key + "\n");
-        cluster.covey("keypair", "create", "ops", "--public-key", file.toString()).succeeded();
+        cluster.covey("keypair", "create", "ops", "--public-key", file.toString())
+                .succeeded();
         assertThat(lines("keypair show ops")).contains("Public key " + key);
     }
 
@@ -117,7 +121,8 @@ final class DerivedCommandsTest {
         Ended unconfirmed = tried("user delete --filter labels.plan=trial");
         assertThat(unconfirmed.exit()).isEqualTo(USAGE);
         assertThat(unconfirmed.err()).contains("--yes", "2 users (anna, ben)");
-        assertThat(tried("user delete carl --filter labels.plan=trial --yes").exit()).isEqualTo(USAGE);
+        assertThat(tried("user delete carl --filter labels.plan=trial --yes").exit())
+                .isEqualTo(USAGE);
         assertThat(names("user list")).containsExactly("anna", "ben", "carl");
 
         assertThat(covey("user delete --filter labels.plan=trial --yes")).contains("2 users matched; 2 changed.");
@@ -176,7 +181,8 @@ final class DerivedCommandsTest {
     @Test
     void onlyADeletionThatLosesDataNeedsAConfirmation() {
         cluster.seed.create("nas", new PoolSpec(PoolSpec.Driver.SHARED, "/mnt/nas", List.of(ApiFixture.NODE)));
-        assertThat(lines("pool show nas")).startsWith("Name nas", "Driver shared", "Source /mnt/nas", "Workers master-1");
+        assertThat(lines("pool show nas"))
+                .startsWith("Name nas", "Driver shared", "Source /mnt/nas", "Workers master-1");
         assertThat(covey("pool delete nas")).contains("Pool 'nas' deleted.");
         assertThat(tried("image delete web").exit()).isEqualTo(USAGE);
         assertThat(covey("image delete web --yes")).contains("Image 'web' deleted.");
@@ -204,8 +210,9 @@ final class DerivedCommandsTest {
     @Test
     void anElasticClusterAndItsOperationAreSummarized() {
         covey("flavor create small --memory 256M");
-        JsonNode operation = Json.readTree(Json.utf8(
-                tried("cluster create shop --image web --flavor small --port 80 --min 2 --no-wait -o json").out()));
+        JsonNode operation = Json.readTree(
+                Json.utf8(tried("cluster create shop --image web --flavor small --port 80 --min 2 --no-wait -o json")
+                        .out()));
         assertThat(lines("cluster show shop"))
                 .startsWith("Name shop")
                 .contains("Image web", "Runs in your workers")

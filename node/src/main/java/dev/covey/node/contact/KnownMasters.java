@@ -114,8 +114,8 @@ public final class KnownMasters {
     /** Sends a request without a body to one master, under this node's certificate. */
     public HttpResponse<byte[]> send(Known master, String method, String path) throws IOException {
         try (NodeHttpsClient client = client()) {
-            var request = NodeHttpsClient.request(master.https(), path)
-                    .method(method, HttpRequest.BodyPublishers.noBody());
+            var request =
+                    NodeHttpsClient.request(master.https(), path).method(method, HttpRequest.BodyPublishers.noBody());
             return client.send(request, NodeHttpsClient.atMost(LARGEST_ANSWER), ANSWER);
         }
     }

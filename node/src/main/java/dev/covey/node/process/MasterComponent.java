@@ -222,7 +222,8 @@ final class MasterComponent implements MemberComponent {
                         new AuthorityRotation(
                                 rotations(),
                                 new SuccessorCaFactory(keys::authority, keys, time::now, context.ids()::secret)),
-                        new AcmeOrderJob(AcmeSettings.OPERATION, new JobCommandRunner(commands()), keys, context.clock()),
+                        new AcmeOrderJob(
+                                AcmeSettings.OPERATION, new JobCommandRunner(commands()), keys, context.clock()),
                         new AcmeOrderJob(DomainSpec.OPERATION, new JobCommandRunner(commands()), keys, context.clock()),
                         new SnapshotJob(receiver),
                         new ImagePullJob(receiver, provisioning.vault()),

@@ -107,7 +107,10 @@ final class WorkerAcmeCertificate {
         var listen = new EmbeddedHttpServer.Listen(
                 context.node().listen(), AcmeChallengeListener.HTTP, Optional.empty(), AcmeChallengeListener.BOUNDS);
         try (EmbeddedHttpServer _ = EmbeddedHttpServer.start(
-                listen, request -> AcmeChallengeListener.answer(request, thumbprint), context.clock(), context.tasks())) {
+                listen,
+                request -> AcmeChallengeListener.answer(request, thumbprint),
+                context.clock(),
+                context.tasks())) {
             AcmeClient.Issued issued = new AcmeClient(settings, key).order(List.of(name));
             return issued.chain() + issued.key().pem();
         }

@@ -1,6 +1,7 @@
 package dev.covey.simulation.trace;
 
 import dev.covey.model.SealedSecret;
+import dev.covey.model.UserSettings;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,6 +21,10 @@ public final class RecordFormatter {
             Object was = value(before, field);
             Object is = value(after, field);
             if (was.equals(is)) {
+                continue;
+            }
+            if (was instanceof UserSettings old && is instanceof UserSettings next) {
+                changes.addAll(changed(old, next));
                 continue;
             }
             boolean secret = was instanceof SealedSecret || field.getName().endsWith("Hash");

@@ -336,7 +336,9 @@ public final class DockerEngine implements InstanceEngine {
                     .tar(new ByteArrayInputStream(bootstrapFiles.archive()))
                     .send();
         } catch (IOException | RuntimeException e) {
-            docker.container("DELETE", instance.getId(), "").query("force", true).send();
+            docker.container("DELETE", instance.getId(), "")
+                    .query("force", true)
+                    .send();
             throw e;
         }
     }

@@ -71,8 +71,7 @@ record DockerNetworks(String node, HostsFiles files, HostPrograms programs) {
     void pinMacAddresses(DockerConnection docker, String instance) throws IOException {
         for (JsonNode each : docker.inspect(instance).at("/NetworkSettings/Networks")) {
             String gateway = each.path("Gateway").asString("");
-            if (!gateway.isEmpty()
-                    && !new BridgeGateway(InetAddress.getByName(gateway), programs).pinMacAddress()) {
+            if (!gateway.isEmpty() && !new BridgeGateway(InetAddress.getByName(gateway), programs).pinMacAddress()) {
                 LOG.warn(
                         "Instances may lose connections when others start: cannot set the MAC"
                                 + " address of the bridge at {}. Install the iproute2 package.",

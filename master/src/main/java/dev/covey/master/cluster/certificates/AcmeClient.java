@@ -21,8 +21,8 @@ import org.shredzone.acme4j.exception.AcmeException;
 import org.shredzone.acme4j.toolbox.JoseUtils;
 
 /**
- * Orders certificates from an ACME server with one account. Port 80 of each name must answer any HTTP-01 token with
- * the token, a dot and the account's {@link #thumbprint} (RFC 8555, 8.3). Blocks for minutes; for one thread.
+ * Orders certificates from an ACME server with one account. Port 80 of each name must answer any HTTP-01 token with the
+ * token, a dot and the account's {@link #thumbprint} (RFC 8555, 8.3). Blocks for minutes; for one thread.
  */
 public final class AcmeClient {
 
@@ -59,7 +59,8 @@ public final class AcmeClient {
         try {
             Session session = new Session(settings.directory());
             session.networkSettings().setTimeout(ANSWERED_WITHIN);
-            AccountBuilder builder = new AccountBuilder().agreeToTermsOfService().useKeyPair(pair(account));
+            AccountBuilder builder =
+                    new AccountBuilder().agreeToTermsOfService().useKeyPair(pair(account));
             String email = settings.email();
             Account registered = (email.isEmpty() ? builder : builder.addEmail(email)).create(session);
             // An earlier order may have registered the account without this address.
@@ -83,7 +84,8 @@ public final class AcmeClient {
             for (Authorization each : open) {
                 if (each.waitForCompletion(STEP_TIMEOUT) != Status.VALID) {
                     throw failed(
-                            "to get an answer at http://%s/".formatted(each.getIdentifier().getDomain()),
+                            "to get an answer at http://%s/"
+                                    .formatted(each.getIdentifier().getDomain()),
                             challenge(each).getError().map(AcmeClient::detail).orElse("no answer")
                                     + " Port 80 of that host must be reachable from the ACME server");
                 }

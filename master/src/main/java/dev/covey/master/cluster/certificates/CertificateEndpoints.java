@@ -48,7 +48,11 @@ public final class CertificateEndpoints {
      * @param time cluster time
      */
     public CertificateEndpoints(
-            CommandExecutor executor, StoreSealer seals, Supplier<TrustBundle> authorities, InstantSource time, IdGenerator ids) {
+            CommandExecutor executor,
+            StoreSealer seals,
+            Supplier<TrustBundle> authorities,
+            InstantSource time,
+            IdGenerator ids) {
         this.executor = executor;
         this.seals = seals;
         this.authorities = authorities;
@@ -94,7 +98,8 @@ public final class CertificateEndpoints {
                         EndpointDoc.noContent(
                                         TAG, "Disables ACME. Masters serve the cluster's own certificate" + " again.")
                                 .conditional(),
-                        call -> executor.finish(call, new ConfigureAcme(Optional.empty(), Optional.empty(), call.ifMatch()))));
+                        call -> executor.finish(
+                                call, new ConfigureAcme(Optional.empty(), Optional.empty(), call.ifMatch()))));
     }
 
     private ApiResponse choose(ApiCall call) {
@@ -110,7 +115,7 @@ public final class CertificateEndpoints {
                             + " --public-address vpn.example.org'.");
         }
         var account = Optional.of(AcmeAccount.generate(seals));
-        return executor.change(call, new ConfigureAcme(Optional.of(settings), account,  call.ifMatch()));
+        return executor.change(call, new ConfigureAcme(Optional.of(settings), account, call.ifMatch()));
     }
 
     private ApiResponse list(ApiCall call) {

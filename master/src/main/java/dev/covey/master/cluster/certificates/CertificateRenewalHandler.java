@@ -51,8 +51,7 @@ final class CertificateRenewalHandler {
     }
 
     private void renew(AgentSession session, Renewal asked) {
-        issuer
-                .renew(session.node(), asked.getSigningRequest().toByteArray(), asked.getMasterKeys())
+        issuer.renew(session.node(), asked.getSigningRequest().toByteArray(), asked.getMasterKeys())
                 .whenComplete((renewed, failure) -> context.mailbox().post(() -> renewed(session, renewed, failure)));
     }
 

@@ -1,7 +1,6 @@
 package dev.covey.master.cluster.certificates;
 
 import com.google.protobuf.ByteString;
-import dev.covey.master.cluster.certificates.ObservedCertificates;
 import dev.covey.master.cluster.certificates.ObservedCertificates.Item;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.x509.PeerName;

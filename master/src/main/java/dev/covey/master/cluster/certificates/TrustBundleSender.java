@@ -1,8 +1,6 @@
 package dev.covey.master.cluster.certificates;
 
 import com.google.protobuf.ByteString;
-import dev.covey.master.cluster.certificates.ClusterTrust;
-import dev.covey.master.cluster.certificates.ObservedCertificates;
 import dev.covey.master.platform.auth.KeyChange;
 import dev.covey.master.platform.dispatch.AgentSession;
 import dev.covey.master.platform.dispatch.DispatchContext;
@@ -36,9 +34,7 @@ final class TrustBundleSender {
         StoreView view = context.dependencies().store().view();
         Set<String> changing =
                 view.list(KeyChange.PREFIX).stream().map(StoreRow::id).collect(Collectors.toSet());
-        changing.stream()
-                .filter(node -> hasReplaced(view, node))
-                .forEach(issuer::replaced);
+        changing.stream().filter(node -> hasReplaced(view, node)).forEach(issuer::replaced);
         for (AgentSession session : context.sessions().open()) {
             Trust now = of(session.node(), changing.contains(session.node()), view);
             if (!now.equals(sent(session).last)) {

@@ -37,8 +37,9 @@ public final class ConfigEndpoints {
     private static final String LOCAL_ROOT = "root@";
     private static final QueryParameter PATH =
             QueryParameter.text("path", "A path relative to the root of the configuration files.");
-    private static final QueryParameter VERSION =
-            QueryParameter.number("version", "A version's number, or 'previous'. Default: the current one.").or("previous");
+    private static final QueryParameter VERSION = QueryParameter.number(
+                    "version", "A version's number, or 'previous'. Default: the current one.")
+            .or("previous");
 
     private final CommandExecutor executor;
     private final ConfigContentCipher cipher;

@@ -1,7 +1,5 @@
 package dev.covey.master.cluster.firewall;
 
-import dev.covey.master.cluster.firewall.FirewallSnapshot;
-import dev.covey.master.cluster.firewall.StoredFirewall;
 import dev.covey.master.platform.dispatch.AgentSession;
 import dev.covey.master.platform.dispatch.DispatchContext;
 import dev.covey.master.platform.dispatch.DispatchFeature;

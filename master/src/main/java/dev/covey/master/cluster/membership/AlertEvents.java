@@ -1,6 +1,5 @@
 package dev.covey.master.cluster.membership;
 
-import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.platform.dispatch.AgentSession;
 import dev.covey.master.platform.dispatch.DispatchContext;
 import dev.covey.master.platform.dispatch.EventLimiter;

@@ -1,6 +1,5 @@
 package dev.covey.master.cluster.membership;
 
-import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.platform.dispatch.AgentSession;
 import dev.covey.master.platform.dispatch.DispatchContext;
 import dev.covey.master.platform.dispatch.EventLimiter;
@@ -58,8 +57,9 @@ final class DuplicateDetector {
 
     /** Returns whether a new session may open; otherwise it refuses the session. */
     boolean admit(AgentSession session, Register register, Resource<NodeSpec, NodeStatus> node) {
-        List<String> addresses =
-                register.getAddressesList().stream().limit(MAX_ADDRESSES).toList();
+        List<String> addresses = List.copyOf(register.getAddressesList()).stream()
+                .limit(MAX_ADDRESSES)
+                .toList();
         Claimant second = claimant(session);
         second.bootId = register.getBootId();
         second.hasNodeAddress =

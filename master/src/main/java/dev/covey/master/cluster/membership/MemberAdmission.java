@@ -49,7 +49,10 @@ public final class MemberAdmission implements NodeAdmission {
 
     @Override
     public void sawLaterIncarnation(Resource<NodeSpec, NodeStatus> node, Epoch seen) {
-        new RivalIncarnation(seen.incarnation(), node.name(), context.dependencies().time().now())
+        new RivalIncarnation(
+                        seen.incarnation(),
+                        node.name(),
+                        context.dependencies().time().now())
                 .put(context.dependencies().store().view())
                 .ifPresent(context.reports()::write);
     }

@@ -87,11 +87,11 @@ public final class NodeEndpoints {
                         ONE + ":makeMaster",
                         AccessLevel.ADMIN,
                         EndpointDoc.reads(
-                                TAG,
-                                "Makes a standby the active master (200, Node). For a worker,"
-                                        + " starts a swap that waits for its confirmation code (202,"
-                                        + " Operation).",
-                                NodeView.class)
+                                        TAG,
+                                        "Makes a standby the active master (200, Node). For a worker,"
+                                                + " starts a swap that waits for its confirmation code (202,"
+                                                + " Operation).",
+                                        NodeView.class)
                                 .orOperation(),
                         transfer::makeMaster));
     }
@@ -136,10 +136,14 @@ public final class NodeEndpoints {
                         Column.text("CPU", "{live.cpu:percent}"),
                         Column.of("Memory", "live", "{memoryUsedBytes:traffic} of {memoryTotalBytes:traffic}"),
                         Column.of("Disk", "live", "{diskUsedBytes:traffic} of {diskTotalBytes:traffic}"),
-                        Column.of("Network", "live", "{rxBytesPerSecond:traffic}/s in, {txBytesPerSecond:traffic}/s out"),
+                        Column.of(
+                                "Network", "live", "{rxBytesPerSecond:traffic}/s in, {txBytesPerSecond:traffic}/s out"),
                         Column.of("Online", "live.online"),
                         Column.text("Traffic", "{trafficBytes:traffic}, multiplier {coefficientMilli:cores}"),
-                        Column.of("Virtual machines", "machines", "{accelerator}[, QEMU {version}][, {uefi:UEFI/}][, bridges {bridges}]"),
+                        Column.of(
+                                "Virtual machines",
+                                "machines",
+                                "{accelerator}[, QEMU {version}][, {uefi:UEFI/}][, bridges {bridges}]"),
                         Column.of("Key", "keyPin"));
     }
 

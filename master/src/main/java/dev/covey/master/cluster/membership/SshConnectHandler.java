@@ -56,7 +56,13 @@ public final class SshConnectHandler {
         }
         FieldChecks.text("zone", zone, 0, DisplayNames.MAX_LENGTH);
         CommandPreconditions.unlocked(executor.reader().local());
-        return started(call, ServerProvisioner.NODE_CONNECT, access, name, zone, Optional.of(NodeInputParser.roleNames(roles)));
+        return started(
+                call,
+                ServerProvisioner.NODE_CONNECT,
+                access,
+                name,
+                zone,
+                Optional.of(NodeInputParser.roleNames(roles)));
     }
 
     /** Bootstraps a cluster on the server. Its name must be unused, because it is linked here afterwards. */
@@ -88,7 +94,12 @@ public final class SshConnectHandler {
     }
 
     private ApiResponse started(
-            ApiCall call, String type, ServerProvisioner.Access access, String name, String zone, Optional<String> roles) {
+            ApiCall call,
+            String type,
+            ServerProvisioner.Access access,
+            String name,
+            String zone,
+            Optional<String> roles) {
         if (access.hostKey().isEmpty()) {
             return unconfirmed(access);
         }

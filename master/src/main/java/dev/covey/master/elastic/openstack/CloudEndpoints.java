@@ -73,7 +73,8 @@ public final class CloudEndpoints {
                                 Column.of("At", "authUrl"),
                                 Column.of("Region", "region"),
                                 Column.of("Project", "project"),
-                                Column.text("User", "{user}[ in domain {domain}]").detail(),
+                                Column.text("User", "{user}[ in domain {domain}]")
+                                        .detail(),
                                 Column.of("Network", "network"),
                                 Column.of("Public network", "publicNetwork").detail(),
                                 Column.of("DNS zone", "dnsZone").detail()),

@@ -54,8 +54,7 @@ public record ServerSnapshotJob(StackEffectHandler clouds, Consumer<Duration> pa
         String image = asked.image();
         context.stage(SAVE);
         Resources resources = context.resources();
-        Resource<InstanceSpec, InstanceStatus> instance =
-                resources.find(Type.INSTANCE, asked.instance());
+        Resource<InstanceSpec, InstanceStatus> instance = resources.find(Type.INSTANCE, asked.instance());
         String cluster = instance.spec().owner().orElseThrow().cluster();
         HeldStack stack = HeldStack.of(resources.view(), cluster).orElseThrow(ServerSnapshotJob::early);
         NovaSnapshotClient snapshots = clouds.snapshots(resources.require(Type.CLOUD, stack.cloud()));

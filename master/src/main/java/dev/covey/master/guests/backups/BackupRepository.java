@@ -63,19 +63,23 @@ record BackupRepository(Key key, String name, RepositorySpec spec) {
 
     /** Returns the schedule with the names that its instances have now. */
     RepositorySchedule currentSchedule(Resources resources) {
-        return spec.schedule().naming(
-                each -> instance(resources, each).map(Resource::name).orElse(each));
+        return spec.schedule()
+                .naming(each -> instance(resources, each).map(Resource::name).orElse(each));
     }
 
     /** Returns what a worker needs to open it, with the secrets. */
     RepositoryAccess access(StoreSealer seals) {
-        RepositoryAccess.Builder access =
-                RepositoryAccess.newBuilder().setLocation(spec.to()).setPassphrase(seals.open(key.specRow(), spec.passphrase()));
-        spec.bucket().ifPresent(s3 -> access.setLocation("s3:%s/%s"
-                        .formatted(s3.endpoint().replaceFirst("/$", ""), spec.to().substring(BackupSchedule.BUCKET.length())))
-                .setRegion(s3.region())
-                .setAccessKey(s3.accessKey())
-                .setSecretKey(seals.open(key.specRow(), s3.secretKey())));
+        RepositoryAccess.Builder access = RepositoryAccess.newBuilder()
+                .setLocation(spec.to())
+                .setPassphrase(seals.open(key.specRow(), spec.passphrase()));
+        spec.bucket()
+                .ifPresent(s3 -> access.setLocation("s3:%s/%s"
+                                .formatted(
+                                        s3.endpoint().replaceFirst("/$", ""),
+                                        spec.to().substring(BackupSchedule.BUCKET.length())))
+                        .setRegion(s3.region())
+                        .setAccessKey(s3.accessKey())
+                        .setSecretKey(seals.open(key.specRow(), s3.secretKey())));
         return access.build();
     }
 
@@ -100,8 +104,8 @@ record BackupRepository(Key key, String name, RepositorySpec spec) {
     /** Returns the ready workers that should be able to open it. */
     Stream<Resource<NodeSpec, NodeStatus>> workers(Resources resources) {
         return resources.list(Type.NODE).stream()
-                .filter(each ->
-                        each.spec().worker() && (spec.node().isEmpty() || each.id().equals(spec.node())))
+                .filter(each -> each.spec().worker()
+                        && (spec.node().isEmpty() || each.id().equals(spec.node())))
                 .filter(each -> each.status()
                         .filter(status -> status.state() == NodeStatus.State.READY)
                         .isPresent());
@@ -129,7 +133,8 @@ record BackupRepository(Key key, String name, RepositorySpec spec) {
     /** Returns its operations of the types that match. */
     OperationHistory history(Resources resources, Predicate<Resource<OperationSpec, OperationStatus>> wanted) {
         return OperationHistory.of(
-                resources, each -> name.equals(each.spec().parameters().get(RepositorySpec.PARAMETER)) && wanted.test(each));
+                resources,
+                each -> name.equals(each.spec().parameters().get(RepositorySpec.PARAMETER)) && wanted.test(each));
     }
 
     /** Returns the operation that is using it. restic deletes and checks only while it is alone. */
@@ -166,7 +171,8 @@ record BackupRepository(Key key, String name, RepositorySpec spec) {
      */
     Optional<Instant> next(Resources resources, RepositoryJob.Action action) {
         boolean check = action == RepositoryJob.Action.VERIFY;
-        Duration interval = Duration.ofHours(check ? spec.schedule().verifyEveryHours() : spec.schedule().everyHours());
+        Duration interval = Duration.ofHours(
+                check ? spec.schedule().verifyEveryHours() : spec.schedule().everyHours());
         OperationHistory history = scheduled(resources, action);
         Instant due = history.newest()
                 .filter(BackupRepository::succeeded)

@@ -196,12 +196,14 @@ public record InstanceBackupEndpoints(
 
     /** Refuses while an operation of these types uses a repository. */
     static void requireIdle(Resources resources, String name, Predicate<String> types) {
-        BackupRepository.of(resources.find(Type.REPOSITORY, name)).unfinished(resources, types).ifPresent(operation -> {
-            throw CommandPreconditions.conflict(
-                    "repository_busy",
-                    "Repository '%s' is busy. Try again later.".formatted(name)
-                            + " Wait, or run 'covey operation cancel %s'.".formatted(operation.name()));
-        });
+        BackupRepository.of(resources.find(Type.REPOSITORY, name))
+                .unfinished(resources, types)
+                .ifPresent(operation -> {
+                    throw CommandPreconditions.conflict(
+                            "repository_busy",
+                            "Repository '%s' is busy. Try again later.".formatted(name)
+                                    + " Wait, or run 'covey operation cancel %s'.".formatted(operation.name()));
+                });
     }
 
     private ApiResponse restore(ApiCall call) {

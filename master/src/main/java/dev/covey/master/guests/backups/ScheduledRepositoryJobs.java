@@ -34,7 +34,9 @@ public final class ScheduledRepositoryJobs implements RecurringOperation {
 
     @Override
     public Collection<String> keys(StoreView view) {
-        return view.list(Key.specPrefix(Kind.REPOSITORY)).stream().map(StoreRow::id).toList();
+        return view.list(Key.specPrefix(Kind.REPOSITORY)).stream()
+                .map(StoreRow::id)
+                .toList();
     }
 
     @Override
@@ -53,8 +55,7 @@ public final class ScheduledRepositoryJobs implements RecurringOperation {
 
     private static Optional<Run> run(BackupRepository repository, RepositoryJob.Action action, Resources resources) {
         String name = repository.name();
-        var operation =
-                new DueOperation(action.type, name, Map.of(RepositorySpec.PARAMETER, name, SCHEDULED, "true"));
+        var operation = new DueOperation(action.type, name, Map.of(RepositorySpec.PARAMETER, name, SCHEDULED, "true"));
         return repository.next(resources, action).map(at -> {
             String cause = "%s %s %s"
                     .formatted(name, at, repository.scheduled(resources, action).before());

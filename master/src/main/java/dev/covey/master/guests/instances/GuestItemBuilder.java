@@ -163,8 +163,7 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
     }
 
     /** Always returns an item: a worker would delete an omitted instance, including its disk. */
-    private PlacedItem placed(
-            Resource<WorkerInstanceSpec, InstanceStatus> instance, String key, String node) {
+    private PlacedItem placed(Resource<WorkerInstanceSpec, InstanceStatus> instance, String key, String node) {
         WorkerInstanceSpec spec = instance.spec();
         InstanceItem.Builder item = InstanceItem.newBuilder()
                 .setId(instance.id())

@@ -93,7 +93,8 @@ public record ImageDownloadJob(JobCommandRunner steps, BlobStore images, Pending
     }
 
     private ImageSpec fetch(JobContext context, ImageUrl url, Path file) throws InterruptedException, IOException {
-        ImageChecksum checksum = ImageChecksum.parse(context.parameters(StartImageDownload.Parameters.class).checksum());
+        ImageChecksum checksum = ImageChecksum.parse(
+                context.parameters(StartImageDownload.Parameters.class).checksum());
         MessageDigest published = checksum.newDigest();
         MessageDigest own = Sha256Digests.newDigest();
         try (ImageDownload download = ImageDownload.open(url);

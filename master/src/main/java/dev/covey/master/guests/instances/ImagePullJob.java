@@ -43,8 +43,7 @@ public record ImagePullJob(ImageReceiver receiver, PendingSshCredentials passwor
         var asked = context.parameters(StartPull.Parameters.class);
         String name = asked.image();
         context.stage(PULL);
-        String worker = receiver.steps()
-                .once(context, "worker", () -> worker(context.resources(), asked.node()));
+        String worker = receiver.steps().once(context, "worker", () -> worker(context.resources(), asked.node()));
         Pull.Builder pull = Pull.newBuilder().setReference(asked.reference());
         String user = asked.user();
         if (!user.isEmpty() && passwords.take(context.operation()) instanceof SshCredentials.Password known) {

@@ -44,15 +44,23 @@ public final class InstanceKind {
                         Column.of("State", "status.state"),
                         Column.of("Worker", "status.nodeName"),
                         Column.of("Image", "imageName"),
-                        Column.of("Size", "flavorName").orElse("{guest.cpuMillis:cores} CPU, {guest.memoryBytes:capacity}"),
+                        Column.of("Size", "flavorName")
+                                .orElse("{guest.cpuMillis:cores} CPU, {guest.memoryBytes:capacity}"),
                         Column.of("Address", "status.applied.addresses").orElse("{address}"),
                         Column.of("Ports", "ports", "{outside}:{inside}"),
                         Column.of("Last exit", "status.lastExit", "{reason}[ ({code})]"),
                         Column.of("Why", "status.why").orElse("After restart: {status.applied.afterRestart}"),
-                        Column.of("Exited", "status.lastExit", "{at:date}[: {message}]").detail(),
-                        Column.of("After restart", "status.applied.afterRestart").detail(),
-                        Column.of("Resources", "guest", "{cpuMillis:cores} CPU, {memoryBytes:capacity} memory[, {diskBytes:capacity} disk]").detail(),
-                        Column.of("Volumes", "guest.volumes", "{name}[ at {path}][ ({bytes:capacity})]").detail(),
+                        Column.of("Exited", "status.lastExit", "{at:date}[: {message}]")
+                                .detail(),
+                        Column.of("After restart", "status.applied.afterRestart")
+                                .detail(),
+                        Column.of(
+                                        "Resources",
+                                        "guest",
+                                        "{cpuMillis:cores} CPU, {memoryBytes:capacity} memory[, {diskBytes:capacity} disk]")
+                                .detail(),
+                        Column.of("Volumes", "guest.volumes", "{name}[ at {path}][ ({bytes:capacity})]")
+                                .detail(),
                         Column.of("Bridges", "guest.machine.bridges").detail(),
                         Column.text("Command", "{command:words}").detail(),
                         Column.of("Environment", "environment").detail(),

@@ -21,7 +21,11 @@ import java.util.Optional;
  * must change with it: the instance's volumes and its migration.
  */
 record InstanceStatusPlanner(
-        InstanceRescheduler rescheduler, MigrationPolicy migrations, VolumeStatusPlanner volumes, TransactionBuilder builder, Instant now) {
+        InstanceRescheduler rescheduler,
+        MigrationPolicy migrations,
+        VolumeStatusPlanner volumes,
+        TransactionBuilder builder,
+        Instant now) {
 
     InstanceStatus plan(Resource<InstanceSpec, InstanceStatus> instance) {
         return switch (instance.spec()) {

@@ -24,7 +24,8 @@ public record SegmentAssignments() implements AssignmentSource {
 
     @Override
     public List<PlacedItem> build(Resources resources, String id) {
-        return resources.get(Type.SEGMENT, id).map(SegmentAssignments::segment).stream().toList();
+        return resources.get(Type.SEGMENT, id).map(SegmentAssignments::segment).stream()
+                .toList();
     }
 
     private static PlacedItem segment(Resource<SegmentSpec, NoStatus> segment) {

@@ -38,8 +38,7 @@ public record SnapshotJob(ImageReceiver receiver) implements OperationJob {
         var asked = context.parameters(StartSnapshot.Parameters.class);
         String name = asked.image();
         context.stage(SAVE);
-        Resource<InstanceSpec, InstanceStatus> instance =
-                context.resources().find(Type.INSTANCE, asked.instance());
+        Resource<InstanceSpec, InstanceStatus> instance = context.resources().find(Type.INSTANCE, asked.instance());
         String node = receiver.steps()
                 .once(
                         context,

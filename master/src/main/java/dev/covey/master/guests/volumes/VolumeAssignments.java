@@ -51,7 +51,8 @@ public record VolumeAssignments(SecretUnsealer unsealer) implements AssignmentSo
 
     @Override
     public List<ReportRows> reportRows() {
-        return List.of(new ReportRows("volume/", ObservedVolume.PREFIX, VolumeAssignments::observed),
+        return List.of(
+                new ReportRows("volume/", ObservedVolume.PREFIX, VolumeAssignments::observed),
                 new ReportRows(GuestItemBuilder.REPLICA, ObservedVolume.REPLICA_PREFIX, VolumeAssignments::observed));
     }
 

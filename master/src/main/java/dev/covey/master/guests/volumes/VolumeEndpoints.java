@@ -71,9 +71,15 @@ public record VolumeEndpoints(CommandExecutor executor, KindEndpoints kinds, IdG
                         Column.of("Worker", "status.nodeName"),
                         Column.text("Pool", "{pool}[ ({shared:shared/})]"),
                         Column.text("Instance", "{instanceName}[ at {path}]").orElse("none"),
-                        Column.of("Replica", "replication", "on {nodeName}, every {everyMinutes} min[, with data from {dataFrom:date}]").detail(),
-                        Column.of("Last failover", "status.failover", "{at:date}[, to data from {dataFrom:date}]").detail(),
-                        Column.of("Snapshots", "snapshots", "{name} ({at:date})").detail());
+                        Column.of(
+                                        "Replica",
+                                        "replication",
+                                        "on {nodeName}, every {everyMinutes} min[, with data from {dataFrom:date}]")
+                                .detail(),
+                        Column.of("Last failover", "status.failover", "{at:date}[, to data from {dataFrom:date}]")
+                                .detail(),
+                        Column.of("Snapshots", "snapshots", "{name} ({at:date})")
+                                .detail());
     }
 
     private List<ApiEndpoint> operationEndpoints() {

@@ -32,7 +32,7 @@ record ListPage(List<Resource<?, ?>> resources, Optional<String> next) {
     private static final int MAX_LIMIT = 5000;
 
     static final QueryParameter LIMIT = QueryParameter.number(
-            "limit", "Items in a page, from 1 to %d. Default: %d.".formatted(MAX_LIMIT, DEFAULT_LIMIT))
+                    "limit", "Items in a page, from 1 to %d. Default: %d.".formatted(MAX_LIMIT, DEFAULT_LIMIT))
             .between(1, MAX_LIMIT);
     static final QueryParameter CONTINUE =
             QueryParameter.text("continue", "The token that the previous page returned.");

@@ -10,7 +10,8 @@ import java.util.Optional;
  * @param range the numbers that its handler accepts
  * @param keywords the words that it takes in place of a number
  */
-public record QueryParameter(String name, ValueType type, String description, Optional<NumberRange> range, List<String> keywords) {
+public record QueryParameter(
+        String name, ValueType type, String description, Optional<NumberRange> range, List<String> keywords) {
 
     /** Asks for a dry run. Every write has it, unless it is {@link EndpointDoc#withoutPlan}. */
     public static final QueryParameter PLAN =

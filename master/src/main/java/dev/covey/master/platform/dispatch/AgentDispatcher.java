@@ -109,7 +109,8 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
             }
         }
         this.members = new MemberUpdater(context, features, registered.signingKeyRow());
-        this.handler = new AgentSessionHandler(context, registered.admission().apply(context), features, members::masters);
+        this.handler =
+                new AgentSessionHandler(context, registered.admission().apply(context), features, members::masters);
     }
 
     /** Sends a request if the node has a session and {@code claim} then agrees. */
@@ -210,7 +211,8 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
 
     private Duration pause(long nanos) {
         return Stream.concat(
-                        Stream.of(context.reports().due(nanos), context.barrier().due(nanos)),
+                        Stream.of(
+                                context.reports().due(nanos), context.barrier().due(nanos)),
                         features.stream().map(feature -> feature.due(nanos)))
                 .flatMap(Optional::stream)
                 .reduce(IDLE, (a, b) -> a.compareTo(b) < 0 ? a : b);

@@ -24,7 +24,9 @@ public interface AssignmentSource extends DispatchFeature {
     /** Returns the kind of the resources. */
     Kind kind();
 
-    /** Returns a resource's assignments; none if it is missing or unplaced. A problem that it throws leaves them out. */
+    /**
+     * Returns a resource's assignments; none if it is missing or unplaced. A problem that it throws leaves them out.
+     */
     List<PlacedItem> build(Resources resources, String id);
 
     /** Returns the keys of all assignments that a resource can have. */

@@ -97,11 +97,7 @@ public final class KindEndpoints {
             case KindWrite.UPDATE -> ApiEndpoint.writes(RequestMethod.PATCH, one, AccessLevel.ADMIN, doc, change);
             case KindWrite.DELETE ->
                 ApiEndpoint.writes(
-                        RequestMethod.DELETE,
-                        one,
-                        AccessLevel.ADMIN,
-                        doc,
-                        call -> delete(kind, write, call));
+                        RequestMethod.DELETE, one, AccessLevel.ADMIN, doc, call -> delete(kind, write, call));
             default ->
                 ApiEndpoint.writes(RequestMethod.POST, one + ":" + write.verb().name(), AccessLevel.ADMIN, doc, change);
         };

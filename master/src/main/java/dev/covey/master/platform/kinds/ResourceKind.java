@@ -30,8 +30,8 @@ import java.util.function.Function;
 /**
  * The declaration of a kind of resource. {@link KindEndpoints} serves it. A kind with {@link #columns} also gets
  * commands on the command line: {@code list}, {@code show}, each write that says what it has done, and {@code create}
- * and {@code update} if it has {@link #settings} or {@link RequestOption}s. Configure it on one thread; afterwards
- * it is thread-safe.
+ * and {@code update} if it has {@link #settings} or {@link RequestOption}s. Configure it on one thread; afterwards it
+ * is thread-safe.
  */
 public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus> {
 

@@ -13,7 +13,8 @@ final class OperationParameters {
     static Map<String, String> write(Record parameters) {
         return Json.tree(parameters).properties().stream()
                 .filter(field -> !field.getValue().isNull())
-                .collect(Collectors.toMap(Map.Entry::getKey, field -> field.getValue().asString()));
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, field -> field.getValue().asString()));
     }
 
     static <R extends Record> R read(Map<String, String> stored, Class<R> type) {

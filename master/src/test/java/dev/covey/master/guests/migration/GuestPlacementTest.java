@@ -53,8 +53,8 @@ final class GuestPlacementTest {
             new ObservedNode.Machines("kvm", "8.2", "x86-64-v3", true, List.of("vmbr0"));
 
     private final Map<String, Long> lost = new HashMap<>();
-    private final EngineFixture engine =
-            new EngineFixture(new InstancesController(new Heartbeats(), new MigrationArbiter()), new DrainMigrationController());
+    private final EngineFixture engine = new EngineFixture(
+            new InstancesController(new Heartbeats(), new MigrationArbiter()), new DrainMigrationController());
 
     private final class Heartbeats implements NodeLiveness {
         @Override

@@ -166,7 +166,8 @@ public final class OpenApiDocument {
         if (parameter.keywords().isEmpty()) {
             return added.set("schema", value);
         }
-        ObjectNode words = added.putObject("schema").putArray("anyOf").add(value).addObject();
+        ObjectNode words =
+                added.putObject("schema").putArray("anyOf").add(value).addObject();
         parameter.keywords().forEach(words.put("type", "string").putArray("enum")::add);
         return added;
     }
@@ -184,7 +185,9 @@ public final class OpenApiDocument {
         if (endpoint.offersPlan() && !doc.has(EndpointDoc.Trait.OWN_PLAN)) {
             ObjectNode json = responses
                     .withObjectProperty("200")
-                    .put("description", doc.status() == 200 ? "Done, or the plan of a dry run." : "The plan of a dry run.")
+                    .put(
+                            "description",
+                            doc.status() == 200 ? "Done, or the plan of a dry run." : "The plan of a dry run.")
                     .withObjectProperty("content")
                     .withObjectProperty("application/json");
             ObjectNode plan = schemas.reference(PlanView.class, false);

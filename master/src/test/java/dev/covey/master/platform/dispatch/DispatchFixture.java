@@ -141,10 +141,10 @@ final class DispatchFixture {
         Resources resources = new Resources(store.view());
         return new InboundAssignments((row, secret) -> ResourceSeeder.open(secret), () -> NodeAddresses.of(resources))
                 .build(resources, inbound).stream()
-                .filter(placed -> placed.node().equals(node))
-                .map(placed -> SetHash.of(placed.item()))
-                .findFirst()
-                .orElse(SetHash.EMPTY);
+                        .filter(placed -> placed.node().equals(node))
+                        .map(placed -> SetHash.of(placed.item()))
+                        .findFirst()
+                        .orElse(SetHash.EMPTY);
     }
 
     /** Lets time pass in steps of half a second. */

@@ -45,9 +45,7 @@ final class KindDescriptionsGoldenTest {
                 if (!kind.description().columns().isEmpty()) {
                     String command = kind.kind().word().replace("-", "");
                     index.append(command).append('\n');
-                    check(
-                            command + ".json",
-                            Json.tree(describe(kind)).toPrettyString() + "\n");
+                    check(command + ".json", Json.tree(describe(kind)).toPrettyString() + "\n");
                 }
             }
         }

@@ -59,12 +59,6 @@ public final class RemoteBootstrapJob implements OperationJob {
                 .orElseThrow();
         return installer.run(
                 context,
-                progress -> new RemoteBootstrap(
-                        given.host(),
-                        given.name(),
-                        given.zone(),
-                        console,
-                        linker,
-                        progress));
+                progress -> new RemoteBootstrap(given.host(), given.name(), given.zone(), console, linker, progress));
     }
 }

@@ -109,7 +109,10 @@ final class SubscriptionRelayTest {
         assertThat(statuses(1, 2, 3, 4)).containsOnly(200);
         fixture.change(1, user -> user.withSecrets(user.credential(), user.subscription(), "other"));
         fixture.seed.commit(new TransactionBuilder(fixture.store.view()).delete(fixture.found(2)));
-        fixture.change(3, user -> user.withSettings(Json.read(Json.tree(user.settings()).put("enabled", false), UserSettings.class)));
+        fixture.change(
+                3,
+                user -> user.withSettings(
+                        Json.read(Json.tree(user.settings()).put("enabled", false), UserSettings.class)));
 
         relay.dropInvalidCopies();
         masterUp = false;
