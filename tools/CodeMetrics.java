@@ -50,9 +50,10 @@ void main(String[] arguments) throws IOException {
         System.out.printf("kind %s: %d files, %d lines%n", kind, files.size(), lines(files));
     }
     for (String field : List.of("algorithm", "blockTorrents")) {
+        String declaration = "(?s).*\\b(Algorithm>?|boolean|Boolean>?|String) " + field + "\\b.*";
         long files = types.stream()
                 .filter(type -> type.toString().matches(".*/(model|master|cli)/src/.*"))
-                .filter(type -> read(type).matches("(?s).*\\b(Algorithm>?|boolean|Boolean>?|String) " + field + "\\b.*"))
+                .filter(type -> read(type).matches(declaration))
                 .count();
         System.out.printf("field %s: declared in %d Java files%n", field, files);
     }

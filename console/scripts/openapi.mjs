@@ -33,7 +33,7 @@ function declare(name) {
 function declarePaths() {
   const paths = Object.entries(document.paths).map(([path, methods]) => {
     const lines = Object.entries(methods).map(
-      ([method, each]) => `    ${method.toUpperCase()}: { ${operation(each)} };\n`,
+      ([method, each]) => `    ${method.toUpperCase()}: ${members(operation(each), "    ")};\n`,
     );
     return `  "${path.replace("/v1/clusters/self/", "")}": {\n${lines.join("")}  };\n`;
   });
@@ -50,10 +50,17 @@ function operation({ parameters = [], requestBody, responses }) {
     // Only a dry run returns a plan, and planRemoval in src/api/client.ts sends those.
     .filter((type) => type !== "Plan");
   return [
-    ...(query.length === 0 ? [] : [`query: { ${query.join("; ")} }`]),
+    ...(query.length === 0 ? [] : [`query: ${members(query, "      ")}`]),
     ...(requestBody === undefined ? [] : [`body: ${contentOf(requestBody)}`]),
     `answer: ${answers.join(" | ")}`,
-  ].join("; ");
+  ];
+}
+
+/** Returns an object type, on one line if that is short. */
+function members(fields, indent) {
+  const line = `{ ${fields.join("; ")} }`;
+  const lines = fields.map((field) => `${indent}  ${field};\n`);
+  return line.length <= 80 && !line.includes("\n") ? line : `{\n${lines.join("")}${indent}}`;
 }
 
 function contentOf({ content }) {

@@ -2135,7 +2135,17 @@ export interface WebhookAnswer {
 
 export interface Paths {
   "/v1/clusters": {
-    GET: { query: { limit?: number; continue?: string; q?: string; filter?: string; sort?: string; watch?: boolean }; answer: ClusterList };
+    GET: {
+      query: {
+        limit?: number;
+        continue?: string;
+        q?: string;
+        filter?: string;
+        sort?: string;
+        watch?: boolean;
+      };
+      answer: ClusterList;
+    };
     POST: { query: { plan?: boolean }; body: CreateClusterRequest; answer: Operation };
   };
   "/v1/clusters/self": {
@@ -2148,8 +2158,15 @@ export interface Paths {
   };
   "/v1/clusters/{name}/{id}": {
     GET: { answer: Cluster };
-    PATCH: { query: { plan?: boolean }; body: UpdateClusterRequest; answer: Cluster | Operation };
-    DELETE: { query: { unlink?: boolean; forget?: boolean; force?: boolean; plan?: boolean }; answer: Operation | undefined };
+    PATCH: {
+      query: { plan?: boolean };
+      body: UpdateClusterRequest;
+      answer: Cluster | Operation;
+    };
+    DELETE: {
+      query: { unlink?: boolean; forget?: boolean; force?: boolean; plan?: boolean };
+      answer: Operation | undefined;
+    };
   };
   "/v1/clusters/{name}/{id}:simulate": {
     POST: { body: SimulateScalingRequest; answer: Simulation };
@@ -2216,13 +2233,26 @@ export interface Paths {
     GET: { answer: FirewallActivity };
   };
   "firewall/verdict": {
-    GET: { query: { from?: string; to?: string; protocol?: string; interface?: string }; answer: FirewallVerdict };
+    GET: {
+      query: { from?: string; to?: string; protocol?: string; interface?: string };
+      answer: FirewallVerdict;
+    };
   };
   "firewall/macros": {
     GET: { answer: FirewallMacros };
   };
   "nodes": {
-    GET: { query: { limit?: number; continue?: string; q?: string; filter?: string; sort?: string; watch?: boolean }; answer: NodeList };
+    GET: {
+      query: {
+        limit?: number;
+        continue?: string;
+        q?: string;
+        filter?: string;
+        sort?: string;
+        watch?: boolean;
+      };
+      answer: NodeList;
+    };
     POST: { query: { plan?: boolean }; body: ConnectNodeRequest; answer: Operation };
   };
   "nodes/{node}": {
@@ -2256,8 +2286,22 @@ export interface Paths {
     DELETE: { query: { force?: boolean; plan?: boolean }; answer: undefined };
   };
   "join-strings": {
-    GET: { query: { limit?: number; continue?: string; q?: string; filter?: string; sort?: string; watch?: boolean }; answer: JoinStringList };
-    POST: { query: { plan?: boolean }; body: CreateJoinStringRequest; answer: JoinStringWithSecret };
+    GET: {
+      query: {
+        limit?: number;
+        continue?: string;
+        q?: string;
+        filter?: string;
+        sort?: string;
+        watch?: boolean;
+      };
+      answer: JoinStringList;
+    };
+    POST: {
+      query: { plan?: boolean };
+      body: CreateJoinStringRequest;
+      answer: JoinStringWithSecret;
+    };
   };
   "join-strings/{joinString}": {
     DELETE: { query: { plan?: boolean }; answer: undefined };
@@ -2269,7 +2313,17 @@ export interface Paths {
     POST: { query: { plan?: boolean }; body: DecideJoinRequest; answer: JoinString };
   };
   "operations": {
-    GET: { query: { limit?: number; continue?: string; q?: string; filter?: string; sort?: string; watch?: boolean }; answer: OperationList };
+    GET: {
+      query: {
+        limit?: number;
+        continue?: string;
+        q?: string;
+        filter?: string;
+        sort?: string;
+        watch?: boolean;
+      };
+      answer: OperationList;
+    };
   };
   "operations/{operation}": {
     GET: { answer: Operation };
@@ -2281,7 +2335,17 @@ export interface Paths {
     POST: { query: { plan?: boolean }; answer: Operation };
   };
   "events": {
-    GET: { query: { limit?: number; continue?: string; q?: string; filter?: string; sort?: string; watch?: boolean }; answer: EventList };
+    GET: {
+      query: {
+        limit?: number;
+        continue?: string;
+        q?: string;
+        filter?: string;
+        sort?: string;
+        watch?: boolean;
+      };
+      answer: EventList;
+    };
   };
   "operations/{operation}:confirm": {
     POST: { body: ConfirmOperationRequest; answer: Operation };
@@ -2291,7 +2355,11 @@ export interface Paths {
   };
   "backups": {
     GET: { answer: Backups };
-    PATCH: { query: { plan?: boolean }; body: UpdateBackupScheduleRequest; answer: Cluster };
+    PATCH: {
+      query: { plan?: boolean };
+      body: UpdateBackupScheduleRequest;
+      answer: Cluster;
+    };
     POST: { query: { plan?: boolean }; body: StartBackupRequest; answer: Operation };
   };
   "certificates": {
@@ -2321,19 +2389,51 @@ export interface Paths {
     POST: { query: { plan?: boolean }; answer: undefined };
   };
   "inbounds": {
-    GET: { query: { limit?: number; continue?: string; q?: string; filter?: string; sort?: string; watch?: boolean }; answer: InboundList };
-    POST: { query: { force?: boolean; plan?: boolean }; body: CreateInboundRequest; answer: Inbound };
+    GET: {
+      query: {
+        limit?: number;
+        continue?: string;
+        q?: string;
+        filter?: string;
+        sort?: string;
+        watch?: boolean;
+      };
+      answer: InboundList;
+    };
+    POST: {
+      query: { force?: boolean; plan?: boolean };
+      body: CreateInboundRequest;
+      answer: Inbound;
+    };
   };
   "inbounds/{inbound}": {
     GET: { answer: Inbound };
-    PATCH: { query: { force?: boolean; plan?: boolean }; body: UpdateInboundRequest; answer: Inbound };
+    PATCH: {
+      query: { force?: boolean; plan?: boolean };
+      body: UpdateInboundRequest;
+      answer: Inbound;
+    };
     DELETE: { query: { plan?: boolean }; answer: undefined };
   };
   "inbounds:bulk": {
-    POST: { query: { force?: boolean; plan?: boolean }; body: BulkRequest; answer: BulkResult };
+    POST: {
+      query: { force?: boolean; plan?: boolean };
+      body: BulkRequest;
+      answer: BulkResult;
+    };
   };
   "routes": {
-    GET: { query: { limit?: number; continue?: string; q?: string; filter?: string; sort?: string; watch?: boolean }; answer: RouteList };
+    GET: {
+      query: {
+        limit?: number;
+        continue?: string;
+        q?: string;
+        filter?: string;
+        sort?: string;
+        watch?: boolean;
+      };
+      answer: RouteList;
+    };
     POST: { query: { plan?: boolean }; body: CreateRouteRequest; answer: Route };
   };
   "routes/{route}": {
@@ -2345,7 +2445,17 @@ export interface Paths {
     POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
   };
   "users": {
-    GET: { query: { limit?: number; continue?: string; q?: string; filter?: string; sort?: string; watch?: boolean }; answer: UserList };
+    GET: {
+      query: {
+        limit?: number;
+        continue?: string;
+        q?: string;
+        filter?: string;
+        sort?: string;
+        watch?: boolean;
+      };
+      answer: UserList;
+    };
     POST: { query: { plan?: boolean }; body: CreateUserRequest; answer: User };
   };
   "users/{user}": {
@@ -2375,7 +2485,10 @@ export interface Paths {
     GET: { query: { path?: string }; answer: ConfigFiles };
   };
   "config-files/content": {
-    GET: { query: { path?: string; version?: number | "previous" }; answer: ConfigContent };
+    GET: {
+      query: { path?: string; version?: number | "previous" };
+      answer: ConfigContent;
+    };
   };
   "config-files/history": {
     GET: { query: { path?: string }; answer: ConfigHistory };
@@ -2389,7 +2502,17 @@ export interface Paths {
     DELETE: { query: { path?: string; plan?: boolean }; answer: undefined };
   };
   "images": {
-    GET: { query: { limit?: number; continue?: string; q?: string; filter?: string; sort?: string; watch?: boolean }; answer: ImageList };
+    GET: {
+      query: {
+        limit?: number;
+        continue?: string;
+        q?: string;
+        filter?: string;
+        sort?: string;
+        watch?: boolean;
+      };
+      answer: ImageList;
+    };
     POST: { query: { plan?: boolean }; body: CreateImageRequest; answer: Image };
   };
   "images/{image}": {
@@ -2409,7 +2532,17 @@ export interface Paths {
     PUT: { query: { offset?: number }; body: Blob; answer: ImageProgress };
   };
   "flavors": {
-    GET: { query: { limit?: number; continue?: string; q?: string; filter?: string; sort?: string; watch?: boolean }; answer: FlavorList };
+    GET: {
+      query: {
+        limit?: number;
+        continue?: string;
+        q?: string;
+        filter?: string;
+        sort?: string;
+        watch?: boolean;
+      };
+      answer: FlavorList;
+    };
     POST: { query: { plan?: boolean }; body: CreateFlavorRequest; answer: Flavor };
   };
   "flavors/{flavor}": {
@@ -2424,7 +2557,17 @@ export interface Paths {
     GET: { answer: Room };
   };
   "keypairs": {
-    GET: { query: { limit?: number; continue?: string; q?: string; filter?: string; sort?: string; watch?: boolean }; answer: KeypairList };
+    GET: {
+      query: {
+        limit?: number;
+        continue?: string;
+        q?: string;
+        filter?: string;
+        sort?: string;
+        watch?: boolean;
+      };
+      answer: KeypairList;
+    };
     POST: { query: { plan?: boolean }; body: CreateKeypairRequest; answer: Keypair };
   };
   "keypairs/{keypair}": {
@@ -2436,7 +2579,17 @@ export interface Paths {
     POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
   };
   "networks": {
-    GET: { query: { limit?: number; continue?: string; q?: string; filter?: string; sort?: string; watch?: boolean }; answer: NetworkList };
+    GET: {
+      query: {
+        limit?: number;
+        continue?: string;
+        q?: string;
+        filter?: string;
+        sort?: string;
+        watch?: boolean;
+      };
+      answer: NetworkList;
+    };
     POST: { query: { plan?: boolean }; body: CreateNetworkRequest; answer: Network };
   };
   "networks/{network}": {
@@ -2455,7 +2608,17 @@ export interface Paths {
     DELETE: { query: { plan?: boolean }; answer: undefined };
   };
   "clouds": {
-    GET: { query: { limit?: number; continue?: string; q?: string; filter?: string; sort?: string; watch?: boolean }; answer: CloudList };
+    GET: {
+      query: {
+        limit?: number;
+        continue?: string;
+        q?: string;
+        filter?: string;
+        sort?: string;
+        watch?: boolean;
+      };
+      answer: CloudList;
+    };
     POST: { query: { plan?: boolean }; body: CreateCloudRequest; answer: Cloud };
   };
   "clouds/{cloud}": {
@@ -2469,13 +2632,33 @@ export interface Paths {
     GET: { answer: ProjectInventory };
   };
   "loadbalancers": {
-    GET: { query: { limit?: number; continue?: string; q?: string; filter?: string; sort?: string; watch?: boolean }; answer: LoadBalancerList };
+    GET: {
+      query: {
+        limit?: number;
+        continue?: string;
+        q?: string;
+        filter?: string;
+        sort?: string;
+        watch?: boolean;
+      };
+      answer: LoadBalancerList;
+    };
   };
   "loadbalancers/{loadbalancer}": {
     GET: { answer: LoadBalancer };
   };
   "instances": {
-    GET: { query: { limit?: number; continue?: string; q?: string; filter?: string; sort?: string; watch?: boolean }; answer: InstanceList };
+    GET: {
+      query: {
+        limit?: number;
+        continue?: string;
+        q?: string;
+        filter?: string;
+        sort?: string;
+        watch?: boolean;
+      };
+      answer: InstanceList;
+    };
     POST: { query: { plan?: boolean }; body: CreateInstanceRequest; answer: Instance };
   };
   "instances/{instance}": {
@@ -2490,7 +2673,10 @@ export interface Paths {
     GET: { answer: InstanceFailureList };
   };
   "instances/{instance}/log": {
-    GET: { query: { lines?: number; follow?: boolean; failed?: boolean }; answer: ReadableStream };
+    GET: {
+      query: { lines?: number; follow?: boolean; failed?: boolean };
+      answer: ReadableStream;
+    };
   };
   "instances/{instance}/commands": {
     POST: { query: { plan?: boolean }; body: RunCommandRequest; answer: ReadableStream };
@@ -2508,7 +2694,17 @@ export interface Paths {
     POST: { query: { plan?: boolean }; body: CreateSnapshotRequest; answer: Operation };
   };
   "volumes": {
-    GET: { query: { limit?: number; continue?: string; q?: string; filter?: string; sort?: string; watch?: boolean }; answer: VolumeList };
+    GET: {
+      query: {
+        limit?: number;
+        continue?: string;
+        q?: string;
+        filter?: string;
+        sort?: string;
+        watch?: boolean;
+      };
+      answer: VolumeList;
+    };
     POST: { query: { plan?: boolean }; body: CreateVolumeRequest; answer: Volume };
   };
   "volumes/{volume}": {
@@ -2523,7 +2719,11 @@ export interface Paths {
     POST: { query: { plan?: boolean }; answer: Volume };
   };
   "volumes:bulk": {
-    POST: { query: { force?: boolean; plan?: boolean }; body: BulkRequest; answer: BulkResult };
+    POST: {
+      query: { force?: boolean; plan?: boolean };
+      body: BulkRequest;
+      answer: BulkResult;
+    };
   };
   "volumes/{volume}:replicate": {
     POST: { query: { plan?: boolean }; answer: Operation };
@@ -2538,7 +2738,17 @@ export interface Paths {
     DELETE: { query: { plan?: boolean }; answer: Operation };
   };
   "pools": {
-    GET: { query: { limit?: number; continue?: string; q?: string; filter?: string; sort?: string; watch?: boolean }; answer: PoolList };
+    GET: {
+      query: {
+        limit?: number;
+        continue?: string;
+        q?: string;
+        filter?: string;
+        sort?: string;
+        watch?: boolean;
+      };
+      answer: PoolList;
+    };
     POST: { query: { plan?: boolean }; body: CreatePoolRequest; answer: Operation };
   };
   "pools/{pool}": {
@@ -2567,12 +2777,26 @@ export interface Paths {
     PUT: { query: { offset?: number }; body: Blob; answer: ImportProgress };
   };
   "backup-repositories": {
-    GET: { query: { limit?: number; continue?: string; q?: string; filter?: string; sort?: string; watch?: boolean }; answer: RepositoryList };
+    GET: {
+      query: {
+        limit?: number;
+        continue?: string;
+        q?: string;
+        filter?: string;
+        sort?: string;
+        watch?: boolean;
+      };
+      answer: RepositoryList;
+    };
     POST: { query: { plan?: boolean }; body: AddRepositoryRequest; answer: Repository };
   };
   "backup-repositories/{repository}": {
     GET: { answer: Repository };
-    PATCH: { query: { plan?: boolean }; body: ScheduleRepositoryRequest; answer: Repository };
+    PATCH: {
+      query: { plan?: boolean };
+      body: ScheduleRepositoryRequest;
+      answer: Repository;
+    };
     DELETE: { query: { plan?: boolean }; answer: undefined };
   };
   "backup-repositories:bulk": {
@@ -2603,7 +2827,17 @@ export interface Paths {
     POST: { body: ChangePasswordRequest; answer: Session };
   };
   "/v1/admins": {
-    GET: { query: { limit?: number; continue?: string; q?: string; filter?: string; sort?: string; watch?: boolean }; answer: AdminList };
+    GET: {
+      query: {
+        limit?: number;
+        continue?: string;
+        q?: string;
+        filter?: string;
+        sort?: string;
+        watch?: boolean;
+      };
+      answer: AdminList;
+    };
     POST: { query: { plan?: boolean }; body: CreateAdminRequest; answer: AdminWithSecret };
   };
   "/v1/admins/{admin}": {
@@ -2615,14 +2849,34 @@ export interface Paths {
     POST: { query: { plan?: boolean }; answer: AdminWithSecret };
   };
   "/v1/tokens": {
-    GET: { query: { limit?: number; continue?: string; q?: string; filter?: string; sort?: string; watch?: boolean }; answer: TokenList };
+    GET: {
+      query: {
+        limit?: number;
+        continue?: string;
+        q?: string;
+        filter?: string;
+        sort?: string;
+        watch?: boolean;
+      };
+      answer: TokenList;
+    };
     POST: { query: { plan?: boolean }; body: CreateTokenRequest; answer: TokenWithSecret };
   };
   "/v1/tokens/{token}": {
     DELETE: { query: { plan?: boolean }; answer: undefined };
   };
   "/v1/audit": {
-    GET: { query: { limit?: number; continue?: string; q?: string; filter?: string; sort?: string; watch?: boolean }; answer: AuditList };
+    GET: {
+      query: {
+        limit?: number;
+        continue?: string;
+        q?: string;
+        filter?: string;
+        sort?: string;
+        watch?: boolean;
+      };
+      answer: AuditList;
+    };
   };
   "/healthz": {
     GET: { answer: Health };

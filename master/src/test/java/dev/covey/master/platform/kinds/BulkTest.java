@@ -32,7 +32,8 @@ final class BulkTest {
         root.post(USERS, json("{'name':'taken'}"));
         JsonNode result = bulk(BULK, """
                 {'action':'create','body':{'note':'trial'},'items':[{'name':'anna'},{'name':'taken'},{'name':'anna'},
-                 {'name':'ben','body':{'dataLimitBytes':-1}},{'name':'cleo','body':{'nte':''}},{'name':'dan','body':{'note':'paid'}}]}""");
+                 {'name':'ben','body':{'dataLimitBytes':-1}},{'name':'cleo','body':{'nte':''}},
+                 {'name':'dan','body':{'note':'paid'}}]}""");
         assertThat(outcomes(result))
                 .containsExactly("changed", "already_exists", "already_exists", "invalid", "unknown_field", "changed");
         assertThat(root.get(USERS).json().findValuesAsString("note")).containsExactly("trial", "paid", "");
