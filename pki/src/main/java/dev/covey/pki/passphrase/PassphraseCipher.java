@@ -96,7 +96,7 @@ public final class PassphraseCipher {
         }
         throw new ProblemException(new Problem.Forbidden(
                 "wrong_passphrase",
-                "The passphrase cannot open the file: it does not match, or the file header is damaged."));
+                "The passphrase does not match, or the header of the file is damaged."));
     }
 
     private static StreamingAead aead(byte[] derived) throws GeneralSecurityException {
