@@ -58,7 +58,10 @@ final class TestSelectionTest {
                         + " tools/test/Affected.java ."
                         + " cli/src/main/java/dev/covey/cli/output/TextTable.java"))
                 .contains("dev.covey.cli.output.TextTableTest", "dev.covey.cli.AnswersTest")
-                .noneMatch(test -> test.startsWith("dev.covey.master."));
+                // Of the master's tests, only these two run the command line.
+                .filteredOn(test -> test.startsWith("dev.covey.master."))
+                .containsExactlyInAnyOrder(
+                        "dev.covey.master.wiring.ApplyCommandTest", "dev.covey.master.wiring.DerivedCommandsTest");
     }
 
     @Test

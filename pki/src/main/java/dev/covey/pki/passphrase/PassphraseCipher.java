@@ -95,8 +95,7 @@ public final class PassphraseCipher {
             }
         }
         throw new ProblemException(new Problem.Forbidden(
-                "wrong_passphrase",
-                "The passphrase does not match, or the header of the file is damaged."));
+                "wrong_passphrase", "The passphrase does not match, or the header of the file is damaged."));
     }
 
     private static StreamingAead aead(byte[] derived) throws GeneralSecurityException {
