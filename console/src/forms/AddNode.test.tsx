@@ -120,7 +120,9 @@ test("a refused decision shows its error beside the machine", async ({ page, ent
     },
   });
   await dialogOf(page).getByRole("button", { name: "Approve node-9" }).click();
-  await expect(asking(page, "node-9").getByRole("alert")).toContainText("The machine waited too long.");
+  await expect(asking(page, "node-9").getByRole("alert")).toContainText(
+    "The machine waited too long.",
+  );
   await dialogOf(page).getByRole("button", { name: "Approve node-9" }).click();
   await expect(dialogOf(page).getByRole("link", { name: "node-9" })).toBeVisible();
 });
