@@ -116,15 +116,7 @@ record KindWriter(GlobalOptions options, Kind kind, Verb verb, ObjectNode body, 
         if (!options.output().isMachineReadable()) {
             options.output()
                     .lines((plan ? results : failed)
-                            .stream()
-                                    .map(item -> "%s: %s"
-                                            .formatted(
-                                                    CellFormatter.text(item.path("name")),
-                                                    CellFormatter.text(
-                                                            item.has("problem")
-                                                                    ? item.at("/problem/detail")
-                                                                    : item.path("outcome"))))
-                                    .toList());
+                            .stream().map(KindWriter::line).toList());
         }
         options.output()
                 .done(
@@ -136,6 +128,13 @@ record KindWriter(GlobalOptions options, Kind kind, Verb verb, ObjectNode body, 
             throw new CliException(
                     unknown ? ExitCode.UNKNOWN : ExitCode.FAILED, "It failed for %s.".formatted(count(failed.size())));
         }
+    }
+
+    /** A changed item is only listed in a plan. */
+    private static String line(JsonNode item) {
+        String outcome = outcome(item).equals("changed") ? "would change" : outcome(item);
+        return CellFormatter.text(item.path("name")) + ": "
+                + (item.has("problem") ? CellFormatter.text(item.at("/problem/detail")) : CellFormatter.safe(outcome));
     }
 
     private String query() {

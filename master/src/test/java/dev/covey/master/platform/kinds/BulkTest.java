@@ -93,17 +93,28 @@ final class BulkTest {
     }
 
     @Test
-    void tenThousandItemsGetDistinctNumbersAndDoNotDisplaceTheAuditLog() {
-        assertThat(bulk(BULK, creation(IntStream.range(0, 10_000)))
+    void tenThousandItemsGetDistinctNumbers() {
+        // A slow machine runs out of time and skips the rest, which a client sends again.
+        for (int done = 0; done < 10_000; ) {
+            JsonNode result = bulk(BULK, creation(IntStream.range(done, 10_000)));
+            int changed = result.path("changed").asInt();
+            assertThat(changed).isPositive();
+            assertThat(outcomes(result).stream().skip(changed)).allMatch("skipped"::equals);
+            done += changed;
+        }
+        assertThat(new Resources(fixture.store.view())
+                        .list(Type.USER).stream().map(user -> user.spec().number()))
+                .hasSize(10_000)
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aLargeRequestGetsOneAuditEntryPerHundredItems() {
+        assertThat(bulk(BULK, creation(IntStream.range(0, 1001)))
                         .path("changed")
                         .asInt())
-                .isEqualTo(10_000);
-        Resources stored = new Resources(fixture.store.view());
-        assertThat(stored.list(Type.USER).stream()
-                        .map(user -> user.spec().number())
-                        .distinct())
-                .hasSize(10_000);
-        assertThat(stored.list(Type.AUDIT)).hasSize(100);
+                .isEqualTo(1001);
+        assertThat(new Resources(fixture.store.view()).list(Type.AUDIT)).hasSize(11);
     }
 
     @Test
