@@ -2,6 +2,7 @@ package dev.covey.cli.apply;
 
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
+import dev.covey.cli.client.TextFile;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.model.json.Json;
 import java.io.IOException;
@@ -90,7 +91,7 @@ final class ExternalValues {
 
     private static String file(Path manifest, String name) {
         try (InputStream in = Files.newInputStream(manifest.resolveSibling(name))) {
-            String text = ManifestReader.text(in, MAX_BYTES);
+            String text = TextFile.decode(in, MAX_BYTES);
             return text.lines().count() == 1 ? text.replaceFirst("\\R\\z", "") : text;
         } catch (IOException | InvalidPathException e) {
             throw new CliException(

@@ -2,11 +2,10 @@ package dev.covey.cli.apply;
 
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
+import dev.covey.cli.client.TextFile;
 import dev.covey.cli.output.CellFormatter;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -91,27 +90,15 @@ public final class ManifestReader {
     private static String text(Path file, InputStream standardInput) {
         try {
             if (isStandardInput(file)) {
-                return text(standardInput, MAX_BYTES);
+                return TextFile.decode(standardInput, MAX_BYTES);
             }
             try (InputStream in = Files.newInputStream(file)) {
-                return text(in, MAX_BYTES);
+                return TextFile.decode(in, MAX_BYTES);
             }
         } catch (IOException e) {
             throw usage("'%s' is not a readable text file of at most 16 MiB."
                     .formatted(CellFormatter.quoted(file.toString())));
         }
-    }
-
-    /** Reads UTF-8 text, and fails if it is longer than the limit or malformed. */
-    static String text(InputStream in, int maxBytes) throws IOException {
-        byte[] bytes = in.readNBytes(maxBytes + 1);
-        if (bytes.length > maxBytes) {
-            throw new IOException("too long");
-        }
-        return StandardCharsets.UTF_8
-                .newDecoder()
-                .decode(ByteBuffer.wrap(bytes))
-                .toString();
     }
 
     private void parse(Path file, String text) {

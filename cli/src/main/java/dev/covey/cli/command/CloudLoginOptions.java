@@ -2,6 +2,7 @@ package dev.covey.cli.command;
 
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
+import dev.covey.cli.client.TextFile;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

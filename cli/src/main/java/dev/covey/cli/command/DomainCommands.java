@@ -1,6 +1,7 @@
 package dev.covey.cli.command;
 
 import dev.covey.cli.client.ApiClient;
+import dev.covey.cli.client.TextFile;
 import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TextTable;
 import dev.covey.model.ShellWords;

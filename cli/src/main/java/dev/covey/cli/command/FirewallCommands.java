@@ -2,6 +2,7 @@ package dev.covey.cli.command;
 
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.TextFile;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.OutputPrinter;
 import dev.covey.cli.output.TableColumn;

@@ -2,6 +2,7 @@ package dev.covey.cli.command;
 
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
+import dev.covey.cli.client.TextFile;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.MachineSettings;

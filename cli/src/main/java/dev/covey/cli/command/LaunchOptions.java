@@ -1,5 +1,6 @@
 package dev.covey.cli.command;
 
+import dev.covey.cli.client.TextFile;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

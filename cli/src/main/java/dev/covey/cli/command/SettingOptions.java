@@ -2,6 +2,7 @@ package dev.covey.cli.command;
 
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
+import dev.covey.cli.client.TextFile;
 import dev.covey.model.KindDescription.Option;
 import dev.covey.model.ValueFormat;
 import dev.covey.model.json.Json;
