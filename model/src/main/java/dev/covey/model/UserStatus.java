@@ -9,6 +9,11 @@ import java.time.Instant;
  */
 public record UserStatus(State state, Instant since) implements ResourceStatus {
 
+    /** Returns a user's state. Most users never have another than active, so that needs no stored status. */
+    public static State stateOf(Resource<UserSpec, UserStatus> user) {
+        return user.status().map(UserStatus::state).orElse(State.ACTIVE);
+    }
+
     /** Whether a user may use the service, and if not, why. */
     public enum State {
         ACTIVE,

@@ -113,7 +113,7 @@ final class StoryRequests {
         String age = readResult.staleSeconds().isPresent()
                 ? "stale for %d seconds".formatted(readResult.staleSeconds().getAsLong())
                 : "up to date";
-        String state = user.status().map(s -> EnumNames.of(s.state())).orElse("new");
+        String state = EnumNames.of(UserStatus.stateOf(user));
         simulation
                 .chronicle()
                 .say(

@@ -76,7 +76,7 @@ public final class UserLimitController implements Controller {
             limited.remove(spec.number());
         }
         State now = evaluate(spec, context);
-        ReconcilePlan plan = user.status().filter(s -> s.state() == now).isPresent()
+        ReconcilePlan plan = UserStatus.stateOf(user) == now
                 ? ReconcilePlan.NOTHING
                 : write(user, now, context);
         return spec.settings()

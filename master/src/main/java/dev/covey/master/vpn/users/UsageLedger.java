@@ -226,7 +226,7 @@ final class UsageLedger {
                 .whenComplete((answer, failure) -> mailbox.post(() -> {
                     asking = false;
                     notBefore = nanos + AGAIN.after(failures++, ids).toNanos();
-                    answered(going, totals, failure == null ? answer : new CommitOutcome.Unknown(Optional.empty()));
+                    answered(going, totals, failure == null ? answer : new CommitOutcome.Unknown());
                 }));
     }
 

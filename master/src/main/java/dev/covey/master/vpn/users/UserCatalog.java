@@ -149,9 +149,7 @@ public final class UserCatalog implements SharedAssignments {
     private UserAssignment account(Resource<UserSpec, UserStatus> user, @Nullable UserAssignment before) {
         UserSpec spec = user.spec();
         boolean allowed = spec.settings().enabled()
-                && user.status()
-                        .filter(s -> s.state() == UserStatus.State.ACTIVE)
-                        .isPresent();
+                && UserStatus.stateOf(user) == UserStatus.State.ACTIVE;
         if (before != null && before.specRevision() == user.revision()) {
             return before.allowed(allowed && before.hasCredential());
         }

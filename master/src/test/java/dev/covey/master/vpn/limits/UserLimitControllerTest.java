@@ -21,7 +21,7 @@ class UserLimitControllerTest {
     private final EngineFixture bench = new EngineFixture(new UserLimitController());
 
     private State state() {
-        return status().state();
+        return UserStatus.stateOf(bench.resources().require(Type.USER, "u"));
     }
 
     private UserStatus status() {
@@ -59,10 +59,11 @@ class UserLimitControllerTest {
     }
 
     @Test
-    void aUserWithoutLimitsIsActive() {
+    void aNewUserIsActiveWithoutASecondWrite() {
         user(0, Optional.empty());
 
         assertThat(state()).isEqualTo(State.ACTIVE);
+        assertThat(bench.store.view().list("s/user/")).isEmpty();
     }
 
     @Test
