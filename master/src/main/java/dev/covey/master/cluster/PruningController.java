@@ -40,6 +40,10 @@ import java.util.stream.Stream;
  */
 public final class PruningController implements Controller {
     private static final int MAX_AT_ONCE = 30;
+    
+    /** For events and the audit log, which must be pruned as fast as commands can write. */
+    private static final int MAX_HISTORY_AT_ONCE = 1_000;
+
     private static final Duration OFTEN = Duration.ofMinutes(1);
     private static final Duration KEPT_AFTER_EXPIRY = Duration.ofDays(1);
 
@@ -62,15 +66,17 @@ public final class PruningController implements Controller {
     private static final Set<Kind> PRUNED =
             Set.of(Kind.EVENT, Kind.AUDIT, Kind.SESSION, Kind.TOKEN, Kind.JOIN_STRING, Kind.OPERATION);
 
+    private long audited;
+
     @Override
     public String name() {
         return "pruning";
     }
 
-    /** Watches nothing; pruning runs periodically. */
+    /** Pruning runs periodically, and earlier when the audit log grows fast. */
     @Override
     public Set<String> inputs() {
-        return Set.of();
+        return Set.of(Key.specPrefix(Kind.AUDIT));
     }
 
     @Override
@@ -88,7 +94,8 @@ public final class PruningController implements Controller {
 
     @Override
     public Collection<String> touched(RowChange change, StoreView view) {
-        return List.of();
+        boolean due = change.row().isPresent() && ++audited % MAX_HISTORY_AT_ONCE == 0;
+        return due ? List.of(Kind.AUDIT.name()) : List.of();
     }
 
     @Override
@@ -97,7 +104,7 @@ public final class PruningController implements Controller {
         TransactionBuilder builder = context.newTransaction();
         long gone = TIMED.containsKey(kind) ? oldRows(kind, context, builder) : over(kind, context, builder);
         String why = "%d %s expired".formatted(gone, kind.plural());
-        return gone < MAX_AT_ONCE
+        return gone < (TIMED.containsKey(kind) ? MAX_HISTORY_AT_ONCE : MAX_AT_ONCE)
                 ? ReconcilePlan.of(builder, why).withRequeueAfter(OFTEN)
                 : ReconcilePlan.of(builder, why).withRequeueAfter(Duration.ofMillis(50));
     }
@@ -110,9 +117,11 @@ public final class PruningController implements Controller {
         List<StoreRow> gone = Stream.concat(
                         expired(byAnonymous.getOrDefault(false, List.of()), retention.rows(), oldest),
                         expired(byAnonymous.getOrDefault(true, List.of()), MAX_ANONYMOUS_ROWS, oldest))
-                .limit(MAX_AT_ONCE)
+                .limit(MAX_HISTORY_AT_ONCE)
                 .toList();
-        gone.forEach(row -> builder.expect(row.key(), row.modRevision()).delete(row.key()));
+        // The keys are never used again, so one condition is enough to make the plan apply once.
+        gone.stream().limit(1).forEach(row -> builder.expect(row.key(), row.modRevision()));
+        gone.forEach(row -> builder.delete(row.key()));
         return gone.size();
     }
 

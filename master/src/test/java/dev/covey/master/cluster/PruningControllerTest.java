@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class PruningControllerTest {
@@ -67,6 +68,19 @@ class PruningControllerTest {
         bench.settle();
 
         assertThat(bench.store.view().list("r/audit/")).hasSize(5);
+    }
+
+    @Test
+    void theAuditLogStaysBoundedBetweenTwoPeriodicRuns() {
+        bench.settle();
+        for (int i = 0; i < 14; i++) {
+            TransactionBuilder lines = new TransactionBuilder(bench.store.view());
+            IntStream.range(0, 1_000).forEach(_ -> lines.addAll(List.of(), audit(bench.clock.instant()).changes()));
+            bench.seed.commit(lines);
+            bench.settle();
+        }
+
+        assertThat(bench.store.view().list("r/audit/")).hasSize(10_000);
     }
 
     @Test
