@@ -37,6 +37,7 @@ public enum Kind {
     private static final Set<Kind> UNNAMED = EnumSet.of(EVENT, SESSION, AUDIT, LOAD_BALANCER, SEGMENT);
 
     private final String plural;
+    private final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
     private final Class<? extends ResourceSpec> spec;
     private final Class<? extends ResourceStatus> status;
 
@@ -53,7 +54,7 @@ public enum Kind {
 
     /** The word in store keys and messages, such as {@code node} or {@code join-string}. */
     public String word() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return word;
     }
 
     /** True if resources of this kind have a name that is unique within the kind. */

@@ -8,9 +8,9 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -19,6 +19,23 @@ import tools.jackson.databind.node.ObjectNode;
  * {@code Optional} or a {@code Map}. Thread-safe.
  */
 public final class RequestBinder {
+    private record Shape(List<RecordComponent> components, Constructor<?> constructor) {}
+
+    private static final ClassValue<Shape> SHAPES = new ClassValue<>() {
+        @Override
+        protected Shape computeValue(Class<?> type) {
+            List<RecordComponent> components = List.of(type.getRecordComponents());
+            try {
+                Constructor<?> constructor = type.getDeclaredConstructor(
+                        components.stream().map(RecordComponent::getType).toArray(Class<?>[]::new));
+                constructor.setAccessible(true);
+                return new Shape(components, constructor);
+            } catch (NoSuchMethodException e) {
+                throw new IllegalStateException("every record has a canonical constructor", e);
+            }
+        }
+    };
+
     private RequestBinder() {}
 
     /** Reads the record and refuses unknown fields. */
@@ -38,16 +55,19 @@ public final class RequestBinder {
     }
 
     private static <R> R bind(RequestFields fields, Class<R> type) {
-        RecordComponent[] components = type.getRecordComponents();
+        Shape shape = SHAPES.get(type);
+        Object[] arguments =
+                shape.components().stream().map(each -> argument(fields, each)).toArray();
         try {
-            Constructor<R> constructor = type.getDeclaredConstructor(
-                    Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new));
-            constructor.setAccessible(true);
-            return constructor.newInstance(
-                    Stream.of(components).map(each -> argument(fields, each)).toArray());
+            return type.cast(shape.constructor().newInstance(arguments));
         } catch (ReflectiveOperationException e) {
             throw e.getCause() instanceof ProblemException refusal ? refusal : new IllegalStateException(e);
         }
+    }
+
+    /** Returns a record's components. Unlike those of {@link Class}, they keep their annotations once parsed. */
+    public static List<RecordComponent> components(Class<? extends Record> type) {
+        return SHAPES.get(type).components();
     }
 
     private static Object argument(RequestFields fields, RecordComponent component) {

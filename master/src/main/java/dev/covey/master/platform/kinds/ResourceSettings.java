@@ -121,7 +121,7 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
 
     private V merge(ObjectNode current, ObjectNode patch, Resources resources) {
         rejectUnknownFields(patch);
-        for (RecordComponent field : record.getRecordComponents()) {
+        for (RecordComponent field : RequestBinder.components(record)) {
             String name = field.getName();
             Setting setting = field.getAnnotation(Setting.class);
             if (patch.has(name)) {
@@ -135,7 +135,7 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
         }
         // Wrong types are refused before names are looked up.
         V _ = RequestBinder.read(current, record);
-        for (RecordComponent field : record.getRecordComponents()) {
+        for (RecordComponent field : RequestBinder.components(record)) {
             String name = field.getName();
             for (Kind other : field.getAnnotation(Setting.class).refersTo()) {
                 if (patch.hasNonNull(name)) {
@@ -148,7 +148,7 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
 
     private void rejectUnknownFields(ObjectNode body) {
         List<String> known = Stream.of(Metadata.class, record)
-                .flatMap(each -> Stream.of(each.getRecordComponents()))
+                .flatMap(each -> RequestBinder.components(each).stream())
                 .map(RecordComponent::getName)
                 .toList();
         for (String name : body.propertyNames()) {
@@ -170,7 +170,7 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
     }
 
     private void requireFixedFields(Kind kind, JsonNode before, JsonNode after) {
-        for (RecordComponent field : record.getRecordComponents()) {
+        for (RecordComponent field : RequestBinder.components(record)) {
             String name = field.getName();
             if (field.getAnnotation(Setting.class).fixed() && !before.path(name).equals(after.path(name))) {
                 throw CommandPreconditions.conflict(
