@@ -1,5 +1,8 @@
 package dev.covey.model;
 
+import java.util.Arrays;
+import java.util.Optional;
+
 /**
  * The identity of one resource. The row of its specification is {@code r/KIND/ID}, of its status {@code s/KIND/ID}, of
  * its name {@code n/KIND/NAME} (the row that keeps names unique).
@@ -31,6 +34,15 @@ public record Key(Kind kind, String id) implements Comparable<Key> {
     /** The store key of the row that holds the id of the resource with this name. */
     public static String nameRow(Kind kind, String name) {
         return "n/" + kind.word() + "/" + DisplayNames.normalized(name);
+    }
+
+    /** Parses what {@link #toString} returns; empty for any other text. */
+    public static Optional<Key> parse(String text) {
+        String[] parts = text.split("/", 2);
+        return Arrays.stream(Kind.values())
+                .filter(kind -> parts.length == 2 && kind.word().equals(parts[0]))
+                .findFirst()
+                .map(kind -> new Key(kind, parts[1]));
     }
 
     @Override

@@ -224,11 +224,10 @@ public final class EtcdStore implements Store, AutoCloseable {
         if (early.isPresent()) {
             return CompletableFuture.completedFuture(early.get());
         }
-        CommitOutcome unknown = new CommitOutcome.Unknown(Optional.ofNullable(transaction.requestId()));
         return local.client
                 .txn(prepared.txn())
                 .thenCompose(response -> outcome(prepared, response))
-                .handleAsync((outcome, failure) -> failure == null ? outcome : unknown, tasks::deliver);
+                .handleAsync((outcome, failure) -> failure == null ? outcome : new CommitOutcome.Unknown(), tasks::deliver);
     }
 
     private CompletionStage<CommitOutcome> outcome(PreparedTransaction prepared, Rpc.TxnResponse response) {

@@ -14,6 +14,10 @@ final class HistoryCompactor {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryCompactor.class);
     private static final int REMEMBERED_REQUESTS = 65_536;
     private static final int PRUNE_BATCH = 4_096;
+    
+    /** In revisions, each of which may hold a hundred requests. */
+    private static final int PRUNE_INTERVAL = 64;
+
     private static final long GROWTH_BYTES = 8 << 20;
 
     private final LocalMember local;
@@ -37,7 +41,7 @@ final class HistoryCompactor {
     }
 
     private void pruneRequests() {
-        while (local.mirror.keys().revision() - prunedAt >= PRUNE_BATCH) {
+        while (local.mirror.keys().revision() - prunedAt >= PRUNE_INTERVAL) {
             KeySpace keys = local.mirror.keys();
             Optional<KvTransaction> prune = RequestLog.prune(keys, REMEMBERED_REQUESTS, PRUNE_BATCH);
             if (prune.isEmpty()) {

@@ -18,18 +18,13 @@ import dev.covey.model.UserSettings;
 import dev.covey.model.UserSpec;
 import dev.covey.model.UserStatus;
 import dev.covey.model.ValueFormat;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.TransactionBuilder;
-import dev.covey.runtime.store.StoreRow;
-import dev.covey.runtime.store.StoreView;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Optional;
 
 /** VPN users. What an administrator may set is in {@link UserSettings}. */
 public final class UserKind {
 
-    private static final String LAST_NUMBER = "x/number/user";
+    private static final String COUNTER = "user";
 
     /** More than the number of users any cluster creates between two backups. */
     private static final long LEAP = 1_000_000;
@@ -109,23 +104,15 @@ public final class UserKind {
      * Skips user numbers that may have been assigned after the restored state. Workers may still report traffic for
      * them, which must not be charged to new users.
      */
-    public static void skipUserNumbers(StoreView view, TransactionBuilder builder) {
-        builder.put(LAST_NUMBER, Json.utf8(Long.toString(number(view.get(LAST_NUMBER)) + LEAP)));
-    }
-
-    private static long number(Optional<StoreRow> row) {
-        return row.map(last -> Long.parseLong(new String(last.value(), StandardCharsets.UTF_8)))
-                .orElse(0L);
+    public static void skipUserNumbers(TransactionBuilder builder) {
+        builder.nextNumber(COUNTER, LEAP);
     }
 
     private static UserSpec create(UserSettings settings, ResourceChange change, StoreSealer seals) {
-        Optional<StoreRow> last = change.resources().view().get(LAST_NUMBER);
-        long number = number(last) + 1;
+        long number = change.builder().nextNumber(COUNTER, 1);
         UserSecrets secrets =
                 UserSecrets.make(change.key(), seals, change.context().ids());
         change.builder()
-                .expect(LAST_NUMBER, last.map(StoreRow::modRevision).orElse(0L))
-                .put(LAST_NUMBER, Json.utf8(Long.toString(number)))
                 .put(SecretIndex.SUBSCRIPTION.put(secrets.hash(), change.key().id()));
         return new UserSpec(number, settings, 0, secrets.credential(), secrets.token(), secrets.hash());
     }

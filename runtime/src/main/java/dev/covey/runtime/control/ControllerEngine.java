@@ -258,7 +258,7 @@ public final class ControllerEngine implements StepLoop.Step {
                 .store()
                 .commit(transaction)
                 .whenComplete((outcome, failure) -> inbox.add(new EngineMessage.Committed(
-                        pendingPlan, failure == null ? outcome : new CommitOutcome.Unknown(Optional.empty()))));
+                        pendingPlan, failure == null ? outcome : new CommitOutcome.Unknown())));
     }
 
     /** Requires a condition on a changed row, so that a plan cannot commit twice after an unknown outcome. */

@@ -4,6 +4,7 @@ import dev.covey.model.Key;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.ResourceStatus;
+import dev.covey.runtime.store.PendingChanges;
 import dev.covey.runtime.store.StoreRow;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,6 +23,9 @@ public final class ResourceCache {
 
     Resource<ResourceSpec, ResourceStatus> read(Key key, StoreRow row, Optional<StoreRow> status) {
         long statusRevision = status.map(StoreRow::modRevision).orElse(0L);
+        if (row.modRevision() == PendingChanges.REVISION || statusRevision == PendingChanges.REVISION) {
+            return Resources.decode(key, row, status);
+        }
         Entry entry = entries.get(key);
         if (entry != null && entry.spec() == row.modRevision() && entry.status() == statusRevision) {
             return entry.resource();

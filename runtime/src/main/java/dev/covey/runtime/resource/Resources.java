@@ -40,6 +40,11 @@ public final class Resources {
         this.cache = cache;
     }
 
+    /** Reads another view of the same store with the same cache. */
+    public Resources at(StoreView other) {
+        return new Resources(other, cache);
+    }
+
     /** Returns the underlying view. */
     public StoreView view() {
         return view;

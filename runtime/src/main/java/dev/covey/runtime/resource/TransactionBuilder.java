@@ -1,6 +1,7 @@
 package dev.covey.runtime.resource;
 
 import dev.covey.model.AuditSpec;
+import dev.covey.model.DisplayNames;
 import dev.covey.model.EventSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
@@ -15,6 +16,7 @@ import dev.covey.runtime.store.CommitCondition;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -28,6 +30,13 @@ import java.util.Optional;
  */
 public final class TransactionBuilder {
 
+    /** The prefix of the rows that {@link #nextNumber} counts in. */
+    public static final String COUNTERS = "x/number/";
+
+    /** A normalized name that the transaction needs to be free. */
+    public record ClaimedName(Kind kind, String name) {}
+
+    private final List<ClaimedName> names = new ArrayList<>();
     private final StoreView view;
     private final List<CommitCondition> conditions = new ArrayList<>();
     private final List<RowMutation> changes = new ArrayList<>();
@@ -139,6 +148,26 @@ public final class TransactionBuilder {
         return this;
     }
 
+    /**
+     * Raises a counter, which starts at 0, and returns its new value. Call it once for a counter.
+     *
+     * @param step at least 1
+     */
+    public long nextNumber(String counter, long step) {
+        String key = COUNTERS + counter;
+        Optional<StoreRow> row = view.get(key);
+        long last = row.map(found -> Long.parseLong(new String(found.value(), StandardCharsets.UTF_8)))
+                .orElse(0L);
+        expect(key, row.map(StoreRow::modRevision).orElse(0L));
+        put(key, Json.utf8(Long.toString(last + step)));
+        return last + step;
+    }
+
+    /** Returns the names that new and renamed resources take. */
+    public List<ClaimedName> claimedNames() {
+        return List.copyOf(names);
+    }
+
     /** Adds the conditions and changes of other transactions. */
     public TransactionBuilder addAll(Collection<CommitCondition> moreConditions, Collection<RowMutation> moreChanges) {
         conditions.addAll(moreConditions);
@@ -163,6 +192,7 @@ public final class TransactionBuilder {
 
     private void takeName(Kind kind, ResourceMeta meta) {
         String row = Key.nameRow(kind, meta.name());
+        names.add(new ClaimedName(kind, DisplayNames.normalized(meta.name())));
         expectAbsent(row);
         put(row, Json.utf8(meta.id()));
     }

@@ -27,5 +27,5 @@ public sealed interface CommitOutcome {
      * It may or may not have been committed, now or later. Only a transaction with a request id may be sent again,
      * under the same id.
      */
-    record Unknown(Optional<RequestId> id) implements CommitOutcome {}
+    record Unknown() implements CommitOutcome {}
 }

@@ -27,7 +27,12 @@ public record PreparedTransaction(StoreTransaction transaction, LeaderClaim clai
     }
 
     private Optional<CommitOutcome> earlier(KeySpace at) {
-        return Optional.ofNullable(transaction.requestId()).flatMap(id -> RequestLog.outcome(at, id));
+        Set<RequestId> ids = transaction.requests().keySet();
+        return ids.stream()
+                .flatMap(id -> RequestLog.outcome(at, id).stream())
+                .findFirst()
+                .map(known ->
+                        ids.size() == 1 ? known : new CommitOutcome.Refused(new StoreRefusal.Conflict(Optional.empty())));
     }
 
     private Optional<StoreRefusal> refusal() {
@@ -63,10 +68,9 @@ public record PreparedTransaction(StoreTransaction transaction, LeaderClaim clai
         compares.add(new KvTransaction.ModifiedAt(LeaderClaim.KEY, claim.revision()));
         transaction.conditions().forEach(condition -> compares.addAll(compares(condition)));
         List<KvTransaction.Write> writes = new ArrayList<>(writes(transaction.changes()));
-        RequestId id = transaction.requestId();
-        if (id != null && !writes.isEmpty()) {
-            compares.addAll(RequestLog.stillNew(keys, id));
-            writes.add(RequestLog.remember(id));
+        if (!writes.isEmpty() && !transaction.requests().isEmpty()) {
+            compares.addAll(RequestLog.stillNew(keys, transaction.requests().keySet()));
+            transaction.requests().forEach((id, subject) -> writes.add(RequestLog.remember(id, subject)));
         }
         return new KvTransaction(compares, writes);
     }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Remembers applied requests as rows, so that a repeated request is applied once (decision 5). */
 public final class RequestLog {
@@ -24,8 +25,15 @@ public final class RequestLog {
         return Bytes.of(PREFIX + id.caller().length() + "/" + id.caller() + "/" + id.id());
     }
 
-    private static Bytes value(RequestId id) {
-        return Bytes.of(Long.toHexString(id.fingerprint()));
+    /** A row's value is this, followed by the subject. */
+    private static String fingerprint(RequestId id) {
+        return Long.toHexString(id.fingerprint()) + " ";
+    }
+
+    /** Returns the subject that was stored with an applied request; empty if there is none. */
+    public static String subject(KeySpace keys, RequestId id) {
+        KeyValue row = keys.get(key(id));
+        return row == null ? "" : row.value().utf8().split(" ", 2)[1];
     }
 
     /** Returns a request's outcome; empty if it has certainly not been applied. */
@@ -33,11 +41,11 @@ public final class RequestLog {
         KeyValue row = keys.get(key(id));
         if (row != null) {
             return Optional.of(
-                    row.value().equals(value(id))
+                    row.value().utf8().startsWith(fingerprint(id))
                             ? new CommitOutcome.Done(row.modRevision(), true)
                             : new CommitOutcome.Refused(new StoreRefusal.RequestIdReused(id)));
         }
-        return id.since() < floor(keys) ? Optional.of(new CommitOutcome.Unknown(Optional.of(id))) : Optional.empty();
+        return id.since() < floor(keys) ? Optional.of(new CommitOutcome.Unknown()) : Optional.empty();
     }
 
     private static long floor(KeySpace keys) {
@@ -46,16 +54,18 @@ public final class RequestLog {
     }
 
     /** Returns compares that hold while {@link #outcome} stays empty. */
-    static List<KvTransaction.Compare> stillNew(KeySpace keys, RequestId id) {
-        return List.of(new KvTransaction.ModifiedAt(key(id), 0), floorUnchanged(keys));
+    static List<KvTransaction.Compare> stillNew(KeySpace keys, Set<RequestId> ids) {
+        List<KvTransaction.Compare> compares = new ArrayList<>(List.of(floorUnchanged(keys)));
+        ids.forEach(id -> compares.add(new KvTransaction.ModifiedAt(key(id), 0)));
+        return compares;
     }
 
     private static KvTransaction.Compare floorUnchanged(KeySpace keys) {
         return new KvTransaction.ModifiedAt(FLOOR, keys.modRevision(FLOOR));
     }
 
-    static KvTransaction.Write remember(RequestId id) {
-        return new KvTransaction.Write(key(id), value(id));
+    static KvTransaction.Write remember(RequestId id, String subject) {
+        return new KvTransaction.Write(key(id), Bytes.of(fingerprint(id) + subject));
     }
 
     static KvTransaction.Write forgetUpTo(long revision) {

@@ -6,6 +6,11 @@ public sealed interface RowMutation {
     /** Returns the row's key. */
     String key();
 
+    /** Returns the length of the key in characters plus that of the value in bytes. */
+    default long size() {
+        return key().length() + (this instanceof Put put ? put.value().length : 0L);
+    }
+
     /** Writes a row. */
     @SuppressWarnings("ArrayRecordComponent") // handed on, never compared
     record Put(String key, byte[] value) implements RowMutation {

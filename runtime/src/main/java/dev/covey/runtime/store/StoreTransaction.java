@@ -1,7 +1,10 @@
 package dev.covey.runtime.store;
 
 import dev.covey.model.Epoch;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * once.
  *
  * @param epoch a controller's fencing token, which must match the stored claim
- * @param requestId makes retries idempotent
+ * @param requests the ids that make retries idempotent, each with the subject that the store remembers for it. If one of
+ *     several is known, the transaction is refused as a conflict.
  * @param actor for diagnostics, such as {@code admin:ada} or {@code controller:placement}
  * @param reason a short description for diagnostics
  */
@@ -17,7 +21,7 @@ public record StoreTransaction(
         List<CommitCondition> conditions,
         List<RowMutation> changes,
         @Nullable Epoch epoch,
-        @Nullable RequestId requestId,
+        Map<RequestId, String> requests,
         String actor,
         String reason) {
 
@@ -27,25 +31,26 @@ public record StoreTransaction(
     /** Maximum total size of the changed keys and values. */
     public static final int MAX_BYTES = 1536 * 1024;
 
-    /** Copies the lists. */
+    /** Copies the collections. */
     public StoreTransaction {
         conditions = List.copyOf(conditions);
         changes = List.copyOf(changes);
+        requests = Collections.unmodifiableMap(new LinkedHashMap<>(requests));
     }
 
     /** A transaction without epoch and request id. */
     public static StoreTransaction of(
             List<CommitCondition> conditions, List<RowMutation> changes, String actor, String reason) {
-        return new StoreTransaction(conditions, changes, null, null, actor, reason);
+        return new StoreTransaction(conditions, changes, null, Map.of(), actor, reason);
     }
 
     /** Returns a copy fenced by the epoch. */
     public StoreTransaction under(Epoch reign) {
-        return new StoreTransaction(conditions, changes, reign, requestId, actor, reason);
+        return new StoreTransaction(conditions, changes, reign, requests, actor, reason);
     }
 
     /** Returns a copy with the request id. */
     public StoreTransaction withId(RequestId id) {
-        return new StoreTransaction(conditions, changes, epoch, id, actor, reason);
+        return new StoreTransaction(conditions, changes, epoch, Map.of(id, ""), actor, reason);
     }
 }

@@ -101,9 +101,9 @@ public final class ScriptedStore implements Store, StoreLeadership {
             case DONE -> end.complete(evaluate(transaction));
             case APPLIED_BUT_UNKNOWN -> {
                 evaluate(transaction);
-                end.complete(new CommitOutcome.Unknown(Optional.empty()));
+                end.complete(new CommitOutcome.Unknown());
             }
-            case LOST_AND_UNKNOWN -> end.complete(new CommitOutcome.Unknown(Optional.empty()));
+            case LOST_AND_UNKNOWN -> end.complete(new CommitOutcome.Unknown());
             case NOT_LEADER -> end.complete(new CommitOutcome.NotLeader(Optional.empty()));
             case HELD -> held.add(() -> end.complete(evaluate(transaction)));
         }

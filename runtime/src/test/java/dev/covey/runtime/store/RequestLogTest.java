@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.runtime.store.memory.MemoryStore;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class RequestLogTest {
@@ -36,14 +35,14 @@ class RequestLogTest {
                 LeaderClaim.of(before).orElseThrow(),
                 before);
         assertThat(pruned.execute(delayed.txn())).isEmpty();
-        assertThat(delayed.explainFailure(pruned)).isEqualTo(new CommitOutcome.Unknown(Optional.of(old)));
+        assertThat(delayed.explainFailure(pruned)).isEqualTo(new CommitOutcome.Unknown());
     }
 
     @Test
     void aRestoreForgetsRequestsAndTheClaim() {
         RequestId old = applied("old");
         KeySpace next = StoreIncarnation.next(store.view().keys(), 2);
-        assertThat(RequestLog.outcome(next, old)).contains(new CommitOutcome.Unknown(Optional.of(old)));
+        assertThat(RequestLog.outcome(next, old)).contains(new CommitOutcome.Unknown());
         assertThat(LeaderClaim.of(next)).isEmpty();
         assertThat(StoreIncarnation.of(next)).isEqualTo(2);
     }

@@ -2,6 +2,7 @@ package dev.covey.simulation.store;
 
 import dev.covey.runtime.store.StoreTransaction;
 import java.util.List;
+import java.util.Map;
 
 /** A mistake that is planted, most in every master's writes, to see that the checks find it. */
 public enum InjectedBug {
@@ -26,7 +27,7 @@ public enum InjectedBug {
                 this == NO_CONDITIONS ? List.of() : sound.conditions(),
                 sound.changes(),
                 this == NO_EPOCHS ? null : sound.epoch(),
-                this == NO_REQUEST_IDS ? null : sound.requestId(),
+                this == NO_REQUEST_IDS ? Map.of() : sound.requests(),
                 sound.actor(),
                 sound.reason());
     }

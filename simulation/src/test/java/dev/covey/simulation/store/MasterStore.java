@@ -17,7 +17,6 @@ import dev.covey.simulation.trace.SimulationTrace;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -114,7 +113,7 @@ public final class MasterStore implements Store, StoreLeadership {
         process.later(
                 HOP, () -> inner.commit(bug.on(request)).thenAccept(a -> process.later(HOP, () -> answer.complete(a))));
         process.later(
-                MAX_WRITE, () -> answer.complete(new CommitOutcome.Unknown(Optional.ofNullable(request.requestId()))));
+                MAX_WRITE, () -> answer.complete(new CommitOutcome.Unknown()));
         return answer.thenApply(known -> {
             note(request, known);
             return known;

@@ -26,11 +26,6 @@ record SetConfigRule(String path, Optional<ConfigRuleRequest> request) implement
     }
 
     @Override
-    public Optional<String> serializationKey() {
-        return Optional.of(ConfigTree.HEAD);
-    }
-
-    @Override
     public CommandPlan plan(CommandContext context) {
         Resources resources = context.resources();
         ConfigTree tree = new ConfigTree(resources.view());

@@ -62,11 +62,6 @@ record WriteConfigFile(
     }
 
     @Override
-    public Optional<String> serializationKey() {
-        return Optional.of(ConfigTree.HEAD);
-    }
-
-    @Override
     public boolean isAudited() {
         return node.isEmpty();
     }

@@ -49,12 +49,6 @@ public record JoinNode(String secretId, JoinAttempt attempt, JoinCandidate joine
         return "join";
     }
 
-    /** Joins run one at a time, because each reads and changes the node list. */
-    @Override
-    public Optional<String> serializationKey() {
-        return Optional.of("join");
-    }
-
     /** Returns all obstacles to the join. A caller without a valid join string learns only that. */
     public List<Problem> faults(CommandContext context) {
         Resources resources = context.resources();

@@ -59,7 +59,7 @@ public record NewEpoch(RecoveryRecord recovery, String cause, String event, Stri
         String without = names.isEmpty() ? "" : " without " + all + ". What only they had is lost";
         TransactionBuilder builder = new TransactionBuilder(current.view());
         builder.put(recovery.put());
-        UserKind.skipUserNumbers(current.view(), builder);
+        UserKind.skipUserNumbers(builder);
         builder.audit(
                 TimeOrderedIds.id(recovery.at(), ids),
                 recovery.at(),

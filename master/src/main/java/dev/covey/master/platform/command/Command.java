@@ -1,7 +1,6 @@
 package dev.covey.master.platform.command;
 
 import dev.covey.model.Kind;
-import java.util.Optional;
 
 /** A requested change to the cluster, with its input. It is pure: it reads only its context and returns a plan. */
 public interface Command {
@@ -14,11 +13,6 @@ public interface Command {
 
     /** Validates the command and plans its changes. Rejects it by throwing {@link dev.covey.model.ProblemException}. */
     CommandPlan plan(CommandContext context);
-
-    /** Returns a key under which commands run one at a time, because they would conflict on the same row. */
-    default Optional<String> serializationKey() {
-        return Optional.empty();
-    }
 
     /** Returns false for frequent writes by nodes, which would displace the audit log. */
     default boolean isAudited() {

@@ -5,106 +5,115 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.store.CommitOutcome;
 import dev.covey.runtime.store.RequestId;
-import dev.covey.runtime.store.Store;
+import dev.covey.runtime.store.RequestLog;
 import dev.covey.runtime.store.StoreRefusal;
-import dev.covey.runtime.store.StoreTransaction;
 import dev.covey.runtime.store.StoreView;
-import dev.covey.runtime.store.UnavailableException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
 
-/** Plans and commits one command, with a bounded number of retries when what it read has changed. */
+/** A command from its arrival to its result. For one thread at a time. */
 final class CommandAttempt {
 
     private static final int MAX_ATTEMPTS = 64;
+
+    /** After this many conflicts a command is committed alone, so that it cannot make others fail. */
+    private static final int MAX_SHARED_ATTEMPTS = 2;
+
     private static final Duration SOON = Duration.ofSeconds(1);
 
-    private final Store store;
-    private final CommandTransactionFactory factory;
-    private final CommandActor actor;
+    final CommandActor actor;
+    final Command command;
+    final CompletableFuture<CommandResult> result = new CompletableFuture<>();
+
     private final IdempotencyKey key;
-    private final Command command;
+    private final long fingerprint;
     private long since = -1;
     private int attempts;
+    private boolean confirmed;
+    private boolean changesNothing;
 
-    CommandAttempt(
-            Store store, CommandTransactionFactory factory, CommandActor actor, IdempotencyKey key, Command command) {
-        this.store = store;
-        this.factory = factory;
+    CommandAttempt(CommandActor actor, IdempotencyKey key, Command command) {
         this.actor = actor;
         this.key = key;
         this.command = command;
+        fingerprint = RequestId.fingerprint(key.body());
     }
 
-    CompletionStage<CommandResult> begin() {
-        return store.confirmedView().thenCompose(this::planAndCommit).exceptionallyCompose(CommandAttempt::failed);
-    }
-
-    private CompletionStage<CommandResult> planAndCommit(StoreView view) {
+    /** Returns the id under which the store remembers this request. */
+    RequestId requestId(StoreView view) {
         since = since < 0 ? view.revision() : since;
-        RequestId id = RequestId.of(actor.name(), key.id(), key.body(), since);
-        Optional<CommitOutcome> earlier = view.outcomeOf(id);
-        if (earlier.isPresent()) {
-            return concluded(earlier.get(), Optional.empty());
-        }
-        CommandContext context = factory.newContext(view, actor);
-        CommandPlan plan = context.plan(command);
-        if (plan.builder().isEmpty()) {
-            return done(new CommandResult(present(plan), view.revision(), Optional.empty(), false));
-        }
-        StoreTransaction transaction = factory.transaction(context, command, plan);
-        return store.commit(plan.last() ? transaction.withId(id) : transaction)
-                .thenCompose(outcome -> concluded(outcome, Optional.of(plan)));
+        return new RequestId(actor.name(), key.id(), fingerprint, since);
     }
 
-    private CompletionStage<CommandResult> concluded(CommitOutcome outcome, Optional<CommandPlan> planned) {
-        return switch (outcome) {
-            case CommitOutcome.Done _ when planned.isPresent() && !planned.get().last() -> again();
+    boolean isAlone() {
+        return attempts >= MAX_SHARED_ATTEMPTS;
+    }
+
+    /** Records that every view from now on has all writes that were acknowledged before this command arrived. */
+    void confirm() {
+        confirmed = true;
+    }
+
+    /** Returns whether the command waits for {@link #confirm}. */
+    boolean needsConfirmation() {
+        return changesNothing && !confirmed;
+    }
+
+    /**
+     * Notes that the command was refused or has nothing to change. No transaction checks that verdict, so it stands
+     * only if it was made on committed rows that are known to be current.
+     *
+     * @return whether it stands
+     */
+    boolean isFinalWithoutCommit(boolean readOnlyCommittedRows) {
+        changesNothing = true;
+        return confirmed && readOnlyCommittedRows;
+    }
+
+    /** Ends the command if the store knows its request id, and returns whether it did. */
+    boolean endIfRepeated(StoreView view) {
+        RequestId id = requestId(view);
+        switch (view.outcomeOf(id).orElse(null)) {
+            case null -> {}
+            case CommitOutcome.Done done ->
+                result.complete(new CommandResult(
+                        Key.parse(RequestLog.subject(view.keys(), id)), done.revision(), Optional.empty(), true));
+            case CommitOutcome failure -> failWith(failure);
+        }
+        return result.isDone();
+    }
+
+    /**
+     * Ends the command, or leaves it to be planned again.
+     *
+     * @param shared whether the transaction held other commands too
+     */
+    void conclude(CommandPlan plan, CommitOutcome outcome, boolean shared) {
+        switch (outcome) {
             case CommitOutcome.Done(long revision, boolean repeated)
-            when planned.isEmpty() || repeated ->
-                done(RepeatedRequestLookup.done(store.view(), command.kind(), revision));
-            case CommitOutcome.Done(long revision, boolean _) ->
-                done(new CommandResult(
-                        present(planned.orElseThrow()),
-                        revision,
-                        planned.orElseThrow().secret(),
-                        false));
-            case CommitOutcome.Refused(StoreRefusal.Conflict _) when planned.isPresent() -> again();
-            case CommitOutcome.Refused(StoreRefusal refusal) -> throw refused(refusal);
-            case CommitOutcome.NotLeader _ -> throw unavailable("this master is not the active one");
-            case CommitOutcome.Unknown _ -> throw new ProblemException(new Problem.Unknown(key.id()));
-        };
-    }
-
-    private CompletionStage<CommandResult> again() {
-        attempts++;
-        if (attempts >= MAX_ATTEMPTS) {
-            throw unavailable("concurrent changes kept conflicting");
+            when plan.last() && !repeated ->
+                result.complete(new CommandResult(Optional.of(plan.subject()), revision, plan.secret(), false));
+            case CommitOutcome.Done _, CommitOutcome.Refused(StoreRefusal.Conflict _) -> {
+                if (++attempts >= MAX_ATTEMPTS) {
+                    result.completeExceptionally(unavailable("concurrent changes kept conflicting"));
+                }
+            }
+            case CommitOutcome.Refused _ when shared -> attempts = MAX_SHARED_ATTEMPTS;
+            default -> failWith(outcome);
         }
-        return begin();
     }
 
-    private static Optional<Key> present(CommandPlan plan) {
-        return Optional.of(plan.subject());
+    private void failWith(CommitOutcome outcome) {
+        result.completeExceptionally(
+                switch (outcome) {
+                    case CommitOutcome.Refused(StoreRefusal refusal) -> refused(refusal);
+                    case CommitOutcome.NotLeader _ -> unavailable("this master is not the active one");
+                    default -> new ProblemException(new Problem.Unknown(key.id()));
+                });
     }
 
-    private static CompletionStage<CommandResult> done(CommandResult result) {
-        return CompletableFuture.completedStage(result);
-    }
-
-    private static CompletionStage<CommandResult> failed(Throwable failure) {
-        Throwable cause = failure;
-        while (cause instanceof CompletionException && cause.getCause() != null) {
-            cause = cause.getCause();
-        }
-        return CompletableFuture.failedStage(
-                cause instanceof UnavailableException ? unavailable(String.valueOf(cause.getMessage())) : cause);
-    }
-
-    private static ProblemException unavailable(String why) {
+    static ProblemException unavailable(String why) {
         return new ProblemException(
                 new Problem.Unavailable("Cannot change the cluster: " + why + ". Nothing was done.", SOON));
     }

@@ -1,6 +1,10 @@
 package dev.covey.master.platform.command;
 
 import dev.covey.model.AuditSpec;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
 import dev.covey.model.ResourceMeta;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
@@ -29,8 +33,21 @@ public record CommandContext(Resources resources, Instant now, IdGenerator ids, 
     /** Plans a command, and refuses it if it takes a name that is in use. */
     public CommandPlan plan(Command command) {
         CommandPlan plan = command.plan(this);
-        CommandTransactionFactory.checkNames(resources.view(), plan.builder());
+        plan.builder().claimedNames().forEach(name -> checkName(name.kind(), name.name()));
         return plan;
+    }
+
+    /** The store would report a taken name only as a conflict. */
+    private void checkName(Kind kind, String name) {
+        if (resources.view().get(Key.nameRow(kind, name)).isPresent()) {
+            throw new ProblemException(new Problem.AlreadyExists(kind, name));
+        }
+        // Ids are looked up first, so commands with this name would act on the other resource.
+        if (resources.view().get(new Key(kind, name).specRow()).isPresent()) {
+            throw CommandPreconditions.conflict(
+                    "name_is_an_id",
+                    "'%s' is the id of an existing %s. Choose another name.".formatted(name, kind.word()));
+        }
     }
 
     /** Adds the audit entry of a command to its plan. */

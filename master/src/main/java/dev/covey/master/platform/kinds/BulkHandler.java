@@ -8,7 +8,6 @@ import dev.covey.master.platform.api.QueryParameter;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
-import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandRunner;
 import dev.covey.master.platform.command.IdempotencyKey;
 import dev.covey.master.platform.http.ApiResponse;
@@ -18,6 +17,8 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
 import dev.covey.pki.Sha256Digests;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.PendingChanges;
 import dev.covey.runtime.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -90,8 +91,10 @@ final class BulkHandler {
         private final byte[] fingerprint;
         private final List<BulkResultView.Item> results = new ArrayList<>();
 
-        /** In a dry run, includes what earlier batches would have written. */
-        private CommandContext context;
+        private final CommandContext context;
+
+        /** What the earlier batches of a dry run would have written. */
+        private final PendingChanges dryRun;
 
         private boolean failed;
 
@@ -104,7 +107,9 @@ final class BulkHandler {
                     .findFirst()
                     .orElseThrow(() -> HttpErrors.unknownName("action", request.action(), verbs(kind)));
             fingerprint = Sha256Digests.sha256(call.idempotencyKey().body());
-            context = executor.dryRun(call, call.caller().actor(), confirmed -> confirmed);
+            CommandContext confirmed = executor.dryRun(call, call.caller().actor(), same -> same);
+            dryRun = new PendingChanges(confirmed.resources().view());
+            context = confirmed.with(confirmed.resources().at(dryRun));
         }
 
         List<BulkResultView.Item> all() {
@@ -170,15 +175,15 @@ final class BulkHandler {
                 OptionalLong revision = item.revision().map(OptionalLong::of).orElseGet(OptionalLong::empty);
                 return KindCommand.conditional(command, kind.type(), name, revision);
             } catch (ProblemException refusal) {
-                return new KindCommand(kind.kind(), request.action(), Optional.empty(), _ -> {
+                return new KindCommand(kind.kind(), request.action(), _ -> {
                     throw refusal;
                 });
             }
         }
 
         private List<BulkResultView.Item> plan(CommandBatch batch) {
-            CommandPlan _ = batch.plan(context);
-            context = context.with(batch.after());
+            TransactionBuilder planned = batch.plan(context).builder();
+            dryRun.add(planned.conditions(), planned.changes());
             return batch.results();
         }
 

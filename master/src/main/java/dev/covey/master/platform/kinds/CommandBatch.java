@@ -7,22 +7,12 @@ import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.runtime.keyspace.KeySpace;
-import dev.covey.runtime.resource.ResourceCache;
-import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
-import dev.covey.runtime.store.CommitCondition;
-import dev.covey.runtime.store.KeySpaceView;
-import dev.covey.runtime.store.PreparedTransaction;
+import dev.covey.runtime.store.PendingChanges;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreTransaction;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -44,9 +34,6 @@ final class CommandBatch implements Command {
     private final List<Entry> entries;
     private final boolean auditsEach;
     private final List<BulkResultView.Item> results = new ArrayList<>();
-    private final Map<String, RowMutation> changes = new LinkedHashMap<>();
-    private final Set<CommitCondition> conditions = new LinkedHashSet<>();
-    private KeySpace after = KeySpace.EMPTY;
 
     /**
      * Creates a batch of at least one entry.
@@ -69,11 +56,6 @@ final class CommandBatch implements Command {
     }
 
     @Override
-    public Optional<String> serializationKey() {
-        return entries.getFirst().command().serializationKey();
-    }
-
-    @Override
     public boolean isAudited() {
         return !auditsEach;
     }
@@ -81,14 +63,11 @@ final class CommandBatch implements Command {
     @Override
     public CommandPlan plan(CommandContext context) {
         results.clear();
-        changes.clear();
-        conditions.clear();
-        after = context.resources().view().keys();
-        // The shared cache must not learn rows of revisions that never exist.
-        ResourceCache cache = new ResourceCache();
+        PendingChanges pending = new PendingChanges(context.resources().view());
+        CommandContext after = context.with(context.resources().at(pending));
         for (Entry entry : entries) {
             try {
-                results.add(add(entry, context.with(new Resources(new KeySpaceView(after), cache)), context));
+                results.add(add(entry, after, pending));
             } catch (ProblemException e) {
                 results.add(BulkResultView.Item.failed(entry.name(), e.problem()));
             }
@@ -97,7 +76,7 @@ final class CommandBatch implements Command {
                 .filter(item -> item.outcome() == BulkResultView.Outcome.CHANGED)
                 .toList();
         return CommandPlan.of(
-                context.newTransaction().addAll(conditions, changes.values()),
+                context.newTransaction().addAll(pending.conditions(), pending.changes()),
                 new Key(
                         kind(),
                         changed.stream()
@@ -108,7 +87,7 @@ final class CommandBatch implements Command {
                         + changed.stream().map(BulkResultView.Item::name).collect(Collectors.joining(", ")));
     }
 
-    private BulkResultView.Item add(Entry entry, CommandContext context, CommandContext base) {
+    private BulkResultView.Item add(Entry entry, CommandContext context, PendingChanges pending) {
         CommandPlan plan = context.plan(entry.command());
         TransactionBuilder builder = plan.builder();
         if (builder.isEmpty()) {
@@ -119,35 +98,18 @@ final class CommandBatch implements Command {
         }
         List<RowMutation> rows = builder.changes();
         if (!plan.last()
-                || changes.size() + rows.size() > MAX_ROWS
-                || conditions.size() + builder.conditions().size() > MAX_ROWS) {
+                || !pending.allows(builder.conditions())
+                || pending.changes().size() + rows.size() > MAX_ROWS
+                || pending.conditions().size() + builder.conditions().size() > MAX_ROWS) {
             throw new ProblemException(new Problem.LimitReached(
                     "too_many_changes", "This changes too much for a bulk request. Send it alone."));
         }
-        builder.conditions()
-                .forEach(each -> require(each, base.resources().view().revision()));
-        rows.forEach(row -> changes.put(row.key(), row));
-        after = after.apply(PreparedTransaction.writes(rows));
+        pending.add(builder.conditions(), rows);
         return BulkResultView.Item.done(entry.name(), plan.subject(), true);
-    }
-
-    /** Restates a condition for the revision that the batch has read. Its own writes need none. */
-    private void require(CommitCondition condition, long revision) {
-        switch (condition) {
-            case CommitCondition.RowAt row when changes.containsKey(row.key()) -> {}
-            case CommitCondition.RowAt row -> conditions.add(row);
-            case CommitCondition.PrefixUnchanged(String prefix, long _) ->
-                conditions.add(new CommitCondition.PrefixUnchanged(prefix, revision));
-        }
     }
 
     /** Returns the results of the last plan, one for each entry. */
     List<BulkResultView.Item> results() {
         return List.copyOf(results);
-    }
-
-    /** Returns the resources as the last plan would leave them. */
-    Resources after() {
-        return new Resources(new KeySpaceView(after));
     }
 }

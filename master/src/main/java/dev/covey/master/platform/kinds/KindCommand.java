@@ -7,20 +7,19 @@ import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.model.Kind;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 
 /** A command that a kind declares with a function. */
 record KindCommand(
-        Kind kind, String verb, Optional<String> serializationKey, Function<CommandContext, CommandPlan> planner)
+        Kind kind, String verb,  Function<CommandContext, CommandPlan> planner)
         implements Command {
 
     /** Returns a command that is refused unless its target has the expected revision, if one is given. */
     static Command conditional(Command command, Type<?, ?> type, String target, OptionalLong revision) {
         return revision.isEmpty()
                 ? command
-                : new KindCommand(command.kind(), command.verb(), command.serializationKey(), context -> {
+                : new KindCommand(command.kind(), command.verb(),  context -> {
                     Resource<?, ?> resource = context.resources().find(type, target);
                     CommandPreconditions.revision(resource, revision);
                     CommandPlan plan = command.plan(context);

@@ -82,13 +82,11 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
     public ResourceKind<S, T> settings(ResourceSettings<S, ?> rules) {
         Kind kind = type.kind();
         settings = Optional.of(rules.record());
-        // Creations take turns, because they may choose the same number or range.
-        Optional<String> lane = Optional.of("create " + kind.word());
         add(
                 new Verb(KindWrite.CREATE, "Creates a %s.".formatted(kind.word()), "created", "", false),
                 EndpointDoc.Payload.of(rules.record(), EndpointDoc.Shape.NEW_SETTINGS),
                 write -> new KindCommand(
-                        kind, KindWrite.CREATE, lane, context -> rules.create(kind, write.json(), context)));
+                        kind, KindWrite.CREATE, context -> rules.create(kind, write.json(), context)));
         return add(
                 new Verb(KindWrite.UPDATE, "Updates a %s.".formatted(kind.word()), "is updated", "", false),
                 EndpointDoc.Payload.of(rules.record(), EndpointDoc.Shape.CHANGED_SETTINGS),
@@ -183,7 +181,7 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
     }
 
     private Command edit(String verb, WriteRequest write, Edit<S, T> edit) {
-        return new KindCommand(type.kind(), verb, Optional.empty(), context -> {
+        return new KindCommand(type.kind(), verb, context -> {
             Resource<S, T> resource = context.resources().find(type, write.target());
             return edit.plan(resource, ResourceChange.of(resource.key(), context));
         });

@@ -5,7 +5,6 @@ import dev.covey.runtime.keyspace.KvTransaction;
 import dev.covey.runtime.store.CommitOutcome;
 import dev.covey.runtime.store.LeaderClaim;
 import dev.covey.runtime.store.PreparedTransaction;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -33,8 +32,5 @@ final class LogProposal {
         return write == null ? LeaderClaim.takeOver(keys, proposer, term) : write.txn();
     }
 
-    CommitOutcome unknown() {
-        return new CommitOutcome.Unknown(
-                Optional.ofNullable(write).map(w -> w.transaction().requestId()));
-    }
+    
 }

@@ -160,7 +160,7 @@ public final class MemoryCluster {
                 if (proposal.term == term) {
                     pending.add(proposal);
                 } else if (!proposal.told) {
-                    tell(proposal, proposal.unknown());
+                    tell(proposal, new CommitOutcome.Unknown());
                 }
             }
             bringUpToDate(replica);
@@ -211,7 +211,7 @@ public final class MemoryCluster {
     /** Discards all pending proposals and reports their outcome as unknown. */
     public void dropPending() {
         act(() -> {
-            pending.stream().filter(proposal -> !proposal.told).forEach(proposal -> tell(proposal, proposal.unknown()));
+            pending.stream().filter(proposal -> !proposal.told).forEach(proposal -> tell(proposal, new CommitOutcome.Unknown()));
             pending.clear();
         });
     }
@@ -220,7 +220,7 @@ public final class MemoryCluster {
     public void expire(String name) {
         act(() -> Stream.concat(pending.stream(), stranded.stream())
                 .filter(proposal -> proposal.proposer.equals(name) && !proposal.told)
-                .forEach(proposal -> tell(proposal, proposal.unknown())));
+                .forEach(proposal -> tell(proposal, new CommitOutcome.Unknown())));
     }
 
     /** Reports the outcome of the next {@code count} committed proposals as unknown. */
@@ -268,7 +268,7 @@ public final class MemoryCluster {
             CommitOutcome outcome = next.isPresent()
                     ? new CommitOutcome.Done(committed.revision(), false)
                     : proposal.write.explainFailure(committed);
-            tell(proposal, answersToLose > 0 ? proposal.unknown() : outcome);
+            tell(proposal, answersToLose > 0 ? new CommitOutcome.Unknown() : outcome);
             answersToLose = Math.max(0, answersToLose - 1);
         }
         return true;

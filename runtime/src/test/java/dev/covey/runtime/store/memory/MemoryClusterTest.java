@@ -78,7 +78,7 @@ class MemoryClusterTest {
         assertThat(a.leadership().leadershipState().epoch()).contains(old);
         assertThat(text(a.view(), "k")).isEmpty();
         cluster.heal("a");
-        assertThat(lost).isCompletedWithValue(new CommitOutcome.Unknown(Optional.empty()));
+        assertThat(lost).isCompletedWithValue(new CommitOutcome.Unknown());
         assertThat(a.leadership().leadershipState().role()).isEqualTo(LeadershipState.Role.FOLLOWER);
         assertThat(text(a.view(), "k")).isEqualTo("new");
         assertThat(refused(b, change(put("k", "late")).under(old)))
@@ -120,7 +120,7 @@ class MemoryClusterTest {
         RequestId id = RequestId.of("test", "1", StoreTestDsl.bytes(1), a.view().revision());
         StoreTransaction increment = change(put("k", "1")).withId(id);
         cluster.loseAnswers(1);
-        assertThat(get(a.commit(increment))).isEqualTo(new CommitOutcome.Unknown(Optional.of(id)));
+        assertThat(get(a.commit(increment))).isEqualTo(new CommitOutcome.Unknown());
         cluster.cut("a");
         cluster.elect("b");
         CommitOutcome found = b.view().outcomeOf(id).orElseThrow();
@@ -137,7 +137,7 @@ class MemoryClusterTest {
         cluster.hold();
         CompletableFuture<CommitOutcome> dropped = commit(a, transaction);
         cluster.dropPending();
-        assertThat(dropped).isCompletedWithValue(new CommitOutcome.Unknown(Optional.of(id)));
+        assertThat(dropped).isCompletedWithValue(new CommitOutcome.Unknown());
         cluster.release();
         assertThat(get(a.commit(transaction))).isEqualTo(new CommitOutcome.Done(3, false));
     }
@@ -148,7 +148,7 @@ class MemoryClusterTest {
         cluster.cut("a");
         CompletableFuture<CommitOutcome> expired = commit(a, change(put("k", "1")));
         cluster.expire("a");
-        assertThat(expired).isCompletedWithValue(new CommitOutcome.Unknown(Optional.empty()));
+        assertThat(expired).isCompletedWithValue(new CommitOutcome.Unknown());
         cluster.heal("a");
         assertThat(text(c.view(), "k")).isEqualTo("1");
     }

@@ -1,0 +1,110 @@
+package dev.covey.runtime.store;
+
+import dev.covey.runtime.keyspace.KeySpace;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Merges several transactions into one, and shows the rows as they will be after it, so that each transaction can be
+ * built on the result of those before it. Unlike other views it changes, and is for one thread at a time.
+ */
+public final class PendingChanges implements StoreView {
+
+    /** The revision of a row that is not committed yet. */
+    public static final long REVISION = Long.MAX_VALUE;
+
+    private final StoreView base;
+    private final Set<CommitCondition> conditions = new LinkedHashSet<>();
+    private final Map<String, RowMutation> changes = new LinkedHashMap<>();
+
+    /** Starts without changes. */
+    public PendingChanges(StoreView base) {
+        this.base = base;
+    }
+
+    /** Returns whether a transaction with these conditions can follow the pending changes. */
+    public boolean allows(List<CommitCondition> next) {
+        return next.stream().allMatch(condition -> switch (condition) {
+            case CommitCondition.RowAt(String key, long revision) ->
+                !writes(key) || get(key).map(StoreRow::modRevision).orElse(0L) == revision;
+            case CommitCondition.PrefixUnchanged(String _, long since) -> changes.isEmpty() || since >= revision();
+        });
+    }
+
+    /** Adds a transaction that was built on this view and that it {@link #allows}. */
+    public void add(List<CommitCondition> moreConditions, List<RowMutation> moreChanges) {
+        for (CommitCondition condition : moreConditions) {
+            if (!(condition instanceof CommitCondition.RowAt row && writes(row.key()))) {
+                conditions.add(condition);
+            }
+        }
+        moreChanges.forEach(change -> changes.put(change.key(), change));
+    }
+
+    /** Returns whether a row is put or deleted. */
+    public boolean writes(String key) {
+        return changes.containsKey(key);
+    }
+
+    /** Returns what must hold before the changes. */
+    public Collection<CommitCondition> conditions() {
+        return Collections.unmodifiableCollection(conditions);
+    }
+
+    /** Returns the last change of each row. */
+    public Collection<RowMutation> changes() {
+        return Collections.unmodifiableCollection(changes.values());
+    }
+
+    /** Returns the revision of the view that the changes are based on. */
+    @Override
+    public long revision() {
+        return base.revision();
+    }
+
+    @Override
+    public long incarnation() {
+        return base.incarnation();
+    }
+
+    @Override
+    public Optional<StoreRow> get(String key) {
+        return switch (changes.get(key)) {
+            case null -> base.get(key);
+            case RowMutation.Delete _ -> Optional.empty();
+            case RowMutation.Put put -> {
+                Optional<StoreRow> old = base.get(key);
+                long created = old.map(StoreRow::createRevision).orElse(REVISION);
+                long version = old.map(StoreRow::version).orElse(0L) + 1;
+                yield Optional.of(new StoreRow(key, put.value(), created, REVISION, version));
+            }
+        };
+    }
+
+    @Override
+    public List<StoreRow> list(String prefix) {
+        List<String> changed =
+                changes.keySet().stream().filter(key -> key.startsWith(prefix)).toList();
+        if (changed.isEmpty()) {
+            return base.list(prefix);
+        }
+        SortedMap<String, StoreRow> rows = new TreeMap<>();
+        base.list(prefix).forEach(row -> rows.put(row.key(), row));
+        changed.forEach(key -> get(key).ifPresentOrElse(row -> rows.put(key, row), () -> rows.remove(key)));
+        return List.copyOf(rows.values());
+    }
+
+    /** Returns the keys as if the changes were the next revision. */
+    @Override
+    public KeySpace keys() {
+        return base.keys().apply(PreparedTransaction.writes(List.copyOf(changes.values())));
+    }
+}
