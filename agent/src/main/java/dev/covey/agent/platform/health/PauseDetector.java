@@ -22,6 +22,7 @@ final class PauseDetector implements StepLoop.Step {
     private final Supplier<CpuTimes> counters;
     private @Nullable CpuTimes previous;
     private long previousAt;
+    private long readAt;
     private long reportedAt;
     private Duration reported = Duration.ZERO;
     private volatile Optional<HostAlert> alert = Optional.empty();
@@ -39,9 +40,16 @@ final class PauseDetector implements StepLoop.Step {
             reported = Duration.ZERO;
             alert = Optional.empty();
         }
-        CpuTimes current = counters.get();
+        
         Duration pause = Duration.ofNanos(now - previousAt).minus(INTERVAL);
         boolean notable = pause.compareTo(threshold) >= 0 && pause.compareTo(reported.multipliedBy(2)) >= 0;
+        // Reading the counters is most of what a step costs.
+        boolean due = previous == null || notable || now - readAt >= threshold.toNanos();
+        previousAt = now;
+        if (!due) {
+            return INTERVAL;
+        }
+        CpuTimes current = counters.get();
         if (previous != null && notable) {
             String text = String.format(
                     Locale.ROOT,
@@ -53,7 +61,7 @@ final class PauseDetector implements StepLoop.Step {
             reportedAt = now;
         }
         previous = current;
-        previousAt = now;
+        readAt = now;
         return INTERVAL;
     }
 
