@@ -37,6 +37,7 @@ func serve(config *embed.Config) {
 	pb.RegisterWatchServer(server, v3rpc.NewWatchServer(member))
 	pb.RegisterClusterServer(server, v3rpc.NewClusterServer(member))
 	pb.RegisterMaintenanceServer(server, admin)
+	server.RegisterService(&memberService, admin)
 	os.Remove("client")
 	listener, err := net.Listen("unix", "client")
 	check(err)
@@ -98,4 +99,34 @@ func (m *maintenance) MoveLeader(
 	}
 	now := &raftpb.Message{Type: raftpb.MsgTimeoutNow.Enum(), From: &self, To: &self}
 	return &pb.MoveLeaderResponse{}, m.member.Process(ctx, now)
+}
+
+// memberService adds what etcd's API lacks; store/src/main/proto/etcd.proto declares it.
+var memberService = grpc.ServiceDesc{
+	ServiceName: "etcdserverpb.CoveyMember",
+	HandlerType: (*any)(nil),
+	Methods:     []grpc.MethodDesc{{MethodName: "AwaitChange", Handler: awaitChange}},
+}
+
+// awaitChange returns once the leader, the term or an index differs from the status in the request.
+// etcd announces only a new leader, but reading the rest here is far cheaper than a call of Status.
+func awaitChange(
+	server any, ctx context.Context, decode func(any) error, _ grpc.UnaryServerInterceptor,
+) (any, error) {
+	member, known := server.(*maintenance).member, &pb.StatusResponse{}
+	if err := decode(known); err != nil {
+		return nil, err
+	}
+	tick := time.NewTicker(200 * time.Millisecond)
+	defer tick.Stop()
+	for member.Lead() == known.Leader && member.Term() == known.RaftTerm &&
+		member.CommittedIndex() == known.RaftIndex && member.AppliedIndex() == known.RaftAppliedIndex {
+		select {
+		case <-member.LeaderChangedNotify():
+		case <-tick.C:
+		case <-ctx.Done():
+			return nil, ctx.Err()
+		}
+	}
+	return &pb.StatusRequest{}, nil
 }

@@ -48,6 +48,7 @@ public final class EtcdStore implements Store, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EtcdStore.class);
     private static final Duration UNSETTLED_POLL = Duration.ofMillis(20);
     private static final Duration POLL = Duration.ofMillis(200);
+    private static final Duration IDLE_POLL = Duration.ofSeconds(1);
     private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
 
     private final TaskRunner tasks = new TaskRunner("store");
@@ -67,6 +68,9 @@ public final class EtcdStore implements Store, AutoCloseable {
     private final DiskWatchdog disk;
     private final StepLoop checking;
     private long settledAt;
+    private long changedAt;
+    private CompletableFuture<?> change = CompletableFuture.completedFuture(true);
+    private volatile boolean idle;
 
     /**
      * Creates a member that has no rows until {@link #start}.
@@ -142,6 +146,12 @@ public final class EtcdStore implements Store, AutoCloseable {
     }
 
     private Duration control(long now) {
+        if (idle) {
+            // Had the leader been lost during the long pause, that would have ended it.
+            settledAt = now;
+            reader.expire();
+        }
+        idle = false;
         try {
             supervisor.step();
         } finally {
@@ -160,10 +170,26 @@ public final class EtcdStore implements Store, AutoCloseable {
                         .filter(node -> !peers.state(node).isDown())
                         .isPresent()) {
             settledAt = now;
-            return POLL;
+            return settledPause(now);
         }
+        changedAt = now;
         mirroring.wake();
         return now - settledAt < local.record.electionTimeout().multipliedBy(2).toNanos() ? UNSETTLED_POLL : POLL;
+    }
+
+    /** Once Raft has been quiet for a while, waits for etcd to report a change instead of asking often. */
+    private Duration settledPause(long now) {
+        if (change.isDone()) {
+            changedAt = now;
+            change = local.awaitChange();
+            var _ = change.whenComplete((_, _) -> {
+                if (idle) {
+                    control.wake();
+                }
+            });
+        }
+        idle = now - changedAt > local.record.electionTimeout().toNanos();
+        return idle && !change.isDone() ? IDLE_POLL : POLL;
     }
 
     private void diskChanged() {
@@ -176,7 +202,7 @@ public final class EtcdStore implements Store, AutoCloseable {
             // A new member replays old history, whose nodes and keys must not be trusted.
             if (local.status().getRunning() && local.record.membership().catchUpTo() == 0) {
                 local.mirror.follow();
-                return POLL;
+                return idle ? IDLE_POLL : POLL;
             }
         } catch (CompletionException e) {
             LOG.debug("the mirror waits for etcd", e);

@@ -66,6 +66,9 @@ final class EtcdSupervisor {
     }
 
     void step() {
+        if (local.leader().isPresent()) {
+            ledAt = clock.nanos();
+        }
         if (local.isDiskStalled()) {
             // A restart cannot help, and etcd must keep hearing from Covey or it exits.
             local.refresh();
@@ -190,7 +193,6 @@ final class EtcdSupervisor {
             forgetCrashes();
         }
         if (local.leader().isPresent()) {
-            ledAt = answeredAt;
             restartedWithoutLeader = false;
             starts = crashes;
             applyElectionTimeout();

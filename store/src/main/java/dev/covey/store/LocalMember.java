@@ -10,6 +10,7 @@ import dev.covey.store.proto.Rpc;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /** The status of the local etcd, as this member and its peers use it. Thread-safe. */
@@ -20,6 +21,7 @@ final class LocalMember implements PeerNetwork.Owner {
     final EtcdClient client;
     final EtcdMirror mirror;
     private volatile MemberStatus raft;
+    private volatile Rpc.StatusResponse answered = Rpc.StatusResponse.getDefaultInstance();
     private volatile String crashLoop = "";
     private volatile boolean diskStalled;
 
@@ -106,6 +108,7 @@ final class LocalMember implements PeerNetwork.Owner {
     synchronized void refresh() {
         try {
             Rpc.StatusResponse status = client.status().join();
+            answered = status;
             boolean unchanged = raft.getRunning()
                     && raft.getCommitted() == raft.getApplied()
                     && raft.getApplied() == status.getRaftIndex();
@@ -134,6 +137,11 @@ final class LocalMember implements PeerNetwork.Owner {
         } catch (CompletionException e) {
             markStopped();
         }
+    }
+
+    /** Completes, normally or not, once {@link #refresh} would find something new. */
+    CompletableFuture<?> awaitChange() {
+        return client.awaitChange(answered);
     }
 
     synchronized void markStopped() {

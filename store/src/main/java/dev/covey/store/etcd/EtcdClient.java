@@ -6,6 +6,7 @@ import dev.covey.runtime.keyspace.KeyValue;
 import dev.covey.runtime.keyspace.KvTransaction;
 import dev.covey.runtime.net.SocketDirectory;
 import dev.covey.store.proto.ClusterGrpc;
+import dev.covey.store.proto.CoveyMemberGrpc;
 import dev.covey.store.proto.KVGrpc;
 import dev.covey.store.proto.MaintenanceGrpc;
 import dev.covey.store.proto.MemberEntry;
@@ -79,6 +80,11 @@ public final class EtcdClient implements AutoCloseable {
     public CompletableFuture<Rpc.StatusResponse> status() {
         channel.resetConnectBackoff();
         return call(MaintenanceGrpc.getStatusMethod(), Rpc.Empty.getDefaultInstance());
+    }
+
+    /** Completes once the member's Raft state differs from a status, and fails if etcd ends. It has no timeout. */
+    public CompletableFuture<?> awaitChange(Rpc.StatusResponse known) {
+        return call(CoveyMemberGrpc.getAwaitChangeMethod(), known, CallOptions.DEFAULT);
     }
 
     /** Returns the members that the local one knows, by node id; needs no quorum. */
@@ -180,7 +186,8 @@ public final class EtcdClient implements AutoCloseable {
     /** etcd limits a page by keys, not bytes; this asks for fewer keys until the page fits. */
     private Rpc.RangeResponse page(Rpc.RangeRequest.Builder request) {
         try {
-            return call(KVGrpc.getRangeMethod(), request.build(), PAGE_TIMEOUT).join();
+            CallOptions patient = CallOptions.DEFAULT.withDeadlineAfter(PAGE_TIMEOUT);
+            return call(KVGrpc.getRangeMethod(), request.build(), patient).join();
         } catch (CompletionException e) {
             if (Status.fromThrowable(e).getCode() != Status.Code.RESOURCE_EXHAUSTED || request.getLimit() == 1) {
                 throw e;
@@ -205,11 +212,11 @@ public final class EtcdClient implements AutoCloseable {
     }
 
     private <Q, R> CompletableFuture<R> call(MethodDescriptor<Q, R> method, Q request) {
-        return call(method, request, timeout.get());
+        return call(method, request, CallOptions.DEFAULT.withDeadlineAfter(timeout.get()));
     }
 
     @SuppressWarnings("CollectionUndefinedEquality") // futures are compared by identity
-    private <Q, R> CompletableFuture<R> call(MethodDescriptor<Q, R> method, Q request, Duration deadline) {
+    private <Q, R> CompletableFuture<R> call(MethodDescriptor<Q, R> method, Q request, CallOptions options) {
         CompletableFuture<R> result = new CompletableFuture<>();
         pending.add(result);
         var _ = result.whenComplete((_, _) -> pending.remove(result));
@@ -218,7 +225,7 @@ public final class EtcdClient implements AutoCloseable {
             return result;
         }
         ClientCalls.asyncUnaryCall(
-                channel.newCall(method, CallOptions.DEFAULT.withDeadlineAfter(deadline)),
+                channel.newCall(method, options),
                 request,
                 new ResponseObserver<>(result::complete, result));
         return result;
