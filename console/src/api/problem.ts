@@ -43,7 +43,7 @@ export function problemOf(status: number, body: unknown): ApiProblem {
       status,
       body["code"],
       typeof detail === "string" ? detail : "The request was refused.",
-      typeof body["field"] === "string" ? body["field"] : undefined,
+      fieldOf(body),
       body,
     );
   }
@@ -60,6 +60,14 @@ export function asProblem(error: unknown): ApiProblem {
     return error;
   }
   return new ApiProblem(0, "unexpected", error instanceof Error ? error.message : String(error));
+}
+
+function fieldOf(body: Record<string, unknown>): string | undefined {
+  if (typeof body["field"] === "string") {
+    return body["field"];
+  }
+  // The API names no field here, because only a name can be taken.
+  return body["code"] === "already_exists" ? "name" : undefined;
 }
 
 function isRecord(value: unknown): value is Record<string, unknown> {
