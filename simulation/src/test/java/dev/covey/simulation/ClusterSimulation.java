@@ -87,7 +87,11 @@ public final class ClusterSimulation {
                 new ArrayList<>(),
                 faults::add);
         masters.forEach(name -> add(name, NodeRole.MASTER));
-        workers.forEach(name -> add(name, NodeRole.WORKER));
+        for (String name : workers) {
+            Set<NodeRole> roles =
+                    masters.contains(name) ? Set.of(NodeRole.MASTER, NodeRole.WORKER) : Set.of(NodeRole.WORKER);
+            machines.put(name, new SimulatedMachine(world, name, roles));
+        }
         this.lines = new RowLines(trace, names);
         this.history = new StoreHistory(lines);
         group.lead(masters.getFirst());

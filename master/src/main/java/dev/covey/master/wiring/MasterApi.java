@@ -115,6 +115,7 @@ public final class MasterApi implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(MasterApi.class);
 
+    private final Function<ApiRequest, ApiResponse> handler;
     private final EmbeddedHttpServer server;
     private final Optional<EmbeddedHttpServer> local;
     private final List<TaskRunner.Cancel> backgroundTasks;
@@ -127,7 +128,7 @@ public final class MasterApi implements AutoCloseable {
     public MasterApi(ApiDependencies dependencies, EmbeddedHttpServer.Listen listen, Optional<Path> socket) {
         Wiring wiring = new Wiring(dependencies);
         ApiRouter router = wiring.router();
-        Function<ApiRequest, ApiResponse> handler = request -> {
+        handler = request -> {
             ApiResponse response = router.apply(request);
             wiring.exporter.answered(response.status());
             return response;
@@ -162,6 +163,11 @@ public final class MasterApi implements AutoCloseable {
         Wiring wiring = new Wiring(dependencies);
         List<ApiEndpoint> _ = wiring.endpoints();
         return wiring.kinds.declared();
+    }
+
+    /** Answers a request that another server has received. Blocks. */
+    public ApiResponse answer(ApiRequest request) {
+        return handler.apply(request);
     }
 
     /** The port that it listens on. */

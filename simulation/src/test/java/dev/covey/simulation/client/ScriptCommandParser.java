@@ -41,7 +41,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** Makes commands of words, such as {@code user create anna limit 1000}. For one thread. */
 public final class ScriptCommandParser {
 
-    private static final StoreSealer SEALS = new StoreSealer() {
+    /** Seals secrets so that a simulated master can open them. */
+    public static final StoreSealer SEALS = new StoreSealer() {
         @Override
         public SealedSecret seal(String row, String secret) {
             return ResourceSeeder.sealed(secret);

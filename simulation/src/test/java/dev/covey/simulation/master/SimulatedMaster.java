@@ -39,6 +39,7 @@ public final class SimulatedMaster {
     private final ControlPlane plane;
     private final CommandRunner commands;
     private final StoreReader reader;
+    private final ClusterMetrics metrics = new ClusterMetrics();
 
     /** Starts the management on a store. */
     public SimulatedMaster(
@@ -59,7 +60,7 @@ public final class SimulatedMaster {
                                 new MasterContext.Timing(body.clock(), time),
                                 body.ids(),
                                 secrets(),
-                                new ClusterMetrics(),
+                                metrics,
                                 jobs,
                                 job -> process.later(SPAWN, () -> store.withoutWaiting(job))),
                         process)
@@ -109,5 +110,10 @@ public final class SimulatedMaster {
     /** Its management. */
     public ControlPlane plane() {
         return plane;
+    }
+
+    /** The latest metrics of the nodes. */
+    public ClusterMetrics metrics() {
+        return metrics;
     }
 }

@@ -15,16 +15,17 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /** What a story does to machines, the network, clocks and the store. For one thread. */
-final class StoryFaults {
+public final class StoryFaults {
 
     private final ClusterSimulation simulation;
 
-    StoryFaults(ClusterSimulation simulation) {
+    /** Acts on that cluster. */
+    public StoryFaults(ClusterSimulation simulation) {
         this.simulation = simulation;
     }
 
     /** Does what a line says; false if its verb is none of these. */
-    boolean done(ScriptLine line) {
+    public boolean done(ScriptLine line) {
         switch (line.verb()) {
             case "cut" -> links(line, simulation.network()::cut);
             case "heal" -> links(line, simulation.network()::heal);
