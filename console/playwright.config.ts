@@ -3,7 +3,7 @@ import { WIDE, chromium } from "./playwright.browser";
 
 const port = Number(process.env["E2E_PORT"] ?? 4180);
 
-// The built console (npm run build) with the mock API, in the Chromium of this machine.
+// The built console (npm run build) with simulated clusters, in the Chromium of this machine.
 export default defineConfig({
   testDir: "e2e",
   testIgnore: "real/**",
@@ -20,7 +20,7 @@ export default defineConfig({
     launchOptions: chromium,
   },
   webServer: {
-    command: `node node_modules/vite/bin/vite.js preview --mode mock --port ${port} --strictPort`,
+    command: `node node_modules/vite/bin/vite.js preview --mode simulated --port ${port} --strictPort`,
     url: `http://localhost:${port}/`,
     timeout: 180_000,
     reuseExistingServer: false,

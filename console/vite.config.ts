@@ -3,6 +3,7 @@ import react from "@vitejs/plugin-react";
 import type { Plugin } from "vite";
 import { defineConfig } from "vitest/config";
 import { mockApi } from "./mock/plugin.ts";
+import { simulatedApi } from "./simulated/plugin.ts";
 
 // What every page needs comes as one file.
 const FIRST = new RegExp(
@@ -10,9 +11,9 @@ const FIRST = new RegExp(
     "@tanstack.(query-core|react-query)).",
 );
 
-// `--mode mock` serves the in-memory API beside the console; else /v1 goes to a real master.
+// `--mode simulated` serves simulated clusters beside the console; else /v1 goes to a real master.
 export default defineConfig(({ mode }) => ({
-  plugins: [react(), withoutH264(), mode === "mock" ? mockApi() : null],
+  plugins: [react(), withoutH264(), mode === "simulated" ? [simulatedApi(), mockApi()] : null],
   resolve: { alias: { "~": fileURLToPath(new URL("./src", import.meta.url)) } },
   build: {
     target: "es2022",
@@ -33,7 +34,7 @@ export default defineConfig(({ mode }) => ({
   },
   server: {
     port: 5173,
-    proxy: mode === "mock" ? undefined : { "/v1": { target: master(), secure: false } },
+    proxy: mode === "simulated" ? undefined : { "/v1": { target: master(), secure: false } },
   },
   preview: { port: 4173 },
   test: {
@@ -57,6 +58,7 @@ export default defineConfig(({ mode }) => ({
           include: ["src/**/*.test.tsx"],
           environment: "happy-dom",
           env: { NODE_ENV: "production" },
+          globalSetup: ["src/test/globalSetup.ts"],
           setupFiles: ["src/test/setup.ts"],
         },
       },

@@ -1,4 +1,4 @@
-import { expect, test } from "./test";
+import { expect, test } from "./app";
 
 test("a wrong password is refused in place, the right one opens the fleet", async ({ page }) => {
   await page.goto("/");

@@ -1,3 +1,4 @@
+// TODO(#31): move the remaining tests to ./app, then delete this file and the mock.
 import { test as base, expect, type Page } from "@playwright/test";
 import { recordToasts } from "./toasts";
 

@@ -1,4 +1,4 @@
-import { dialogOf, expect, row, test } from "./test";
+import { dialogOf, expect, row, test } from "./app";
 
 const PAGE = "/clusters/self/users";
 

@@ -101,6 +101,8 @@ run_checks() {
 run_java() {
     local affected queue
     run_job build/java . "$maven" -B -ntp -q "${build_for_tests[@]}" || return
+    ! is_chosen console || [ "$page_built" = no ] || in_background run_console
+    [ -n "$classes" ] || return 0
     ln -sf "$etcd" node/target/app/bin/covey-etcd
     ln -sf "$fs" node/target/app/bin/covey-fs
     if [ ${#changed[@]} != 0 ]; then
@@ -120,11 +122,13 @@ run_java() {
 }
 
 run_layers() {
+    local page_built=no
     # The program serves the console, so acceptance tests need its build, too.
     if is_chosen console || [ ${#changed[@]} != 0 ] || grep -q '^acceptance/' <<<"$classes"; then
-        build_page && is_chosen console && in_background run_console
+        build_page && page_built=yes
     fi
-    [ -z "$classes" ] || run_java
+    # The console's tests run against the simulation, so they need the Java build.
+    if [ -n "$classes" ] || [ $page_built = yes ]; then run_java; fi
     wait
 }
 
@@ -179,7 +183,8 @@ dev_test() {
     flock -n 8 || die "Tests are already running in this checkout. Wait, or use a worktree."
     rm -rf "$results" && mkdir -p "$results" "$(cache_dir)" || exit 1
     install_test_packages
-    [ -z "$classes" ] || { need_java && export_go_programs; }
+    need_java
+    [ -z "$classes" ] || export_go_programs
     export_client_generator
     export_guest_images
     [ $heat = no ] || need_heat || excluded_tags+='|heat'

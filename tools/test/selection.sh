@@ -79,6 +79,8 @@ affected_by_path() {
                     node/src/test/java/dev/covey/node/bundle/*Test.java
                 echo OneMachineTest PackagedTest
                 ;;
+            master/src/main/*) echo console ClusterOnHostsTest ;;
+            simulation/src/test/java/*) echo console ;;
             # Every acceptance test runs the whole program; this one uses most of it.
             */src/main/* | */pom.xml) echo ClusterOnHostsTest ;;
         esac

@@ -1,5 +1,5 @@
 import { describe } from "vitest";
-import { dialogOf, expect, row, test } from "~/test/harness";
+import { dialogOf, expect, row, test } from "~/test/app";
 
 const PAGE = "/clusters/self/users";
 
@@ -55,25 +55,24 @@ test("revoking gives another link", async ({ page, enter }) => {
   await expect(link).not.toHaveText(before);
 });
 
-test("a bulk change applies to many users and reports failures", async ({ page, enter, bend }) => {
+test("a bulk change applies to many users and reports failures", async ({
+  page,
+  enter,
+  network,
+}) => {
   await enter(`${PAGE}?state=expired`);
   await page.getByLabel("Select all").click();
   await expect(page.getByText("2 users chosen")).toBeVisible();
-  await bend({
-    fault: {
-      method: "PATCH",
-      path: "/v1/clusters/self/users/",
-      status: 409,
-      problem: { code: "conflict", detail: "This is not allowed now." },
-      times: 1,
-    },
+  network.refuseOnce("PATCH", "/v1/clusters/self/users/", 409, {
+    code: "conflict",
+    detail: "This is not allowed now.",
   });
   await page.getByRole("toolbar").getByRole("button", { name: "Disable" }).click();
   await expect(page.getByText("1 user not disabled").first()).toBeVisible();
 });
 
 describe("a cluster without users", () => {
-  test.override({ world: "empty" });
+  test.override({ seed: "empty" });
 
   test("says what to do", async ({ page, enter }) => {
     await enter(PAGE);
@@ -82,7 +81,7 @@ describe("a cluster without users", () => {
 });
 
 describe("more users than are streamed", () => {
-  test.override({ world: "large" });
+  test.override({ seed: "manyUsers" });
 
   test("are paged, searched on the server, and editable", async ({ page, enter }) => {
     await enter(PAGE);

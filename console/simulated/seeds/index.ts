@@ -1,0 +1,17 @@
+import type { Seed } from "../cluster.ts";
+import { ADMINS, empty, usual } from "./usual.ts";
+import { addManyUsers } from "./users.ts";
+
+/** The clusters that a test can start from. */
+export const SEEDS = {
+  usual,
+  empty,
+  first: { ...usual, admins: [{ name: "admin", role: "admin", mustChangePassword: true }] },
+  viewer: {
+    ...usual,
+    admins: [{ name: "admin", role: "viewer", mustChangePassword: false }, ...ADMINS.slice(1)],
+  },
+  manyUsers: { ...empty, populate: addManyUsers },
+} satisfies Record<string, Seed>;
+
+export type SeedName = keyof typeof SEEDS;
