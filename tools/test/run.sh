@@ -140,20 +140,27 @@ need_heat() {
     start_heat || { fail_job build/heat "Heat did not start: see build/heat/run." && return 1; }
 }
 
-# Sets $long, $heat, $since, $properties and $chosen, the names of layers and classes.
+# Sets $part, $long, $heat, $since, $properties and $chosen, the names of layers and classes.
 parse_test_arguments() {
     local word
     for word; do
         case "$word" in
+            --e2e | --all) part=${word#--} ;;
             --long) long=yes ;;
             --heat) heat=yes ;;
             --changed) since=origin/main ;;
             --changed=?*) since=${word#*=} ;;
             -D?*) properties+=("$word") ;;
-            -*) die "Unknown option $word. Use --long, --heat, --changed or -Dname=value." ;;
+            -*) die "Unknown option $word. Run ./dev to see the options." ;;
             *) chosen+=("$word") ;;
         esac
     done
+    if [ "$part" = e2e ]; then
+        excluded_tags+='|journey'
+        [ ${#chosen[@]} != 0 ] || chosen=(acceptance)
+    elif [[ -z $part$since${chosen[*]} && $long = no && $heat = no ]]; then
+        excluded_tags+='|e2e'
+    fi
     [ $long = yes ] || excluded_tags+='|long'
     [ $heat = yes ] || excluded_tags+='|heat'
     for word in "${chosen[@]}"; do
@@ -164,9 +171,9 @@ parse_test_arguments() {
     done
 }
 
-# dev_test [--long] [--heat] [--changed[=REVISION]] [-Dname=value...] [LAYER|CLASS...]
+# dev_test [--e2e|--all] [--long] [--heat] [--changed[=REVISION]] [-Dname=value...] [LAYER|CLASS...]
 dev_test() {
-    local long=no heat=no since='' excluded_tags=bench properties=() chosen=() changed=()
+    local part='' long=no heat=no since='' excluded_tags=bench properties=() chosen=() changed=()
     local files classes etcd fs slots=${COVEY_TEST_SLOTS:-$(job_slots)}
     [[ $slots =~ ^[1-9][0-9]*$ ]] || die "COVEY_TEST_SLOTS must be 1 or more, not $slots."
     parse_test_arguments "$@"
@@ -191,6 +198,6 @@ dev_test() {
     trap stop_jobs INT TERM HUP
     in_background run_layers
     wait $!
-    [ $# != 0 ] || job_results >"$(cache_dir)/test-results"
+    [[ -n $* && $* != @(--e2e|--all) ]] || remember_results "$(cache_dir)/test-results"
     summary $SECONDS
 }

@@ -12,6 +12,13 @@ job_results() {
     done
 }
 
+# remember_results FILE: puts this run's results into the file, and keeps those of other jobs.
+remember_results() {
+    local merged
+    merged=$({ job_results && cat "$1" 2>/dev/null; } | awk '!seen[$1]++')
+    echo "$merged" >"$1"
+}
+
 # A job that failed without a failed test, by a crash or its time limit, counts as one failure.
 failed_jobs() {
     local job status

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** From one command to traffic, through the loss of masters and the reboot of a worker. */
+@Tag("journey")
 final class ClusterOnHostsTest {
 
     @Test

@@ -17,6 +17,7 @@ import tools.jackson.databind.JsonNode;
  * request fails.
  */
 @Tag("acceptance")
+@Tag("journey")
 final class ElasticTest {
 
     private static final Duration SHORT = Duration.ofSeconds(20);

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** Guests run on workers, whatever becomes of agents and masters, and go when they are deleted. */
 @Tag("acceptance")
+@Tag("journey")
 final class InstancesTest {
 
     private static final Duration BOUND = Duration.ofMinutes(2);

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,6 +36,16 @@ final class TestSelectionTest {
     void aClassIsLeftOutOnlyIfAllOfItIsLong() {
         assertThat(lines("test_classes long | only DockerTest RandomStoryTest"))
                 .containsExactly("scenarios/simulation simulation" + " dev.covey.simulation.chance.RandomStoryTest");
+    }
+
+    @Test
+    void eachAcceptanceClassRunsEitherByDefaultOrWithE2e() {
+        List<String> journeys = lines("test_classes e2e | only acceptance");
+        List<String> others = lines("test_classes journey | only acceptance");
+
+        assertThat(journeys).hasSize(4);
+        assertThat(Stream.concat(journeys.stream(), others.stream()))
+                .containsExactlyInAnyOrderElementsOf(lines("test_classes none | only acceptance"));
     }
 
     @Test
