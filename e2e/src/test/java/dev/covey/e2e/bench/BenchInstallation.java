@@ -38,7 +38,12 @@ final class BenchInstallation {
             return memory() + process.descendants().mapToLong(Node::resident).sum();
         }
 
-        private static long resident(ProcessHandle process) {
+        /** Returns the Java process and its children. */
+        List<ProcessHandle> processes() {
+            return Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList();
+        }
+
+        static long resident(ProcessHandle process) {
             try (Stream<String> status = Files.lines(Path.of("/proc/" + process.pid() + "/status"))) {
                 return status.filter(line -> line.startsWith("VmRSS:"))
                         .mapToLong(line -> Long.parseLong(line.replaceAll("[^0-9]", "")) << 10)

@@ -9,6 +9,7 @@ public final class BenchMain {
 
     private static final List<String> ALL = List.of(
             "start",
+            "peers",
             "store",
             "failover",
             "membership",
@@ -52,18 +53,23 @@ public final class BenchMain {
     }
 
     private static String peerOf(String benchmark) {
-        return benchmark.equals("migration") ? "QEMU" : "etcd";
+        return switch (benchmark) {
+            case "migration" -> "QEMU";
+            case "peers" -> "peer";
+            default -> "etcd";
+        };
     }
 
     private static void killServers() {
         ProcessHandle.current()
                 .descendants()
-                .filter(process -> process.info().command().orElse("").matches(".*(java|etcd|xray)"))
+                .filter(process -> process.info().command().orElse("").matches(".*(java|etcd|xray|nomad|kube-apiserver)"))
                 .forEach(ProcessHandle::destroyForcibly);
     }
 
     private static void measure(String name, BenchReport report) throws IOException {
         switch (name) {
+            case "peers" -> new PeersBench(report).run();
             case "store" -> new StoreBench(report).run();
             case "failover" -> {
                 new FailoverBench(report).run();

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  */
 record BenchResult(String name, double ours, OptionalDouble peer, String unit, Optional<BenchTarget> aim) {
 
-    private static final String COLUMNS = "%-26s %10s %10s %8s  %-6s %s";
+    private static final String COLUMNS = "%-28s %10s %10s %8s  %-6s %s";
 
     /** A figure without a peer. */
     static BenchResult alone(String name, double ours, String unit, BenchTarget target) {

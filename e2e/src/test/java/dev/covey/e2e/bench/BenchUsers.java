@@ -39,6 +39,10 @@ final class BenchUsers {
                 .build();
     }
 
+    HttpLoad load(String apiToken) {
+        return new HttpLoad(URI.create(server), client.sslContext(), apiToken);
+    }
+
     String server() {
         return server;
     }
@@ -98,7 +102,7 @@ final class BenchUsers {
         }
     }
 
-    private static SSLContext trusting(Path authorities) throws IOException {
+    static SSLContext trusting(Path authorities) throws IOException {
         try (var in = Files.newInputStream(authorities)) {
             KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
             store.load(null, null);
