@@ -67,12 +67,25 @@ find_pebble() {
     echo "$program"
 }
 
+# The checker of histories; its go.mod and go.sum pin Porcupine.
+need_history_checker() {
+    local program source=$root/tools/test/linearizability
+    program=$(cache_dir)/linearizability-$(cat "$source"/* | sha256sum | cut -c-12)
+    program+=/covey-linearizability
+    [ -x "$program" ] || {
+        say "building the linearizability checker (Go module proxy)"
+        go_build "$source" . "$program"
+    } || die "Cannot build tools/test/linearizability. Check that this machine reaches the" \
+        "Go module proxy, or set GOPROXY."
+    echo "$program"
+}
+
 # Builds the Go programs that are not in the cache, and tells the tests where all of them are.
 export_go_programs() {
     COVEY_XRAY=$(find_xray || get_xray) COVEY_SING_BOX=$(find_sing_box)
     COVEY_S3_SERVER=$(find_s3_server) COVEY_PEBBLE=$(find_pebble)
-    etcd=$(need_etcd) && fs=$(need_fs) || exit 1
-    export COVEY_XRAY COVEY_SING_BOX COVEY_S3_SERVER COVEY_PEBBLE
+    etcd=$(need_etcd) && fs=$(need_fs) && COVEY_LINEARIZABILITY=$(need_history_checker) || exit 1
+    export COVEY_XRAY COVEY_SING_BOX COVEY_S3_SERVER COVEY_PEBBLE COVEY_LINEARIZABILITY
 }
 
 # Installs the generator of API clients if a chosen test needs it, and tells the test where it is.

@@ -71,6 +71,7 @@ affected_by_path() {
             console/* | tools/node.sh) echo console ;;
             docs/openapi.json) echo console OpenApiGoldenTest GeneratedClientTest ;;
             tools/test/generated-client/*) echo GeneratedClientTest ;;
+            tools/test/linearizability/*) echo HistoryCheckerTest LinearizabilityTest ;;
             docs/*/*) ;;
             docs/upgrading.md) echo DocumentedCommandsTest UpgradeTest UpgradeUnderLoadTest ;;
             README.md | docs/*.md) echo DocumentedCommandsTest PainsTest StableAddressTest ;;
