@@ -133,10 +133,15 @@ final class LinearizabilityTest {
             LabHost successor = awaitActive(without(victim));
             awaitWrites(without(victim));
             var probes = probe(victim, outdate(before, successor));
-            awaitWrites(without(victim));
-            until("a request fails", () -> count(start, a -> isAt(victim, a) && a.failed()) > 0);
-            heal(fault, victim);
+            if (fault == Fault.PAUSE) {
+                // While its etcd stays paused, nothing tells the master that it was deposed.
+                cluster.process(victim).resumeJava();
+            }
             probes.forEach(CompletableFuture::join);
+            assertThat(count(start, a -> isAt(victim, a) && a.failed()))
+                    .as("requests that failed because of the " + fault)
+                    .isPositive();
+            heal(fault, victim);
             awaitWrites(cluster.masters());
             changeHotKeys();
         }

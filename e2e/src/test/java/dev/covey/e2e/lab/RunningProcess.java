@@ -64,6 +64,11 @@ public final class RunningProcess implements AutoCloseable {
         }
     }
 
+    /** Lets only the JVM go on after {@code STOP}; the programs that it started wait for {@code CONT}. */
+    public void resumeJava() {
+        ShellRunner.must("kill", "-CONT", String.valueOf(descendant("/java").orElseThrow().pid()));
+    }
+
     /** Ends it at once. */
     @Override
     public void close() {
