@@ -2137,24 +2137,16 @@ export interface Paths {
   "/v1/clusters": {
     GET: {
       query: {
+        filter?: string;
+        sort?: string;
         limit?: number;
         continue?: string;
         q?: string;
-        filter?: string;
-        sort?: string;
         watch?: boolean;
       };
       answer: ClusterList;
     };
     POST: { query: { plan?: boolean }; body: CreateClusterRequest; answer: Operation };
-  };
-  "/v1/clusters/self": {
-    GET: { answer: Cluster };
-    PATCH: { query: { plan?: boolean }; body: UpdateOwnClusterRequest; answer: Cluster };
-    DELETE: { query: { force?: boolean; plan?: boolean }; answer: Operation };
-  };
-  "watch": {
-    GET: { query: { kinds?: string }; answer: ReadableStream };
   };
   "/v1/clusters/{name}/{id}": {
     GET: { answer: Cluster };
@@ -2167,6 +2159,14 @@ export interface Paths {
       query: { unlink?: boolean; forget?: boolean; force?: boolean; plan?: boolean };
       answer: Operation | undefined;
     };
+  };
+  "/v1/clusters/self": {
+    GET: { answer: Cluster };
+    PATCH: { query: { plan?: boolean }; body: UpdateOwnClusterRequest; answer: Cluster };
+    DELETE: { query: { force?: boolean; plan?: boolean }; answer: Operation };
+  };
+  "watch": {
+    GET: { query: { kinds?: string }; answer: ReadableStream };
   };
   "/v1/clusters/{name}/{id}:simulate": {
     POST: { body: SimulateScalingRequest; answer: Simulation };
@@ -2244,11 +2244,11 @@ export interface Paths {
   "nodes": {
     GET: {
       query: {
+        filter?: string;
+        sort?: string;
         limit?: number;
         continue?: string;
         q?: string;
-        filter?: string;
-        sort?: string;
         watch?: boolean;
       };
       answer: NodeList;
@@ -2288,11 +2288,11 @@ export interface Paths {
   "join-strings": {
     GET: {
       query: {
+        filter?: string;
+        sort?: string;
         limit?: number;
         continue?: string;
         q?: string;
-        filter?: string;
-        sort?: string;
         watch?: boolean;
       };
       answer: JoinStringList;
@@ -2304,6 +2304,7 @@ export interface Paths {
     };
   };
   "join-strings/{joinString}": {
+    GET: { answer: JoinString };
     DELETE: { query: { plan?: boolean }; answer: undefined };
   };
   "join-strings/{joinString}:approve": {
@@ -2312,14 +2313,17 @@ export interface Paths {
   "join-strings/{joinString}:reject": {
     POST: { query: { plan?: boolean }; body: DecideJoinRequest; answer: JoinString };
   };
+  "join-strings:bulk": {
+    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
+  };
   "operations": {
     GET: {
       query: {
+        filter?: string;
+        sort?: string;
         limit?: number;
         continue?: string;
         q?: string;
-        filter?: string;
-        sort?: string;
         watch?: boolean;
       };
       answer: OperationList;
@@ -2328,20 +2332,23 @@ export interface Paths {
   "operations/{operation}": {
     GET: { answer: Operation };
   };
-  "operations/{operation}:retry": {
-    POST: { query: { plan?: boolean }; body: RetryOperationRequest; answer: Operation };
-  };
   "operations/{operation}:cancel": {
     POST: { query: { plan?: boolean }; answer: Operation };
+  };
+  "operations:bulk": {
+    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
+  };
+  "operations/{operation}:retry": {
+    POST: { query: { plan?: boolean }; body: RetryOperationRequest; answer: Operation };
   };
   "events": {
     GET: {
       query: {
+        filter?: string;
+        sort?: string;
         limit?: number;
         continue?: string;
         q?: string;
-        filter?: string;
-        sort?: string;
         watch?: boolean;
       };
       answer: EventList;
@@ -2376,7 +2383,7 @@ export interface Paths {
     GET: { answer: Topology };
   };
   "metrics": {
-    GET: { answer: MetricsList };
+    GET: { query: { filter?: string; sort?: string }; answer: MetricsList };
   };
   "upgrade": {
     GET: { answer: Upgrade };
@@ -2391,11 +2398,11 @@ export interface Paths {
   "inbounds": {
     GET: {
       query: {
+        filter?: string;
+        sort?: string;
         limit?: number;
         continue?: string;
         q?: string;
-        filter?: string;
-        sort?: string;
         watch?: boolean;
       };
       answer: InboundList;
@@ -2425,11 +2432,11 @@ export interface Paths {
   "routes": {
     GET: {
       query: {
+        filter?: string;
+        sort?: string;
         limit?: number;
         continue?: string;
         q?: string;
-        filter?: string;
-        sort?: string;
         watch?: boolean;
       };
       answer: RouteList;
@@ -2447,11 +2454,11 @@ export interface Paths {
   "users": {
     GET: {
       query: {
+        filter?: string;
+        sort?: string;
         limit?: number;
         continue?: string;
         q?: string;
-        filter?: string;
-        sort?: string;
         watch?: boolean;
       };
       answer: UserList;
@@ -2504,11 +2511,11 @@ export interface Paths {
   "images": {
     GET: {
       query: {
+        filter?: string;
+        sort?: string;
         limit?: number;
         continue?: string;
         q?: string;
-        filter?: string;
-        sort?: string;
         watch?: boolean;
       };
       answer: ImageList;
@@ -2534,11 +2541,11 @@ export interface Paths {
   "flavors": {
     GET: {
       query: {
+        filter?: string;
+        sort?: string;
         limit?: number;
         continue?: string;
         q?: string;
-        filter?: string;
-        sort?: string;
         watch?: boolean;
       };
       answer: FlavorList;
@@ -2559,11 +2566,11 @@ export interface Paths {
   "keypairs": {
     GET: {
       query: {
+        filter?: string;
+        sort?: string;
         limit?: number;
         continue?: string;
         q?: string;
-        filter?: string;
-        sort?: string;
         watch?: boolean;
       };
       answer: KeypairList;
@@ -2581,11 +2588,11 @@ export interface Paths {
   "networks": {
     GET: {
       query: {
+        filter?: string;
+        sort?: string;
         limit?: number;
         continue?: string;
         q?: string;
-        filter?: string;
-        sort?: string;
         watch?: boolean;
       };
       answer: NetworkList;
@@ -2601,20 +2608,34 @@ export interface Paths {
     POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
   };
   "/v1/clusters/{name}/{id}/domains": {
-    GET: { answer: DomainList };
+    GET: {
+      query: {
+        filter?: string;
+        sort?: string;
+        limit?: number;
+        continue?: string;
+        q?: string;
+        watch?: boolean;
+      };
+      answer: DomainList;
+    };
     POST: { query: { plan?: boolean }; body: AddDomainRequest; answer: Domain };
   };
   "/v1/clusters/{name}/{id}/domains/{domain}": {
+    GET: { answer: Domain };
     DELETE: { query: { plan?: boolean }; answer: undefined };
+  };
+  "/v1/clusters/{name}/{id}/domains:bulk": {
+    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
   };
   "clouds": {
     GET: {
       query: {
+        filter?: string;
+        sort?: string;
         limit?: number;
         continue?: string;
         q?: string;
-        filter?: string;
-        sort?: string;
         watch?: boolean;
       };
       answer: CloudList;
@@ -2634,11 +2655,11 @@ export interface Paths {
   "loadbalancers": {
     GET: {
       query: {
+        filter?: string;
+        sort?: string;
         limit?: number;
         continue?: string;
         q?: string;
-        filter?: string;
-        sort?: string;
         watch?: boolean;
       };
       answer: LoadBalancerList;
@@ -2650,11 +2671,11 @@ export interface Paths {
   "instances": {
     GET: {
       query: {
+        filter?: string;
+        sort?: string;
         limit?: number;
         continue?: string;
         q?: string;
-        filter?: string;
-        sort?: string;
         watch?: boolean;
       };
       answer: InstanceList;
@@ -2670,7 +2691,7 @@ export interface Paths {
     POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
   };
   "instance-failures": {
-    GET: { answer: InstanceFailureList };
+    GET: { query: { filter?: string; sort?: string }; answer: InstanceFailureList };
   };
   "instances/{instance}/log": {
     GET: {
@@ -2696,11 +2717,11 @@ export interface Paths {
   "volumes": {
     GET: {
       query: {
+        filter?: string;
+        sort?: string;
         limit?: number;
         continue?: string;
         q?: string;
-        filter?: string;
-        sort?: string;
         watch?: boolean;
       };
       answer: VolumeList;
@@ -2740,11 +2761,11 @@ export interface Paths {
   "pools": {
     GET: {
       query: {
+        filter?: string;
+        sort?: string;
         limit?: number;
         continue?: string;
         q?: string;
-        filter?: string;
-        sort?: string;
         watch?: boolean;
       };
       answer: PoolList;
@@ -2779,11 +2800,11 @@ export interface Paths {
   "backup-repositories": {
     GET: {
       query: {
+        filter?: string;
+        sort?: string;
         limit?: number;
         continue?: string;
         q?: string;
-        filter?: string;
-        sort?: string;
         watch?: boolean;
       };
       answer: RepositoryList;
@@ -2803,14 +2824,15 @@ export interface Paths {
     POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
   };
   "backup-repositories/{repository}/backups": {
-    GET: { answer: InstanceBackupList };
+    GET: { query: { filter?: string; sort?: string }; answer: InstanceBackupList };
     POST: { query: { plan?: boolean }; body: SaveInstancesRequest; answer: Operation };
+  };
+  "backup-repositories/{repository}/backups/{backup}": {
+    GET: { answer: InstanceBackup };
+    DELETE: { query: { plan?: boolean }; answer: Operation };
   };
   "backup-repositories/{repository}:verify": {
     POST: { query: { plan?: boolean }; answer: Operation };
-  };
-  "backup-repositories/{repository}/backups/{backup}": {
-    DELETE: { query: { plan?: boolean }; answer: Operation };
   };
   "backup-repositories/{repository}/backups/{backup}:restore": {
     POST: { query: { plan?: boolean }; body: CopyInstanceRequest; answer: Operation };
@@ -2829,11 +2851,11 @@ export interface Paths {
   "/v1/admins": {
     GET: {
       query: {
+        filter?: string;
+        sort?: string;
         limit?: number;
         continue?: string;
         q?: string;
-        filter?: string;
-        sort?: string;
         watch?: boolean;
       };
       answer: AdminList;
@@ -2845,17 +2867,20 @@ export interface Paths {
     PATCH: { query: { plan?: boolean }; body: UpdateAdminRequest; answer: Admin };
     DELETE: { query: { plan?: boolean }; answer: undefined };
   };
+  "/v1/admins:bulk": {
+    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
+  };
   "/v1/admins/{admin}:reset": {
     POST: { query: { plan?: boolean }; answer: AdminWithSecret };
   };
   "/v1/tokens": {
     GET: {
       query: {
+        filter?: string;
+        sort?: string;
         limit?: number;
         continue?: string;
         q?: string;
-        filter?: string;
-        sort?: string;
         watch?: boolean;
       };
       answer: TokenList;
@@ -2863,16 +2888,20 @@ export interface Paths {
     POST: { query: { plan?: boolean }; body: CreateTokenRequest; answer: TokenWithSecret };
   };
   "/v1/tokens/{token}": {
+    GET: { answer: Token };
     DELETE: { query: { plan?: boolean }; answer: undefined };
+  };
+  "/v1/tokens:bulk": {
+    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
   };
   "/v1/audit": {
     GET: {
       query: {
+        filter?: string;
+        sort?: string;
         limit?: number;
         continue?: string;
         q?: string;
-        filter?: string;
-        sort?: string;
         watch?: boolean;
       };
       answer: AuditList;

@@ -221,6 +221,9 @@ def clusters():
     cluster = next(each for each in call("list_clusters").items if each.name == "web")
     assert call("get_cluster", "web", cluster.id).labels["team"] == "a"
     call("list_cluster_domains", "web", cluster.id)
+    assert call("get_cluster_domain", "web", cluster.id, "none", status=404).code == "not_found"
+    body = request("Bulk", action="delete", filter="name=none")
+    assert not call("bulk_cluster_domains", "web", cluster.id, body=body).items
     write("delete_cluster", "web", cluster.id, status=204)
 
 
@@ -231,11 +234,12 @@ def access():
     token = write("create_token", status=201, body=request("CreateToken", name="ci"))
     join_string = write("create_join_string", status=201, body=request("CreateJoinString"))
     for word, made in ("token", token), ("join_string", join_string), ("admin", admin):
-        assert made.id in [each.id for each in call(f"list_{word}s").items]
+        Kind(word).read(made.name, made.id)
         if word != "admin":
-            write("delete_" + word, made.id, status=204)
+            Kind(word).delete(made.name)
     write("create_admin", status=201, body=request("CreateAdmin", name="carl"))
-    write("delete_admin", "carl", status=204)
+    Kind("admin").delete("carl")
+    assert not call("bulk_operations", body=request("Bulk", action="cancel", filter="name=none")).items
 
 
 def other_reads():

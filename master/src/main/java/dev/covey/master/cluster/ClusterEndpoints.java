@@ -14,13 +14,16 @@ import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.kinds.KindEndpoints;
+import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.model.Kind;
+import dev.covey.model.Type;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** REST endpoints for listing clusters and for reading, updating and watching this one. */
+/** REST endpoints for reading clusters, and for updating and watching this one. */
 public final class ClusterEndpoints {
 
     private static final String TAG = "clusters";
@@ -32,22 +35,27 @@ public final class ClusterEndpoints {
     private static final List<Kind> ACCOUNTS = List.of(Kind.ADMIN, Kind.TOKEN, Kind.AUDIT);
 
     private final CommandExecutor executor;
+    private final KindEndpoints kinds;
     private final ListHandler lists;
 
     /** Creates the endpoints. */
-    public ClusterEndpoints(CommandExecutor executor, ListHandler lists) {
+    public ClusterEndpoints(CommandExecutor executor, KindEndpoints kinds, ListHandler lists) {
         this.executor = executor;
+        this.kinds = kinds;
         this.lists = lists;
     }
 
     /** Returns the endpoints. */
     public List<ApiEndpoint> endpoints() {
-        return List.of(
-                ApiEndpoint.live(
-                        "/v1/clusters",
-                        AccessLevel.VIEWER,
-                        EndpointDoc.pages(TAG, "Lists clusters.", ClusterView.class),
-                        call -> lists.of(call, Kind.CLUSTER)),
+        var clusters = ResourceKind.of(Type.CLUSTER, ClusterView.class)
+                .at("/v1/clusters", "{name}/{id}")
+                .live();
+        return kinds.perRequest(
+                clusters,
+                call -> {
+                    FleetEndpoints.refuseAlias(call);
+                    return clusters;
+                },
                 ApiEndpoint.live(
                         SELF,
                         AccessLevel.VIEWER,
@@ -91,11 +99,11 @@ public final class ClusterEndpoints {
     private ApiResponse watch(ApiCall call) {
         String kindNames = KINDS.of(call).orElse(USUAL_KINDS);
         boolean metrics = Arrays.asList(kindNames.split(",")).contains("metrics");
-        var kinds = WatchStreams.kinds(kindNames);
+        var watched = WatchStreams.kinds(kindNames);
         if (!call.caller().isAdmin()) {
-            kinds.removeIf(ACCOUNTS::contains);
+            watched.removeIf(ACCOUNTS::contains);
         }
-        return lists.watch(call, kinds, metrics, true);
+        return lists.watch(call, watched, metrics);
     }
 
     /**

@@ -14,7 +14,6 @@ import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.LinkedClusterForwarder;
 import dev.covey.master.platform.api.PlanView;
 import dev.covey.master.platform.api.QueryParameter;
-import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.master.platform.http.ApiResponse;
@@ -33,7 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
-/** REST endpoints for creating, reading, updating and deleting linked and elastic clusters. */
+/** REST endpoints for creating, updating and deleting linked and elastic clusters. */
 public final class FleetEndpoints {
 
     private static final String TAG = "clusters";
@@ -82,11 +81,6 @@ public final class FleetEndpoints {
                                 202,
                                 EndpointDoc.Payload.of(OperationView.class)),
                         this::add),
-                ApiEndpoint.live(
-                        ONE,
-                        AccessLevel.VIEWER,
-                        EndpointDoc.reads(TAG, "Returns a cluster.", ClusterView.class),
-                        this::get),
                 ApiEndpoint.writes(
                         RequestMethod.PATCH,
                         ONE,
@@ -132,12 +126,6 @@ public final class FleetEndpoints {
         }
 
         return body.has("server") ? connectHandler.bootstrapCluster(call) : handler.link(call);
-    }
-
-    private ApiResponse get(ApiCall call) {
-        String id = id(call);
-        ReadResult result = executor.reading(call);
-        return executor.show(result, result.resources().require(Type.CLUSTER, id));
     }
 
     private boolean isElastic(ApiCall call) {
@@ -202,12 +190,16 @@ public final class FleetEndpoints {
         return PlanView.deletion(forget ? List.of(cluster) : List.of(), effects);
     }
 
-    /** Returns the cluster id from the path. Paths under the {@code self} alias have none. */
     private static String id(ApiCall call) {
-        if (call.variable("name").equals("self")) {
+        refuseAlias(call);
+        return call.variable("id");
+    }
+
+    /** Refuses an unknown path under the {@code self} alias, which looks like a name and an id. */
+    static void refuseAlias(ApiCall call) {
+        if ("self".equals(call.variables().get("name"))) {
             throw HttpErrors.noSuchPath();
         }
-        return call.variable("id");
     }
 
     /** The request to update the linked cluster. */

@@ -8,6 +8,7 @@ import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.ListHandler;
 import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.http.ApiResponse;
@@ -89,7 +90,7 @@ public final class OverviewEndpoints {
     private ApiResponse metrics(ApiCall call) {
         ReadResult result = executor.reading(call);
         return result.mark(ApiResponse.json(new ResourceList<>(
-                executor.live().metrics().latest(), result.resources().view().revision())));
+                ListHandler.select(call, executor.live().metrics().latest()), result.resources().view().revision())));
     }
 
     /** The cluster's nodes, inbounds and routes as a graph. */

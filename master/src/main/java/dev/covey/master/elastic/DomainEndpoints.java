@@ -1,106 +1,54 @@
 package dev.covey.master.elastic;
 
 import dev.covey.master.cluster.certificates.AcmeAccount;
-import dev.covey.master.platform.api.AccessLevel;
-import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
-import dev.covey.master.platform.api.CommandExecutor;
-import dev.covey.master.platform.api.EndpointDoc;
-import dev.covey.master.platform.api.ReadResult;
-import dev.covey.master.platform.api.ViewContext;
+import dev.covey.master.platform.api.StoreReader;
+import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.StoreSealer;
-import dev.covey.master.platform.http.ApiResponse;
-import dev.covey.master.platform.http.RequestMethod;
-import dev.covey.master.platform.http.ResourceList;
+import dev.covey.master.platform.kinds.KindEndpoints;
+import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.model.AcmeSettings;
 import dev.covey.model.DnsName;
 import dev.covey.model.DomainSpec;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.Resource;
+import dev.covey.model.NoStatus;
 import dev.covey.model.Type;
 import dev.covey.pki.identity.CertificateFiles;
 import dev.covey.pki.x509.HostNames;
 import dev.covey.pki.x509.PemCodec;
 import dev.covey.runtime.ids.IdGenerator;
-import dev.covey.runtime.resource.Resources;
 import java.time.InstantSource;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
 /** REST endpoints for domains, the names under which elastic clusters serve TLS. */
-public final class DomainEndpoints {
-
-    private static final String TAG = "clusters";
-    private static final String ALL = "/v1/clusters/{name}/{id}/domains";
-    private static final String ONE = ALL + "/{domain}";
-
-    private final CommandExecutor executor;
-    private final StoreSealer seals;
-    private final InstantSource time;
-    private final IdGenerator ids;
-
-    /**
-     * Creates the endpoints.
-     *
-     * @param time cluster time
-     */
-    public DomainEndpoints(CommandExecutor executor, StoreSealer seals, InstantSource time, IdGenerator ids) {
-        this.executor = executor;
-        this.seals = seals;
-        this.time = time;
-        this.ids = ids;
-    }
+public record DomainEndpoints(
+        StoreReader reader, KindEndpoints kinds, StoreSealer seals, InstantSource time, IdGenerator ids) {
 
     /** Returns the endpoints. */
     public List<ApiEndpoint> endpoints() {
-        return List.of(
-                ApiEndpoint.reads(
-                        ALL,
-                        AccessLevel.VIEWER,
-                        EndpointDoc.lists(TAG, "Lists the domains of an elastic cluster.", DomainView.class),
-                        this::list),
-                ApiEndpoint.writes(
-                        RequestMethod.POST,
-                        ALL,
-                        AccessLevel.ADMIN,
-                        EndpointDoc.creates(
-                                TAG,
-                                "Adds a TLS domain to an elastic cluster, with your own certificate"
-                                        + " or one from an ACME service.",
-                                AddDomainRequest.class,
-                                DomainView.class),
-                        this::add),
-                ApiEndpoint.writes(
-                        RequestMethod.DELETE,
-                        ONE,
-                        AccessLevel.ADMIN,
-                        EndpointDoc.noContent(TAG, "Removes a domain from an elastic cluster.")
-                                .conditional(),
-                        call -> executor.finish(
-                                call, new RemoveDomain(call.variable("id"), call.variable("domain"), call.ifMatch()))));
+        return kinds.perRequest(
+                declare(""),
+                call -> declare(
+                        reader.local().require(Type.CLUSTER, call.variable("id")).id()));
     }
 
-    private ApiResponse list(ApiCall call) {
-        ReadResult result = executor.reading(call);
-        Resources resources = result.resources();
-        String cluster = resources.require(Type.CLUSTER, call.variable("id")).id();
-
-        ViewContext views = new ViewContext(resources, executor.live());
-        var items = resources.list(Type.DOMAIN).stream()
-                .filter(domain -> domain.spec().cluster().equals(cluster))
-                .sorted(Comparator.comparing(Resource::name))
-                .map(views::of)
-                .toList();
-        return result.mark(
-                ApiResponse.json(new ResourceList<>(items, resources.view().revision())));
+    private ResourceKind<DomainSpec, NoStatus> declare(String cluster) {
+        return ResourceKind.of(Type.DOMAIN, DomainView.class)
+                .at("/v1/clusters/{name}/{id}/domains", "{domain}")
+                .only(domain -> domain.cluster().equals(cluster))
+                .write(
+                        "create",
+                        "Adds a TLS domain to an elastic cluster, with your own certificate or one from an ACME service.",
+                        AddDomainRequest.class,
+                        write -> add(cluster, write.body(AddDomainRequest.class)))
+                .delete("Removes a domain from an elastic cluster.");
     }
 
-    private ApiResponse add(ApiCall call) {
-        var body = call.body(AddDomainRequest.class);
+    private Command add(String cluster, AddDomainRequest body) {
         String name = body.name().toLowerCase(Locale.ROOT);
         DnsName.check("name", name);
         String id = ids.id();
@@ -114,15 +62,8 @@ public final class DomainEndpoints {
                 agreed
                         ? "cannot be combined with a certificate of your own."
                         : "is required to accept the ACME service's terms, unless you provide a certificate and its key.");
-        DomainSpec domain =
-                new DomainSpec(call.variable("id"), Optional.of(acme).filter(_ -> agreed), brought);
-        return executor.create(
-                call,
-                new AddDomain(
-                        id,
-                        name,
-                        domain,
-                        Optional.of(domain).filter(_ -> agreed).map(_ -> AcmeAccount.generate(seals))));
+        DomainSpec domain = new DomainSpec(cluster, Optional.of(acme).filter(_ -> agreed), brought);
+        return new AddDomain(id, name, domain, domain.acme().map(_ -> AcmeAccount.generate(seals)));
     }
 
     /** Validates a user-supplied certificate before any load balancer receives it. */

@@ -248,7 +248,7 @@ public final class MasterApi implements AutoCloseable {
 
         List<ApiEndpoint> endpoints() {
             List<ApiEndpoint> all = new ArrayList<>();
-            all.addAll(new ClusterEndpoints(executor, lists).endpoints());
+            all.addAll(new ClusterEndpoints(executor, kinds, lists).endpoints());
             StackEffectHandler clouds = new StackEffectHandler(
                     new StackReconciler(dependencies.machine().clock()),
                     dependencies.trust().seals()::open);
@@ -377,10 +377,10 @@ public final class MasterApi implements AutoCloseable {
                             machine.clock())
                     .endpoints());
             all.addAll(new MasterRoleEndpoints(executor, live.quorum()).endpoints());
-            all.addAll(new JoinStringEndpoints(executor, lists, formatter).endpoints());
+            all.addAll(new JoinStringEndpoints(executor, kinds, formatter).endpoints());
             DialBackProber dialBack = new DialBackProber(machine.tasks(), machine.ids(), machine.clock());
             all.addAll(new JoinEndpoint(executor, issuer, dialBack, machine.time(), machine.ids()).endpoints());
-            all.addAll(new OperationEndpoints(executor, lists, external.provisioner()).endpoints());
+            all.addAll(new OperationEndpoints(executor, kinds, lists, external.provisioner()).endpoints());
             all.addAll(new ConfirmationEndpoints(executor, dependencies.trust().seals()).endpoints());
             BackupLister files = new BackupLister(
                     new BackupTargetResolver(machine.clock()),
@@ -438,7 +438,8 @@ public final class MasterApi implements AutoCloseable {
             all.addAll(kinds.of(KeypairKind.declare()));
             all.addAll(kinds.of(NetworkKind.declare()));
             all.addAll(new DomainEndpoints(
-                            executor,
+                            reader,
+                            kinds,
                             dependencies.trust().seals(),
                             dependencies.machine().time(),
                             dependencies.machine().ids())
@@ -485,7 +486,7 @@ public final class MasterApi implements AutoCloseable {
                     dependencies.outside().loggedIn());
             List<ApiEndpoint> all = new ArrayList<>();
             all.addAll(new SessionEndpoints(executor, logins, new BearerTokens(machine.ids()::secret)).endpoints());
-            all.addAll(new AccountEndpoints(executor, lists, logins, machine.ids()).endpoints());
+            all.addAll(new AccountEndpoints(executor, kinds, lists, logins, machine.ids()).endpoints());
             return all;
         }
     }

@@ -7,12 +7,20 @@ import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ListHandler;
-import dev.covey.master.platform.api.ReadResult;
+import dev.covey.master.platform.auth.SecretIndex;
+import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.kinds.KindEndpoints;
+import dev.covey.master.platform.kinds.ResourceChange;
+import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.model.AccessRole;
+import dev.covey.model.AdminSpec;
 import dev.covey.model.Kind;
+import dev.covey.model.NoStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.Type;
 import dev.covey.pki.password.PasswordPolicy;
 import dev.covey.runtime.ids.IdGenerator;
@@ -22,115 +30,68 @@ import java.util.List;
 import java.util.Optional;
 
 /** REST endpoints for administrators, API tokens and the audit log. */
-public final class AccountEndpoints {
+public record AccountEndpoints(
+        CommandExecutor executor, KindEndpoints kinds, ListHandler lists, LoginService logins, IdGenerator ids) {
 
     private static final String ADMINS = "/v1/admins";
-    private static final String ADMIN = ADMINS + "/{admin}";
     private static final String TOKENS = "/v1/tokens";
-    private static final String ADMINS_TAG = "admins";
-    private static final String TOKENS_TAG = "tokens";
-
-    private final CommandExecutor executor;
-    private final ListHandler lists;
-    private final LoginService logins;
-    private final IdGenerator ids;
-
-    /** Creates the endpoints. */
-    public AccountEndpoints(CommandExecutor executor, ListHandler lists, LoginService logins, IdGenerator ids) {
-        this.executor = executor;
-        this.lists = lists;
-        this.logins = logins;
-        this.ids = ids;
-    }
 
     /** Returns the endpoints. */
     public List<ApiEndpoint> endpoints() {
         List<ApiEndpoint> all = new ArrayList<>(admins());
         all.addAll(tokens());
+        all.add(ApiEndpoint.reads(
+                "/v1/audit",
+                AccessLevel.ADMIN,
+                EndpointDoc.pages("audit", "Lists audit log entries, newest first.", AuditView.class),
+                call -> lists.of(call, Kind.AUDIT)));
         return all;
     }
 
     private List<ApiEndpoint> admins() {
-        return List.of(
-                ApiEndpoint.reads(
-                        ADMINS,
-                        AccessLevel.ADMIN,
-                        EndpointDoc.pages(ADMINS_TAG, "Lists administrators, by name.", AdminView.class),
-                        call -> lists.of(call, Kind.ADMIN)),
+        return kinds.of(
+                ResourceKind.of(Type.ADMIN, AdminView.class)
+                        .at(ADMINS, "{admin}")
+                        .adminsOnly()
+                        .update(
+                                "Updates an administrator.",
+                                UpdateAdminRequest.class,
+                                body -> (admin, change) -> updateAdmin(admin, body, change))
+                        .delete("Deletes an administrator and closes their sessions.", AccountEndpoints::deleteAdmin),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
                         ADMINS,
                         AccessLevel.ADMIN,
                         EndpointDoc.creates(
-                                ADMINS_TAG,
+                                "admins",
                                 "Creates an administrator.",
                                 CreateAdminRequest.class,
                                 AdminWithSecretView.class),
                         this::createAdmin),
-                ApiEndpoint.reads(
-                        ADMIN,
-                        AccessLevel.ADMIN,
-                        EndpointDoc.reads(ADMINS_TAG, "Returns an administrator.", AdminView.class),
-                        this::getAdmin),
-                ApiEndpoint.writes(
-                        RequestMethod.PATCH,
-                        ADMIN,
-                        AccessLevel.ADMIN,
-                        EndpointDoc.takes(
-                                        ADMINS_TAG,
-                                        "Updates an administrator.",
-                                        UpdateAdminRequest.class,
-                                        AdminView.class)
-                                .conditional(),
-                        this::changeAdmin),
-                ApiEndpoint.writes(
-                        RequestMethod.DELETE,
-                        ADMIN,
-                        AccessLevel.ADMIN,
-                        EndpointDoc.noContent(ADMINS_TAG, "Deletes an administrator and closes their sessions.")
-                                .conditional(),
-                        call -> executor.finish(call, new DeleteAdmin(call.variable("admin"), call.ifMatch()))),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
-                        ADMIN + ":reset",
+                        ADMINS + "/{admin}:reset",
                         AccessLevel.ADMIN,
-                        EndpointDoc.reads(ADMINS_TAG, "Resets an administrator's password.", AdminWithSecretView.class),
+                        EndpointDoc.reads("admins", "Resets an administrator's password.", AdminWithSecretView.class),
                         this::reset));
     }
 
     private List<ApiEndpoint> tokens() {
-        return List.of(
-                ApiEndpoint.reads(
-                        TOKENS,
-                        AccessLevel.ADMIN,
-                        EndpointDoc.pages(TOKENS_TAG, "Lists tokens, by name.", TokenView.class),
-                        call -> lists.of(call, Kind.TOKEN)),
+        return kinds.of(
+                ResourceKind.of(Type.TOKEN, TokenView.class)
+                        .at(TOKENS, "{token}")
+                        .adminsOnly()
+                        .delete("Revokes and deletes an API token.", (token, change) -> {
+                            change.builder().delete(SecretIndex.TOKEN.row(token.spec().tokenHash()));
+                            return change.delete(token);
+                        }),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
                         TOKENS,
                         AccessLevel.ADMIN,
                         EndpointDoc.creates(
-                                TOKENS_TAG,
-                                "Creates an API token.",
-                                CreateTokenRequest.class,
-                                TokenWithSecretView.class),
-                        this::createToken),
-                ApiEndpoint.writes(
-                        RequestMethod.DELETE,
-                        TOKENS + "/{token}",
-                        AccessLevel.ADMIN,
-                        EndpointDoc.noContent(TOKENS_TAG, "Revokes and deletes an API token."),
-                        call -> executor.finish(call, new DeleteToken(call.variable("token")))),
-                ApiEndpoint.reads(
-                        "/v1/audit",
-                        AccessLevel.ADMIN,
-                        EndpointDoc.pages("audit", "Lists audit log entries, newest first.", AuditView.class),
-                        call -> lists.of(call, Kind.AUDIT)));
-    }
-
-    private ApiResponse getAdmin(ApiCall call) {
-        ReadResult result = executor.reading(call);
-        return executor.show(result, result.resources().find(Type.ADMIN, call.variable("admin")));
+                                "tokens", "Creates an API token.", CreateTokenRequest.class, TokenWithSecretView.class),
+                        this::createToken));
     }
 
     private ApiResponse createAdmin(ApiCall call) {
@@ -143,10 +104,25 @@ public final class AccountEndpoints {
         return chosen.isPresent() ? executor.create(call, create) : executor.create(call, create, "password", password);
     }
 
-    private ApiResponse changeAdmin(ApiCall call) {
-        var body = call.body(UpdateAdminRequest.class);
-        ChangeAdmin change = new ChangeAdmin(call.variable("admin"), call.ifMatch(), body.name(), body.role());
-        return executor.change(call, change);
+    private static CommandPlan updateAdmin(
+            Resource<AdminSpec, NoStatus> old, UpdateAdminRequest body, ResourceChange change) {
+        AdminSpec was = old.spec();
+        AdminSpec spec = new AdminSpec(body.role().orElse(was.role()), was.passwordHash(), was.mustChangePassword());
+        ResourceMeta meta = old.meta().named(body.name().orElse(old.name()));
+        if (spec.equals(was) && meta.equals(old.meta())) {
+            return change.plan("nothing");
+        }
+        if (spec.role() != AccessRole.ADMIN) {
+            AdminRules.notTheLast(change.builder(), change.context(), old);
+        }
+        change.builder().update(old, meta.next(), spec);
+        return change.plan("name " + meta.name() + ", role " + spec.role());
+    }
+
+    private static CommandPlan deleteAdmin(Resource<AdminSpec, NoStatus> admin, ResourceChange change) {
+        AdminRules.notTheLast(change.builder(), change.context(), admin);
+        AdminRules.endSessions(change.builder(), change.context(), admin.id(), "");
+        return change.delete(admin);
     }
 
     private ApiResponse reset(ApiCall call) {

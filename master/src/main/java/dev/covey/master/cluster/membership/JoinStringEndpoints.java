@@ -8,14 +8,16 @@ import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
-import dev.covey.master.platform.api.ListHandler;
+import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.CommandResult;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.IntRange;
 import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.kinds.KindEndpoints;
+import dev.covey.master.platform.kinds.ResourceKind;
+import dev.covey.master.platform.kinds.WriteRequest;
 import dev.covey.model.JoinStringSpec.Admission;
-import dev.covey.model.Kind;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import java.time.Duration;
@@ -23,62 +25,42 @@ import java.util.List;
 import java.util.Optional;
 
 /** REST endpoints for join strings and for approving machines that wait to join. */
-public final class JoinStringEndpoints {
+public record JoinStringEndpoints(CommandExecutor executor, KindEndpoints kinds, JoinCommandFormatter formatter) {
 
-    private static final String TAG = "join-strings";
     private static final String ALL = SELF + "/join-strings";
     private static final long HOUR = 3600;
 
-    private final CommandExecutor executor;
-    private final ListHandler lists;
-    private final JoinCommandFormatter formatter;
-
-    /** Creates the endpoints. */
-    public JoinStringEndpoints(CommandExecutor executor, ListHandler lists, JoinCommandFormatter formatter) {
-        this.executor = executor;
-        this.lists = lists;
-        this.formatter = formatter;
-    }
-
     /** Returns the endpoints. */
     public List<ApiEndpoint> endpoints() {
-        return List.of(
-                ApiEndpoint.reads(
-                        ALL,
-                        AccessLevel.VIEWER,
-                        EndpointDoc.pages(TAG, "Lists join strings, without secrets.", JoinStringView.class),
-                        call -> lists.of(call, Kind.JOIN_STRING)),
+        return kinds.of(
+                ResourceKind.of(Type.JOIN_STRING, JoinStringView.class)
+                        .at(ALL, "{joinString}")
+                        .write("delete", "Revokes a join string.", write -> new DeleteJoinString(write.target()))
+                        .write(
+                                "approve",
+                                "Approves a pending join request.",
+                                DecideJoinRequest.class,
+                                write -> decide(write, true))
+                        .write(
+                                "reject",
+                                "Rejects a pending join request.",
+                                DecideJoinRequest.class,
+                                write -> decide(write, false)),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
                         ALL,
                         AccessLevel.ADMIN,
                         EndpointDoc.creates(
-                                TAG,
+                                "join-strings",
                                 "Creates a join string. It is shown only once.",
                                 CreateJoinStringRequest.class,
                                 JoinStringWithSecretView.class),
-                        this::create),
-                ApiEndpoint.writes(
-                        RequestMethod.DELETE,
-                        ALL + "/{joinString}",
-                        AccessLevel.ADMIN,
-                        EndpointDoc.noContent(TAG, "Revokes a join string."),
-                        call -> executor.finish(call, new DeleteJoinString(call.variable("joinString")))),
-                decides(":approve", "Approves a pending join request.", true),
-                decides(":reject", "Rejects a pending join request.", false));
+                        this::create));
     }
 
-    private ApiEndpoint decides(String verb, String summary, boolean approved) {
-        return ApiEndpoint.writes(
-                RequestMethod.POST,
-                ALL + "/{joinString}" + verb,
-                AccessLevel.ADMIN,
-                EndpointDoc.takes(TAG, summary, DecideJoinRequest.class, JoinStringView.class),
-                call -> {
-                    var body = call.body(DecideJoinRequest.class);
-                    String request = body.request();
-                    return executor.change(call, new DecideJoin(call.variable("joinString"), request, approved));
-                });
+    private static Command decide(WriteRequest write, boolean approved) {
+        return new DecideJoin(
+                write.target(), write.body(DecideJoinRequest.class).request(), approved);
     }
 
     private ApiResponse create(ApiCall call) {

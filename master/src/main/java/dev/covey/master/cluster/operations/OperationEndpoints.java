@@ -11,9 +11,10 @@ import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ListHandler;
-import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.kinds.KindEndpoints;
+import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.operations.OperationView;
 import dev.covey.model.Kind;
 import dev.covey.model.OperationSpec;
@@ -24,39 +25,19 @@ import java.util.List;
 import java.util.Optional;
 
 /** REST endpoints for long-running operations and for events. */
-public final class OperationEndpoints {
+public record OperationEndpoints(
+        CommandExecutor executor, KindEndpoints kinds, ListHandler lists, ServerProvisioner provisioner) {
 
     private static final String TAG = "operations";
-    private static final String ALL = SELF + "/operations";
-    private static final String ONE = ALL + "/{operation}";
-
-    private final CommandExecutor executor;
-    private final ListHandler lists;
-    private final ServerProvisioner provisioner;
-
-    /** Creates the endpoints. */
-    public OperationEndpoints(CommandExecutor executor, ListHandler lists, ServerProvisioner provisioner) {
-        this.executor = executor;
-        this.lists = lists;
-        this.provisioner = provisioner;
-    }
 
     /** Returns the endpoints. */
     public List<ApiEndpoint> endpoints() {
-        return List.of(
-                ApiEndpoint.reads(
-                        ALL,
-                        AccessLevel.VIEWER,
-                        EndpointDoc.pages(TAG, "Lists operations, by name.", OperationView.class),
-                        call -> lists.of(call, Kind.OPERATION)),
-                ApiEndpoint.reads(
-                        ONE,
-                        AccessLevel.VIEWER,
-                        EndpointDoc.reads(TAG, "Returns an operation with its stages and log.", OperationView.class),
-                        this::get),
+        return kinds.of(
+                ResourceKind.of(Type.OPERATION, OperationView.class)
+                        .write("cancel", "Cancels an operation.", write -> new CancelOperation(write.target())),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
-                        ONE + ":retry",
+                        SELF + "/operations/{operation}:retry",
                         AccessLevel.ADMIN,
                         new EndpointDoc(
                                 TAG,
@@ -65,22 +46,11 @@ public final class OperationEndpoints {
                                 200,
                                 EndpointDoc.Payload.of(OperationView.class)),
                         this::retry),
-                ApiEndpoint.writes(
-                        RequestMethod.POST,
-                        ONE + ":cancel",
-                        AccessLevel.ADMIN,
-                        EndpointDoc.reads(TAG, "Cancels an operation.", OperationView.class),
-                        call -> executor.change(call, new CancelOperation(call.variable("operation")))),
                 ApiEndpoint.reads(
                         SELF + "/events",
                         AccessLevel.VIEWER,
                         EndpointDoc.pages(TAG, "Lists events, newest first.", EventView.class),
                         call -> lists.of(call, Kind.EVENT)));
-    }
-
-    private ApiResponse get(ApiCall call) {
-        ReadResult result = executor.reading(call);
-        return executor.show(result, result.resources().find(Type.OPERATION, call.variable("operation")));
     }
 
     private ApiResponse retry(ApiCall call) {

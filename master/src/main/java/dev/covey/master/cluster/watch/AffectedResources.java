@@ -1,5 +1,6 @@
 package dev.covey.master.cluster.watch;
 
+import dev.covey.master.cluster.certificates.DomainOrderHistory;
 import dev.covey.master.cluster.membership.UsageMark;
 import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.guests.placement.InstanceMigration;
@@ -63,7 +64,7 @@ final class AffectedResources {
             resource(change.key()).ifPresent(key -> {
                 add(keys, key, change);
                 addNaming(keys, key, change, resources);
-                addRepository(keys, key, resources);
+                addSubject(keys, key, resources);
             });
             if (wanted.contains(Kind.USER)) {
                 counted(change.key()).ifPresent(id -> keys.add(new Key(Kind.USER, id)));
@@ -126,15 +127,23 @@ final class AffectedResources {
         }
     }
 
-    /** A repository shows the outcome of its latest operations, and when the next one starts. */
-    private void addRepository(Set<Key> keys, Key key, Resources resources) {
-        if (key.kind() == Kind.OPERATION && wanted.contains(Kind.REPOSITORY)) {
-            resources
-                    .get(Type.OPERATION, key.id())
-                    .map(operation -> operation.spec().parameters().get(RepositorySpec.PARAMETER))
-                    .flatMap(name -> resources.named(Type.REPOSITORY, name))
-                    .ifPresent(repository -> keys.add(repository.key()));
+    /** A repository and a domain show the outcome of their latest operations. */
+    private void addSubject(Set<Key> keys, Key key, Resources resources) {
+        if (key.kind() != Kind.OPERATION) {
+            return;
         }
+        Optional<Map<String, String>> parameters =
+                resources.get(Type.OPERATION, key.id()).map(each -> each.spec().parameters());
+        parameters
+                .map(all -> all.get(RepositorySpec.PARAMETER))
+                .filter(_ -> wanted.contains(Kind.REPOSITORY))
+                .flatMap(name -> resources.named(Type.REPOSITORY, name))
+                .ifPresent(repository -> keys.add(repository.key()));
+        parameters
+                .map(all -> all.get(DomainOrderHistory.DOMAIN))
+                .filter(_ -> wanted.contains(Kind.DOMAIN))
+                .flatMap(id -> resources.get(Type.DOMAIN, id))
+                .ifPresent(domain -> keys.add(domain.key()));
     }
 
     private static String name(Kind kind, Optional<StoreRow> row) {

@@ -111,10 +111,13 @@ final class WatchStream {
     }
 
     /** Returns the initial resources to send; only the newest for events and audit entries. */
-    private static List<? extends Resource<?, ?>> present(Resources resources, Kind kind) {
+    private List<? extends Resource<?, ?>> present(Resources resources, Kind kind) {
         List<? extends Resource<?, ?>> all = KindLookup.all(resources, kind);
         boolean grows = kind == Kind.EVENT || kind == Kind.AUDIT;
-        return grows ? all.subList(Math.max(0, all.size() - MAX_LINES), all.size()) : all;
+        return all.stream()
+                .skip(grows ? Math.max(0, all.size() - MAX_LINES) : 0)
+                .filter(options.scope())
+                .toList();
     }
 
     private void follow(RowChangeQueue changes, AffectedResources affected) throws IOException, InterruptedException {
@@ -137,11 +140,11 @@ final class WatchStream {
         ViewContext views = new ViewContext(current, live);
         for (Key key : affected.by(batch.rows(), current)) {
             Optional<? extends Resource<?, ?>> resource = KindLookup.one(current, key);
-            if (resource.isPresent()) {
-                sse.send(name(key.kind(), "put"), batch.revision(), views.of(resource.get()));
-            } else {
+            if (resource.isEmpty()) {
                 ObjectNode gone = Json.object().put("id", key.id());
                 sse.send(name(key.kind(), "delete"), batch.revision(), gone);
+            } else if (options.scope().test(resource.get())) {
+                sse.send(name(key.kind(), "put"), batch.revision(), views.of(resource.get()));
             }
         }
         sse.flush();

@@ -15,6 +15,7 @@ import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.EndpointHandler;
 import dev.covey.master.platform.api.ForwardingPolicy;
+import dev.covey.master.platform.api.ListHandler;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.http.ApiResponse;
@@ -79,7 +80,18 @@ public record InstanceBackupEndpoints(
      * @param diskBytes The size of its volumes.
      */
     record InstanceBackupView(
-            String id, String instance, String instanceName, boolean vm, long diskBytes, Instant savedAt) {}
+            String id, String instance, String instanceName, boolean vm, long diskBytes, Instant savedAt) {
+
+        static InstanceBackupView of(StoredBackup backup) {
+            return new InstanceBackupView(
+                    backup.getId(),
+                    backup.getInstance(),
+                    backup.getName(),
+                    backup.getMachine(),
+                    backup.getDiskBytes(),
+                    Instant.ofEpochMilli(backup.getSavedMillis()));
+        }
+    }
 
     /** Returns the endpoints. */
     public List<ApiEndpoint> endpoints() {
@@ -91,6 +103,15 @@ public record InstanceBackupEndpoints(
                         EndpointDoc.lists(
                                 TAG, "Lists the backups in a repository, newest first.", InstanceBackupView.class),
                         this::list),
+                new ApiEndpoint(
+                        HttpRoute.of(RequestMethod.GET, ONE),
+                        AccessLevel.VIEWER,
+                        ForwardingPolicy.ACTIVE,
+                        EndpointDoc.reads(
+                                TAG,
+                                "Returns one backup. An instance's name stands for its newest backup.",
+                                InstanceBackupView.class),
+                        call -> ApiResponse.json(InstanceBackupView.of(backup(call)))),
                 ArchiveEndpoints.starts(ALL, TAG, "Backs up instances now.", SaveInstancesRequest.class, this::save),
                 bodiless(
                         RequestMethod.POST,
@@ -133,17 +154,11 @@ public record InstanceBackupEndpoints(
 
     private ApiResponse list(ApiCall call) {
         Resources resources = executor.reader().local();
+        List<InstanceBackupView> all = repository(call).backups(resources, broker, seals).stream()
+                .map(InstanceBackupView::of)
+                .toList();
         return ApiResponse.json(new ResourceList<>(
-                repository(call).backups(resources, broker, seals).stream()
-                        .map(each -> new InstanceBackupView(
-                                each.getId(),
-                                each.getInstance(),
-                                each.getName(),
-                                each.getMachine(),
-                                each.getDiskBytes(),
-                                Instant.ofEpochMilli(each.getSavedMillis())))
-                        .toList(),
-                resources.view().revision()));
+                ListHandler.select(call, all), resources.view().revision()));
     }
 
     private StoredBackup backup(ApiCall call) {

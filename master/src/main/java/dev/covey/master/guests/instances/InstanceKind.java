@@ -6,6 +6,7 @@ import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.ListHandler;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.ResourceList;
@@ -80,7 +81,7 @@ public final class InstanceKind {
                         "instances", "Lists instances that failed within a day, newest first.", InstanceFailure.class),
                 call -> {
                     StoreView view = executor.reading(call).resources().view();
-                    return ApiResponse.json(new ResourceList<>(InstanceFailure.list(view), view.revision()));
+                    return ApiResponse.json(new ResourceList<>(ListHandler.select(call, InstanceFailure.list(view)), view.revision()));
                 });
     }
 }

@@ -131,21 +131,16 @@ public record EndpointDoc(
         return new EndpointDoc(tag, summary, Payload.NONE, 200, Payload.of(mediaType));
     }
 
-    /** Describes an endpoint that returns all of a few records at once. */
+    /** Describes an endpoint that returns all records at once, through {@link ListHandler#select}. */
     public static EndpointDoc lists(String tag, String summary, Class<?> item) {
-        return new EndpointDoc(tag, summary, Payload.NONE, 200, Payload.of(item, Shape.LIST));
+        return new EndpointDoc(tag, summary, Payload.NONE, 200, Payload.of(item, Shape.LIST))
+                .with(ListFilter.PARAMETER, ListPage.SORT);
     }
 
     /** Describes an endpoint that {@link ListHandler} serves, in pages or as a stream. */
     public static EndpointDoc pages(String tag, String summary, Class<?> item) {
         return lists(tag, summary, item)
-                .with(
-                        ListPage.LIMIT,
-                        ListPage.CONTINUE,
-                        ListPage.SEARCH,
-                        ListFilter.PARAMETER,
-                        ListPage.SORT,
-                        ListHandler.WATCH);
+                .with(ListPage.LIMIT, ListPage.CONTINUE, ListPage.SEARCH, ListHandler.WATCH);
     }
 
     /** Describes an endpoint that takes a record and returns one. */

@@ -8,11 +8,14 @@ import dev.covey.master.platform.http.ResourceList;
 import dev.covey.master.platform.http.SseWriter;
 import dev.covey.model.Kind;
 import dev.covey.model.OwnClusterSpec;
+import dev.covey.model.Resource;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Serves the paginated lists and watch streams of all resource endpoints. Thread-safe. */
@@ -35,16 +38,21 @@ public final class ListHandler {
 
     /** A page of a list, or with {@code ?watch=true} a stream. */
     public ApiResponse of(ApiCall call, Kind kind) {
+        return of(call, kind, _ -> true);
+    }
+
+    /** Like {@link #of(ApiCall, Kind)}, with only some of the kind's resources. */
+    public ApiResponse of(ApiCall call, Kind kind, Predicate<Resource<?, ?>> scope) {
         if (WATCH.isSet(call)) {
             if (Stream.of(ListFilter.PARAMETER, ListPage.SORT)
                     .anyMatch(each -> each.of(call).isPresent())) {
                 throw HttpErrors.malformed("watch_is_unfiltered", "A watch cannot be filtered or sorted.");
             }
-            return watch(call, EnumSet.of(kind), false, false);
+            return stream(call, EnumSet.of(kind), scope, false, false);
         }
         ReadResult result = executor.reading(call);
         ViewContext views = new ViewContext(result, executor.live());
-        ListPage page = ListPage.of(views, kind, call);
+        ListPage page = ListPage.of(views, kind, scope, call);
         // This cluster comes before the others.
         List<Record> items = page.resources().stream()
                 .sorted(Comparator.comparing(each -> !(each.spec() instanceof OwnClusterSpec)
@@ -55,13 +63,30 @@ public final class ListHandler {
                 new ResourceList<>(items, page.next(), result.resources().view().revision())));
     }
 
+    /** Filters and sorts a list that is not made of stored resources; see {@link EndpointDoc#lists}. */
+    public static <V extends Record> List<V> select(ApiCall call, List<V> items) {
+        Optional<ListFilter> filter = ListFilter.PARAMETER.of(call).map(ListFilter::parse);
+        Stream<V> matching =
+                items.stream().filter(item -> filter.isEmpty() || filter.get().matches(item));
+        return ListPage.SORT
+                .of(call)
+                .map(sort -> ListPage.sorted(matching, sort))
+                .orElse(matching)
+                .toList();
+    }
+
     /** A stream of several kinds, with events named after them. */
-    public ApiResponse watch(ApiCall call, Set<Kind> kinds, boolean metrics, boolean prefixed) {
+    public ApiResponse watch(ApiCall call, Set<Kind> kinds, boolean metrics) {
+        return stream(call, kinds, _ -> true, metrics, true);
+    }
+
+    private ApiResponse stream(
+            ApiCall call, Set<Kind> kinds, Predicate<Resource<?, ?>> scope, boolean metrics, boolean prefixed) {
         if (call.request().method() == RequestMethod.HEAD) {
             return ApiResponse.of(200, SseWriter.TYPE, new byte[0]); // the stream would never close
         }
         return streams.open(
-                new EventStreamSource.Options(kinds, metrics, prefixed, after(call), () -> stillKnown(call)));
+                new EventStreamSource.Options(kinds, scope, metrics, prefixed, after(call), () -> stillKnown(call)));
     }
 
     private static OptionalLong after(ApiCall call) {

@@ -15,9 +15,11 @@ import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -51,7 +53,7 @@ record ListPage(List<Resource<?, ?>> resources, Optional<String> next) {
     }
 
     /** Reads the page that a request asks for. */
-    static ListPage of(ViewContext views, Kind kind, ApiCall call) {
+    static ListPage of(ViewContext views, Kind kind, Predicate<Resource<?, ?>> scope, ApiCall call) {
         int limit = limit(call);
         Optional<String> after = CONTINUE.of(call).map(ListPage::decode);
         Optional<String> sort = SORT.of(call);
@@ -60,6 +62,7 @@ record ListPage(List<Resource<?, ?>> resources, Optional<String> next) {
         Stream<Entry> all = (kind.named()
                         ? byName(views.resources(), kind, search(call), from)
                         : newestFirst(views.resources(), kind, from))
+                .filter(entry -> scope.test(entry.resource()))
                 .filter(entry -> filter.isEmpty() || filter.get().matches(views.of(entry.resource())));
         List<Entry> found = (sort.isPresent() ? sorted(all, views, sort.get(), after) : all)
                 .limit(limit + 1L)
@@ -113,15 +116,18 @@ record ListPage(List<Resource<?, ?>> resources, Optional<String> next) {
         Optional<SortKey> from = after.map(token -> Json.readTree(Json.utf8(token)))
                 .map(token -> new SortKey(token.path("value"), token.path("id").asString("")));
         NavigableMap<SortKey, Resource<?, ?>> sorted = new TreeMap<>(order);
-        all.map(Entry::resource).forEach(resource -> {
-            Record view = views.of(resource);
-            JsonNode value = field.values(view, Json.tree(view)).stream()
-                    .findFirst()
-                    .orElse(Json.object().stringNode(""));
-            sorted.put(new SortKey(value, resource.id()), resource);
-        });
+        all.map(Entry::resource)
+                .forEach(resource -> sorted.put(new SortKey(field.first(views.of(resource)), resource.id()), resource));
         return from.map(key -> sorted.tailMap(key, false)).orElse(sorted).entrySet().stream()
                 .map(each -> new Entry(each.getValue(), Json.text(each.getKey())));
+    }
+
+    /** Sorts views that are not paged. Equal values keep their order. */
+    static <V extends Record> Stream<V> sorted(Stream<V> views, String sort) {
+        ViewField field = new ViewField(sort.replaceFirst("^-", ""));
+        return views.map(view -> Map.entry(field.first(view), view))
+                .sorted(Map.Entry.comparingByKey(sort.startsWith("-") ? ViewField.ORDER.reversed() : ViewField.ORDER))
+                .map(Map.Entry::getValue);
     }
 
     private static String encode(String position) {

@@ -3,6 +3,7 @@ package dev.covey.master.platform.api;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.http.HttpErrors;
+import dev.covey.model.json.Json;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -50,6 +51,13 @@ final class ViewField {
                     .flatMap(node -> node.isArray() ? node.valueStream() : Stream.of(node));
         }
         return found.filter(node -> !node.isMissingNode() && !node.isNull()).toList();
+    }
+
+    /** Returns the value by which a view is sorted. */
+    JsonNode first(Record view) {
+        return values(view, Json.tree(view)).stream()
+                .findFirst()
+                .orElse(Json.object().stringNode(""));
     }
 
     private static List<String> resolve(Type type, String prefix, String rest) {

@@ -141,7 +141,7 @@ final class BulkHandler {
         private List<BulkRequest.Item> matching(ListFilter filter) {
             ViewContext views = new ViewContext(context.resources(), executor.live());
             List<BulkRequest.Item> items = context.resources().list(kind.type()).stream()
-                    .filter(resource -> filter.matches(views.of(resource)))
+                    .filter(resource -> kind.includes(resource) && filter.matches(views.of(resource)))
                     .limit(BulkRequest.MAX_ITEMS + 1L)
                     .map(resource ->
                             new BulkRequest.Item(resource.name(), Optional.of(resource.revision()), Optional.empty()))

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
 
 /** Turns the declarations of kinds into endpoints. Thread-safe. */
 public final class KindEndpoints {
@@ -40,33 +41,44 @@ public final class KindEndpoints {
         this.bulk = new BulkHandler(executor, commands, clock);
     }
 
-    /** Returns the endpoints of a kind, below {@code /v1/clusters/self}, followed by its hand-written ones. */
+    /** Returns the endpoints of a kind, followed by its hand-written ones. */
     public List<ApiEndpoint> of(ResourceKind<?, ?> kind, ApiEndpoint... more) {
+        return perRequest(kind, _ -> kind, more);
+    }
+
+    /**
+     * Like {@link #of}, for a kind that depends on variables in its path, as the domains of a cluster do.
+     *
+     * @param kind gives the paths and the documentation
+     * @param forCall returns the same declaration for the variables of one call, or refuses them
+     */
+    public List<ApiEndpoint> perRequest(
+            ResourceKind<?, ?> kind, Function<ApiCall, ResourceKind<?, ?>> forCall, ApiEndpoint... more) {
         declared.put(kind.kind(), kind);
         String plural = kind.kind().plural();
-        String all = ApiEndpoint.SELF + "/" + plural;
-        String one = all + "/{" + noun(kind) + "}";
         List<ApiEndpoint> endpoints = new ArrayList<>();
         String order = kind.kind().named() ? ", by name" : "";
         endpoints.add(read(
                 kind,
-                all,
+                kind.path(),
                 EndpointDoc.pages(plural, "Lists %s%s.".formatted(plural, order), kind.view()),
-                call -> lists.of(call, kind.kind())));
+                call -> lists.of(call, kind.kind(), forCall.apply(call)::includes)));
         endpoints.add(read(
                 kind,
-                one,
+                kind.itemPath(),
                 EndpointDoc.reads(
                         plural, "Returns one %s.".formatted(kind.kind().word()), kind.view()),
-                call -> get(kind, call)));
-        kind.writes().forEach(write -> endpoints.add(write(kind, write, all, one)));
+                call -> get(forCall.apply(call), call)));
+        kind.writes()
+                .forEach(write -> endpoints.add(
+                        endpoint(kind, write, call -> handle(forCall.apply(call), write.verb().name(), call))));
         if (!kind.writes().isEmpty()) {
             endpoints.add(ApiEndpoint.writes(
                     RequestMethod.POST,
-                    all + ":bulk",
+                    kind.path() + ":bulk",
                     AccessLevel.ADMIN,
                     BulkHandler.doc(kind),
-                    call -> bulk.handle(kind, call)));
+                    call -> bulk.handle(forCall.apply(call), call)));
         }
         endpoints.addAll(List.of(more));
         return endpoints;
@@ -79,38 +91,40 @@ public final class KindEndpoints {
 
     private static ApiEndpoint read(ResourceKind<?, ?> kind, String path, EndpointDoc doc, EndpointHandler handler) {
         return kind.isLive()
-                ? ApiEndpoint.live(path, AccessLevel.VIEWER, doc, handler)
-                : ApiEndpoint.reads(path, AccessLevel.VIEWER, doc, handler);
+                ? ApiEndpoint.live(path, kind.readers(), doc, handler)
+                : ApiEndpoint.reads(path, kind.readers(), doc, handler);
     }
 
-    private ApiEndpoint write(ResourceKind<?, ?> kind, KindWrite write, String all, String one) {
+    private static ApiEndpoint endpoint(ResourceKind<?, ?> kind, KindWrite write, EndpointHandler handler) {
         EndpointDoc doc = write.doc().conditional();
-        EndpointHandler change = call -> executor.change(call, command(kind, write, call));
+        String one = kind.itemPath();
         return switch (write.verb().name()) {
             case KindWrite.CREATE ->
-                ApiEndpoint.writes(
-                        RequestMethod.POST,
-                        all,
-                        AccessLevel.ADMIN,
-                        write.doc(),
-                        call -> executor.create(call, write.command().apply(request("", write, call))));
-            case KindWrite.UPDATE -> ApiEndpoint.writes(RequestMethod.PATCH, one, AccessLevel.ADMIN, doc, change);
-            case KindWrite.DELETE ->
-                ApiEndpoint.writes(
-                        RequestMethod.DELETE, one, AccessLevel.ADMIN, doc, call -> delete(kind, write, call));
+                ApiEndpoint.writes(RequestMethod.POST, kind.path(), AccessLevel.ADMIN, write.doc(), handler);
+            case KindWrite.UPDATE -> ApiEndpoint.writes(RequestMethod.PATCH, one, AccessLevel.ADMIN, doc, handler);
+            case KindWrite.DELETE -> ApiEndpoint.writes(RequestMethod.DELETE, one, AccessLevel.ADMIN, doc, handler);
             default ->
-                ApiEndpoint.writes(RequestMethod.POST, one + ":" + write.verb().name(), AccessLevel.ADMIN, doc, change);
+                ApiEndpoint.writes(
+                        RequestMethod.POST, one + ":" + write.verb().name(), AccessLevel.ADMIN, doc, handler);
         };
     }
 
     private ApiResponse get(ResourceKind<?, ?> kind, ApiCall call) {
         ReadResult result = executor.reading(call);
-        return executor.show(result, result.resources().find(kind.type(), target(kind, call)));
+        return executor.show(result, kind.find(result.resources(), kind.target(call)));
+    }
+
+    private ApiResponse handle(ResourceKind<?, ?> kind, String verb, ApiCall call) {
+        KindWrite write = kind.write(verb);
+        return switch (verb) {
+            case KindWrite.CREATE -> executor.create(call, write.command().apply(request("", write, call)));
+            case KindWrite.DELETE -> delete(kind, command(kind, write, call), call);
+            default -> executor.change(call, command(kind, write, call));
+        };
     }
 
     private <S extends ResourceSpec, T extends ResourceStatus> ApiResponse delete(
-            ResourceKind<S, T> kind, KindWrite write, ApiCall call) {
-        Command command = command(kind, write, call);
+            ResourceKind<S, T> kind, Command command, ApiCall call) {
         if (!call.isDryRun() || kind.deletionPlan().isEmpty()) {
             return executor.finish(call, command);
         }
@@ -119,11 +133,11 @@ public final class KindEndpoints {
                 .before();
         return ApiResponse.json(kind.deletionPlan()
                 .orElseThrow()
-                .apply(resources.find(kind.type(), target(kind, call)), new ViewContext(resources, executor.live())));
+                .apply(kind.find(resources, kind.target(call)), new ViewContext(resources, executor.live())));
     }
 
     private static Command command(ResourceKind<?, ?> kind, KindWrite write, ApiCall call) {
-        String target = target(kind, call);
+        String target = kind.target(call);
         return KindCommand.conditional(
                 write.command().apply(request(target, write, call)), kind.type(), target, call.ifMatch());
     }
@@ -131,13 +145,5 @@ public final class KindEndpoints {
     private static WriteRequest request(String target, KindWrite write, ApiCall call) {
         boolean hasBody = !write.doc().request().equals(EndpointDoc.Payload.NONE);
         return new WriteRequest(target, hasBody ? call.request().json() : Json.object(), write.flags(call));
-    }
-
-    private static String target(ResourceKind<?, ?> kind, ApiCall call) {
-        return call.variable(noun(kind));
-    }
-
-    private static String noun(ResourceKind<?, ?> kind) {
-        return kind.kind().word().replace("-", "");
     }
 }

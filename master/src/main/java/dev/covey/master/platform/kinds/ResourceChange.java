@@ -4,6 +4,7 @@ import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.model.Key;
 import dev.covey.model.ProblemException;
+import dev.covey.model.Resource;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 
@@ -21,6 +22,12 @@ public record ResourceChange(Key key, CommandContext context, TransactionBuilder
     /** Returns the resources before the change. */
     public Resources resources() {
         return context.resources();
+    }
+
+    /** Deletes a resource, and returns the change as a plan. */
+    public CommandPlan delete(Resource<?, ?> resource) {
+        builder.delete(resource);
+        return plan("name " + resource.name());
     }
 
     /** Returns the change as a plan, with a line for the audit log. */

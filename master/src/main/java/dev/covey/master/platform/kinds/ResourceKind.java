@@ -1,5 +1,8 @@
 package dev.covey.master.platform.kinds;
 
+import dev.covey.master.platform.api.AccessLevel;
+import dev.covey.master.platform.api.ApiCall;
+import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.PlanView;
 import dev.covey.master.platform.api.QueryParameter;
@@ -13,11 +16,14 @@ import dev.covey.model.KindDescription.Flag;
 import dev.covey.model.KindDescription.Note;
 import dev.covey.model.KindDescription.Option;
 import dev.covey.model.KindDescription.Verb;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.ResourceStatus;
 import dev.covey.model.Type;
 import dev.covey.model.ValueFormat;
+import dev.covey.runtime.resource.Resources;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,6 +32,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The declaration of a kind of resource. {@link KindEndpoints} serves it. A kind with {@link #columns} also gets
@@ -41,6 +48,10 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
     private final Map<String, Class<? extends Record>> requests = new LinkedHashMap<>();
     private final List<Option> switches = new ArrayList<>();
     private final List<Note> notes = new ArrayList<>();
+    private String path;
+    private String itemPath;
+    private AccessLevel readers = AccessLevel.VIEWER;
+    private Predicate<S> scope = _ -> true;
     private boolean live;
     private String summary = "";
     private List<Column> columns = List.of();
@@ -57,12 +68,37 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
     private ResourceKind(Type<S, T> type, Class<? extends Record> view) {
         this.type = type;
         this.view = view;
+        path = ApiEndpoint.SELF + "/" + type.kind().plural();
+        itemPath = "{%s}".formatted(type.kind().word().replace("-", ""));
     }
 
     /** Declares a kind that can be listed, watched and read. {@code view} is what the API returns. */
     public static <S extends ResourceSpec, T extends ResourceStatus> ResourceKind<S, T> of(
             Type<S, T> type, Class<? extends Record> view) {
         return new ResourceKind<>(type, view);
+    }
+
+    /**
+     * Serves it at another path than its plural below {@code /v1/clusters/self}.
+     *
+     * @param item what follows for one resource; it ends in the variable that holds the name or id
+     */
+    public ResourceKind<S, T> at(String collection, String item) {
+        path = collection;
+        itemPath = item;
+        return this;
+    }
+
+    /** Hides it from viewers. */
+    public ResourceKind<S, T> adminsOnly() {
+        readers = AccessLevel.ADMIN;
+        return this;
+    }
+
+    /** Treats the resources that do not match as missing; see {@link KindEndpoints#perRequest}. */
+    public ResourceKind<S, T> only(Predicate<S> wanted) {
+        scope = wanted;
+        return this;
     }
 
     /** Has the active master answer reads, because the view holds metrics. */
@@ -138,6 +174,11 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
         return write(KindWrite.DELETE, sentence, write -> edit(KindWrite.DELETE, write, edit));
     }
 
+    /** Declares a deletion that removes only the resource. */
+    public ResourceKind<S, T> delete(String sentence) {
+        return delete(sentence, (resource, change) -> change.delete(resource));
+    }
+
     /** Declares an action without a body, at {@code POST …/{name}:verb}. */
     public ResourceKind<S, T> action(Verb verb, Edit<S, T> edit) {
         return add(verb, EndpointDoc.Payload.NONE, write -> edit(verb.name(), write, edit));
@@ -174,7 +215,7 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
 
     /** Returns the command for one of its writes. The verb must be declared. */
     public Command command(String verb, WriteRequest request) {
-        return Objects.requireNonNull(writes.get(verb), verb).command().apply(request);
+        return write(verb).command().apply(request);
     }
 
     /** Returns the kind that it declares. */
@@ -184,7 +225,7 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
 
     private Command edit(String verb, WriteRequest write, Edit<S, T> edit) {
         return new KindCommand(type.kind(), verb, Optional.empty(), context -> {
-            Resource<S, T> resource = context.resources().find(type, write.target());
+            Resource<S, T> resource = find(context.resources(), write.target());
             return edit.plan(resource, ResourceChange.of(resource.key(), context));
         });
     }
@@ -197,6 +238,39 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
         var doc = new EndpointDoc(type.kind().plural(), verb.summary(), request, status, response).with(flags);
         writes.put(verb.name(), new KindWrite(verb, doc, command));
         return this;
+    }
+
+    Resource<S, T> find(Resources resources, String idOrName) {
+        Resource<S, T> found = resources.find(type, idOrName);
+        if (!includes(found)) {
+            throw new ProblemException(new Problem.NotFound(type.kind(), idOrName));
+        }
+        return found;
+    }
+
+    boolean includes(Resource<?, ?> resource) {
+        return scope.test(type.spec().cast(resource.spec()));
+    }
+
+    String path() {
+        return path;
+    }
+
+    String itemPath() {
+        return path + "/" + itemPath;
+    }
+
+    /** Returns the name or id in a call's path. */
+    String target(ApiCall call) {
+        return call.variable(itemPath.substring(itemPath.lastIndexOf('{') + 1, itemPath.length() - 1));
+    }
+
+    AccessLevel readers() {
+        return readers;
+    }
+
+    KindWrite write(String verb) {
+        return Objects.requireNonNull(writes.get(verb), verb);
     }
 
     Type<S, T> type() {
