@@ -15,9 +15,7 @@ import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.kinds.KindEndpoints;
-import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.model.Kind;
-import dev.covey.model.Type;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -47,9 +45,7 @@ public final class ClusterEndpoints {
 
     /** Returns the endpoints. */
     public List<ApiEndpoint> endpoints() {
-        var clusters = ResourceKind.of(Type.CLUSTER, ClusterView.class)
-                .at("/v1/clusters", "{name}/{id}")
-                .live();
+        var clusters = ClusterKind.declare();
         return kinds.perRequest(
                 clusters,
                 call -> {

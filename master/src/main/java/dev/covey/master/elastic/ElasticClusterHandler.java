@@ -13,6 +13,7 @@ import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.IntRange;
 import dev.covey.master.platform.http.RequestBinder;
+import dev.covey.master.platform.kinds.KindEndpoints;
 import dev.covey.model.CloudSpec;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
@@ -52,14 +53,20 @@ public final class ElasticClusterHandler {
     private static final int MAX_WORK = 100_000_000;
 
     private final CommandExecutor executor;
+    private final KindEndpoints kinds;
     private final StoreSealer seals;
     private final StackEffectHandler keeper;
     private final IdGenerator ids;
 
     /** Creates the handler. */
     public ElasticClusterHandler(
-            CommandExecutor executor, StoreSealer seals, StackEffectHandler keeper, IdGenerator ids) {
+            CommandExecutor executor,
+            KindEndpoints kinds,
+            StoreSealer seals,
+            StackEffectHandler keeper,
+            IdGenerator ids) {
         this.executor = executor;
+        this.kinds = kinds;
         this.seals = seals;
         this.keeper = keeper;
         this.ids = ids;
@@ -77,8 +84,8 @@ public final class ElasticClusterHandler {
             check(cloud, form);
         });
         var labels = new LabelPatch(body.labels());
-        return executor.accept(
-                call, new CreateElasticCluster(ids.id(), ids.id(), name, labels, form, secrets(body), seals));
+        var create = new CreateElasticCluster(ids.id(), ids.id(), name, labels, form, secrets(body), seals);
+        return executor.accept(call, kinds.requiringTargets(create));
     }
 
     private static ElasticSecrets secrets(ElasticIdentityRequest body) {
@@ -127,17 +134,16 @@ public final class ElasticClusterHandler {
                 .filter(_ -> CLOUD_RESOURCE_FIELDS.stream().anyMatch(form::has))
                 .map(elastic -> elastic.member().setting().cloud())
                 .ifPresent(cloud -> check(resources.require(Type.CLOUD, cloud), form));
-        CommandResult result = executor.execute(
-                call,
-                new ChangeElasticCluster(
-                        cluster,
-                        call.ifMatch(),
-                        ids.id(),
-                        body.name(),
-                        form,
-                        secrets(body),
-                        new LabelPatch(body.labels()),
-                        seals));
+        var change = new ChangeElasticCluster(
+                cluster,
+                call.ifMatch(),
+                ids.id(),
+                body.name(),
+                form,
+                secrets(body),
+                new LabelPatch(body.labels()),
+                seals);
+        CommandResult result = executor.execute(call, kinds.requiringTargets(change));
         boolean started =
                 result.subject().filter(s -> s.kind() == Kind.OPERATION).isPresent();
         return executor.respond(started ? 202 : 200, call, result);

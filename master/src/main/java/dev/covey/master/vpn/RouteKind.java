@@ -9,7 +9,6 @@ import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.kinds.ResourceChange;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.ResourceSettings;
-import dev.covey.model.ElasticSpec;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.Key;
@@ -76,18 +75,6 @@ public final class RouteKind {
     /** Users who may use only this route keep that restriction, so they get nothing rather than everything. */
     private static CommandPlan delete(Resource<RouteSpec, RouteStatus> route, ResourceChange change) {
         CommandPreconditions.unlocked(change.resources());
-        for (var cluster : change.resources().list(Type.CLUSTER)) {
-            if (cluster.spec()
-                    .elastic()
-                    .flatMap(ElasticSpec::vpn)
-                    .filter(vpn -> vpn.route().equals(route.id()))
-                    .isPresent()) {
-                throw CommandPreconditions.conflict(
-                        "in_use",
-                        "Route '%s' is served by cluster '%s'. Delete that first."
-                                .formatted(route.name(), cluster.name()));
-            }
-        }
         var members = members(change.resources(), route);
         members.stream()
                 .limit(MAX_AT_ONCE)

@@ -254,6 +254,7 @@ public final class MasterApi implements AutoCloseable {
                     dependencies.trust().seals()::open);
             ElasticClusterHandler elastic = new ElasticClusterHandler(
                     executor,
+                    kinds,
                     dependencies.trust().seals(),
                     clouds,
                     dependencies.machine().ids());

@@ -2,15 +2,19 @@ package dev.covey.master.elastic.openstack;
 
 import static dev.covey.master.platform.api.ApiEndpoint.SELF;
 
+import dev.covey.master.guests.groups.HeldStack;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.kinds.KindEndpoints;
+import dev.covey.master.platform.kinds.ResourceChange;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.WriteRequest;
 import dev.covey.model.CloudSpec;
@@ -19,6 +23,8 @@ import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.KindDescription.Column;
 import dev.covey.model.KindDescription.Verb;
+import dev.covey.model.NoStatus;
+import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.pki.x509.PemCodec;
@@ -65,9 +71,9 @@ public final class CloudEndpoints {
                                 "Adds a cloud after verifying its credentials.",
                                 CreateCloudRequest.class,
                                 this::create)
-                        .write(
+                        .delete(
                                 new Verb("delete", "Removes a cloud that is no longer in use.", "is removed", "", true),
-                                write -> new DeleteCloud(write.target()))
+                                CloudEndpoints::delete)
                         .columns(
                                 "Manages OpenStack clouds for elastic clusters.",
                                 Column.of("At", "authUrl"),
@@ -86,6 +92,20 @@ public final class CloudEndpoints {
                                 "Lists the cloud's resources that elastic clusters can use.",
                                 ProjectInventory.class),
                         this::offer));
+    }
+
+    /** The credentials are needed until the last stack is gone, which is after its cluster. */
+    private static CommandPlan delete(Resource<CloudSpec, NoStatus> cloud, ResourceChange change) {
+        for (HeldStack stack : HeldStack.all(change.resources().view())) {
+            if (stack.cloud().equals(cloud.id())) {
+                throw CommandPreconditions.conflict(
+                        "in_use",
+                        "Stack '%s' is still being removed from the cloud. Try again when it is gone."
+                                .formatted(stack.name()));
+            }
+        }
+        change.builder().expectUnchanged(HeldStack.PREFIX);
+        return change.delete(cloud);
     }
 
     private ApiResponse offer(ApiCall call) {

@@ -140,7 +140,6 @@ public record CreateInstance(CreateInstanceRequest request, StoreSealer seals) i
         long bytes = InstanceShape.size(context.resources(), spec).diskBytes();
         Optional<Resource<PoolSpec, NoStatus>> pool =
                 request.pool().map(name -> context.resources().find(Type.POOL, name));
-        pool.ifPresent(found -> builder.expect(found.key().specRow(), found.revision()));
         var origin = new VolumeSpec.Origin("", image.spec().layout().isDisk() ? image.id() : "", "");
         String id = context.ids().id();
         String name = DisplayNames.prefix(instance.name(), 49) + "-root";

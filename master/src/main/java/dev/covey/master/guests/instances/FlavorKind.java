@@ -12,7 +12,6 @@ import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.ResourceSettings;
 import dev.covey.model.FlavorSpec;
-import dev.covey.model.InstanceSpec;
 import dev.covey.model.KindDescription.Column;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Type;
@@ -31,10 +30,7 @@ public final class FlavorKind {
     public static ResourceKind<FlavorSpec, NoStatus> declare() {
         return ResourceKind.of(Type.FLAVOR, FlavorView.class)
                 .settings(ResourceSettings.of(FlavorSpec.class))
-                .write(
-                        "delete",
-                        "Deletes a flavor that no instance uses.",
-                        write -> new DeleteUnused<>(Type.FLAVOR, InstanceSpec::flavor, write.target()))
+                .delete("Deletes a flavor that no instance uses.")
                 .columns(
                         "Manages flavors (instance sizes).",
                         Column.of("CPUs", "cpuMillis", ValueFormat.CORES),

@@ -20,7 +20,6 @@ import dev.covey.master.platform.kinds.WriteRequest;
 import dev.covey.master.platform.operations.OperationView;
 import dev.covey.model.ImageChecksum;
 import dev.covey.model.ImageSpec;
-import dev.covey.model.InstanceSpec;
 import dev.covey.model.KindDescription.Column;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -75,10 +74,7 @@ public final class ImageEndpoints {
                                 "Creates an image. Upload its content separately.",
                                 CreateImageRequest.class,
                                 ImageEndpoints::create)
-                        .write(
-                                "delete",
-                                "Deletes an image that no instance uses.",
-                                write -> new DeleteUnused<>(Type.IMAGE, InstanceSpec::image, write.target()))
+                        .delete("Deletes an image that no instance uses.")
                         .columns(
                                 "Manages instance images.",
                                 Column.of("Format", "layout"),

@@ -1,12 +1,16 @@
 package dev.covey.master.guests.instances;
 
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.operations.JobCommandRunner;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.model.ImageSpec;
-import dev.covey.model.InstanceSpec;
+import dev.covey.model.Kind;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.blob.BlobStore;
+import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.wire.request.MessageBytes;
 import dev.covey.wire.v1.Content;
 import dev.covey.wire.v1.NodeRequest;
@@ -68,6 +72,28 @@ public record ImageReceiver(NodeRequestBroker broker, JobCommandRunner steps, Bl
     }
 
     private void discard(JobContext context, String step, String name) throws InterruptedException {
-        steps.run(context, step, new DeleteUnused<>(Type.IMAGE, InstanceSpec::image, name));
+        steps.run(context, step, new DiscardImage(name));
+    }
+
+    /** Deletes an image unless it is complete. Only a complete image can be in use. */
+    private record DiscardImage(String name) implements Command {
+
+        @Override
+        public Kind kind() {
+            return Kind.IMAGE;
+        }
+
+        @Override
+        public String verb() {
+            return "delete";
+        }
+
+        @Override
+        public CommandPlan plan(CommandContext context) {
+            var image = context.resources().find(Type.IMAGE, name);
+            TransactionBuilder builder = context.newTransaction();
+            return CommandPlan.of(
+                    image.spec().complete() ? builder : builder.delete(image), image.key(), "name " + name);
+        }
     }
 }

@@ -79,11 +79,11 @@ record InstanceEditor(Resources resources, Key key, InstanceChanges changes, Sto
         return MachineSettings.PORTABLE_CPU_MODELS.get(Math.max(level, 0));
     }
 
-    /** Returns the changed specification, and makes the transaction depend on what it refers to. */
+    /** Returns the changed specification, and reserves its address in the transaction. */
     WorkerInstanceSpec apply(WorkerInstanceSpec old, TransactionBuilder builder) {
         refuseForeignSettings(old.options().machine().isPresent());
         Optional<Resource<FlavorSpec, NoStatus>> flavor =
-                changes.flavor().map(name -> expected(resources.find(Type.FLAVOR, name), builder));
+                changes.flavor().map(name -> resources.find(Type.FLAVOR, name));
         FlavorSpec base = flavor.map(Resource::spec).orElseGet(() -> InstanceShape.size(resources, old));
         FlavorSpec size = new FlavorSpec(
                 changes.cpuMillis().orElse(base.cpuMillis()),
@@ -91,7 +91,7 @@ record InstanceEditor(Resources resources, Key key, InstanceChanges changes, Sto
                 changes.diskBytes().orElse(base.diskBytes()));
         String flavorId = size.equals(base) ? flavor.map(Resource::id).orElse(old.flavor()) : "";
         var next = new WorkerInstanceSpec(
-                changes.image().map(name -> image(old, name, builder)).orElse(old.image()),
+                changes.image().map(name -> image(old, name)).orElse(old.image()),
                 flavorId,
                 changes.running().orElse(old.running()),
                 changes.command().orElse(old.command()),
@@ -146,12 +146,12 @@ record InstanceEditor(Resources resources, Key key, InstanceChanges changes, Sto
         }
     }
 
-    private String image(WorkerInstanceSpec old, String name, TransactionBuilder builder) {
+    private String image(WorkerInstanceSpec old, String name) {
         boolean hasRoot = old.options().rootVolume().isPresent();
         if (name.isEmpty() && hasRoot) {
             return "";
         }
-        Resource<ImageSpec, NoStatus> image = expected(ImageChecks.requireComplete(resources, name), builder);
+        Resource<ImageSpec, NoStatus> image = ImageChecks.requireComplete(resources, name);
         ImageSpec.Layout layout = image.spec().layout();
         boolean machine = old.options().machine().isPresent();
         FieldChecks.require(
@@ -183,7 +183,7 @@ record InstanceEditor(Resources resources, Key key, InstanceChanges changes, Sto
 
     private LaunchSettings setting(LaunchSettings old, TransactionBuilder builder) {
         String network = changes.backendNetwork()
-                .map(name -> idOf(Type.NETWORK, name, builder))
+                .map(name -> idOf(Type.NETWORK, name))
                 .orElse(old.network());
         String address = network.equals(old.network()) ? old.address() : "";
         if (address.isEmpty() && !network.isEmpty()) {
@@ -201,20 +201,13 @@ record InstanceEditor(Resources resources, Key key, InstanceChanges changes, Sto
                 "",
                 network,
                 address,
-                changes.keypair().map(name -> idOf(Type.KEYPAIR, name, builder)).orElse(old.keypair()),
+                changes.keypair().map(name -> idOf(Type.KEYPAIR, name)).orElse(old.keypair()),
                 userData,
                 privileges,
                 old.cpuReporting());
     }
 
-    private String idOf(Type<?, ?> type, String name, TransactionBuilder builder) {
-        return name.isEmpty()
-                ? ""
-                : expected(resources.find(type, name), builder).id();
-    }
-
-    private static <R extends Resource<?, ?>> R expected(R resource, TransactionBuilder builder) {
-        builder.expect(resource.key().specRow(), resource.revision());
-        return resource;
+    private String idOf(Type<?, ?> type, String name) {
+        return name.isEmpty() ? "" : resources.find(type, name).id();
     }
 }

@@ -13,19 +13,32 @@ import dev.covey.master.platform.http.ResourceList;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
+import dev.covey.model.Kind;
 import dev.covey.model.KindDescription.Column;
 import dev.covey.model.Type;
 import dev.covey.runtime.store.StoreView;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 
 /** Instances: containers and virtual machines. */
 public final class InstanceKind {
 
     private InstanceKind() {}
 
+    /** Passes on what an instance or a template refers to. In a cloud, its fields hold the cloud's own names. */
+    public static void references(BiConsumer<Kind, Function<InstanceSpec, String>> declare) {
+        declare.accept(Kind.CLOUD, each -> each.setting().cloud());
+        declare.accept(Kind.IMAGE, each -> each.runsInCloud() ? "" : each.image());
+        declare.accept(Kind.FLAVOR, each -> each.runsInCloud() ? "" : each.flavor());
+        declare.accept(Kind.KEYPAIR, each -> each.runsInCloud() ? "" : each.setting().keypair());
+        declare.accept(Kind.NETWORK, each -> each.runsInCloud() ? "" : each.setting().network());
+    }
+
     /** Returns the declaration. */
     public static ResourceKind<InstanceSpec, InstanceStatus> declare(StoreSealer seals) {
-        return ResourceKind.of(Type.INSTANCE, InstanceView.class)
-                .write(
+        var kind = ResourceKind.of(Type.INSTANCE, InstanceView.class);
+        references(kind::refersTo);
+        return kind.write(
                         "create",
                         "Creates an instance.",
                         CreateInstanceRequest.class,

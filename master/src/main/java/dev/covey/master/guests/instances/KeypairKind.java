@@ -18,11 +18,7 @@ public final class KeypairKind {
     public static ResourceKind<KeypairSpec, NoStatus> declare() {
         return ResourceKind.of(Type.KEYPAIR, KeypairView.class)
                 .settings(ResourceSettings.of(KeypairSpec.class))
-                .write(
-                        "delete",
-                        "Deletes a keypair that no instance uses.",
-                        write -> new DeleteUnused<>(
-                                Type.KEYPAIR, each -> each.setting().keypair(), write.target()))
+                .delete("Deletes a keypair that no instance uses.")
                 .columns("Manages SSH keys for instances.", Column.of("Public key", "publicKey"));
     }
 

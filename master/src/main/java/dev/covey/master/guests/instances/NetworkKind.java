@@ -36,11 +36,7 @@ public final class NetworkKind {
                 .settings(ResourceSettings.of(NetworkSpec.class)
                         .computing(NetworkKind::freeRange)
                         .check(NetworkKind::check))
-                .write(
-                        "delete",
-                        "Deletes a network that no instance uses.",
-                        write -> new DeleteUnused<>(
-                                Type.NETWORK, each -> each.setting().network(), write.target()))
+                .delete("Deletes a network that no instance uses.")
                 .columns(
                         "Manages private networks for instances.",
                         Column.of("Range", "range"),

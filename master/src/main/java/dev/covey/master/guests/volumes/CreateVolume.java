@@ -18,9 +18,7 @@ import dev.covey.model.ResourceMeta;
 import dev.covey.model.Type;
 import dev.covey.model.VolumeSpec;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Creates a volume, on a given worker or on that of the first instance that uses it. */
 public record CreateVolume(CreateVolumeRequest request) implements Command {
@@ -50,14 +48,11 @@ public record CreateVolume(CreateVolumeRequest request) implements Command {
     @Override
     public CommandPlan plan(CommandContext context) {
         Resources resources = context.resources();
-        TransactionBuilder builder = context.newTransaction();
         Optional<Resource<PoolSpec, NoStatus>> pool = request.pool().map(name -> resources.find(Type.POOL, name));
         Optional<Resource<ImageSpec, NoStatus>> image =
                 request.image().map(name -> ImageChecks.requireComplete(resources, name));
         image.ifPresent(found ->
                 FieldChecks.that(found.spec().layout().isDisk(), "image", "a qcow2 or raw image", found.name()));
-        Stream.concat(pool.stream(), image.stream())
-                .forEach(used -> builder.expect(used.key().specRow(), used.revision()));
         String node = request.node()
                 .map(name -> workerWith(resources, pool.map(Resource::spec), name))
                 .orElse("");
@@ -68,7 +63,7 @@ public record CreateVolume(CreateVolumeRequest request) implements Command {
         VolumeRoom.require(resources, spec, node, spec.bytes());
         ResourceMeta meta = context.newMeta(request.name());
         return CommandPlan.of(
-                builder.create(meta, spec),
+                context.newTransaction().create(meta, spec),
                 new Key(Kind.VOLUME, meta.id()),
                 "name %s, %d bytes".formatted(request.name(), spec.bytes()));
     }

@@ -1,6 +1,5 @@
 package dev.covey.master.guests.volumes;
 
-import dev.covey.master.guests.instances.DeleteUnused;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
@@ -35,14 +34,14 @@ public record PoolEndpoints(CommandExecutor executor, KindEndpoints kinds, IdGen
     public List<ApiEndpoint> endpoints() {
         return kinds.of(
                 ResourceKind.of(Type.POOL, PoolView.class)
-                        .write(
+                        .delete(
                                 new Verb(
                                         "delete",
                                         "Deletes a pool that has no volumes.",
                                         "deleted",
                                         "The storage itself stays.",
                                         false),
-                                write -> new DeleteUnused<>(Type.POOL, _ -> "", write.target()))
+                                (pool, change) -> change.delete(pool))
                         .columns(
                                 "Manages storage pools for volumes.",
                                 Column.of("Driver", "driver"),

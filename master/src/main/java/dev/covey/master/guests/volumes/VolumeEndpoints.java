@@ -1,5 +1,6 @@
 package dev.covey.master.guests.volumes;
 
+import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.guests.volumes.AttachVolume.AttachVolumeRequest;
 import dev.covey.master.guests.volumes.ChangeVolume.UpdateVolumeRequest;
 import dev.covey.master.guests.volumes.CreateVolume.CreateVolumeRequest;
@@ -16,12 +17,15 @@ import dev.covey.master.platform.kinds.KindEndpoints;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.operations.OperationView;
 import dev.covey.model.DisplayNames;
+import dev.covey.model.Kind;
 import dev.covey.model.KindDescription.Column;
+import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.ValueFormat;
 import dev.covey.model.VolumeSpec;
 import dev.covey.model.VolumeStatus;
 import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -40,8 +44,17 @@ public record VolumeEndpoints(CommandExecutor executor, KindEndpoints kinds, IdG
                 .toList();
     }
 
+    /** A volume needs its image only until it has the content. */
+    private static String awaitedImage(Resource<VolumeSpec, VolumeStatus> volume, Resources resources) {
+        return PlacedVolume.of(resources, volume).location().provisioned()
+                ? ""
+                : volume.spec().origin().image();
+    }
+
     private static ResourceKind<VolumeSpec, VolumeStatus> declare() {
         return ResourceKind.of(Type.VOLUME, VolumeView.class)
+                .refersTo(Kind.POOL, VolumeSpec::pool)
+                .refersTo(Kind.IMAGE, VolumeEndpoints::awaitedImage)
                 .write(
                         "create",
                         "Creates a volume.",

@@ -13,14 +13,28 @@ import java.util.function.Function;
 
 /** A command that a kind declares with a function. */
 record KindCommand(
-        Kind kind, String verb, Optional<String> serializationKey, Function<CommandContext, CommandPlan> planner)
+        Kind kind,
+        String verb,
+        String action,
+        Optional<String> serializationKey,
+        Function<CommandContext, CommandPlan> planner)
         implements Command {
+
+    KindCommand(
+            Kind kind, String verb, Optional<String> serializationKey, Function<CommandContext, CommandPlan> planner) {
+        this(kind, verb, kind.word() + "." + verb, serializationKey, planner);
+    }
+
+    /** Returns a command that is audited and queued like another. */
+    static Command like(Command command, Function<CommandContext, CommandPlan> planner) {
+        return new KindCommand(command.kind(), command.verb(), command.action(), command.serializationKey(), planner);
+    }
 
     /** Returns a command that is refused unless its target has the expected revision, if one is given. */
     static Command conditional(Command command, Type<?, ?> type, String target, OptionalLong revision) {
         return revision.isEmpty()
                 ? command
-                : new KindCommand(command.kind(), command.verb(), command.serializationKey(), context -> {
+                : like(command, context -> {
                     Resource<?, ?> resource = context.resources().find(type, target);
                     CommandPreconditions.revision(resource, revision);
                     CommandPlan plan = command.plan(context);

@@ -33,6 +33,7 @@ public final class KindEndpoints {
     private final ListHandler lists;
     private final BulkHandler bulk;
     private final Map<Kind, ResourceKind<?, ?>> declared = new ConcurrentSkipListMap<>();
+    private final KindReferences references = new KindReferences(declared.values());
 
     /** Creates the one instance that a master needs. */
     public KindEndpoints(CommandExecutor executor, ListHandler lists, CommandRunner commands, Clock clock) {
@@ -50,11 +51,13 @@ public final class KindEndpoints {
      * Like {@link #of}, for a kind that depends on variables in its path, as the domains of a cluster do.
      *
      * @param kind gives the paths and the documentation
-     * @param forCall returns the same declaration for the variables of one call, or refuses them
+     * @param forCall returns the same declaration for the variables of one call, or refuses them. Only {@code kind}
+     *     itself enforces references.
      */
     public List<ApiEndpoint> perRequest(
             ResourceKind<?, ?> kind, Function<ApiCall, ResourceKind<?, ?>> forCall, ApiEndpoint... more) {
         declared.put(kind.kind(), kind);
+        kind.enforce(references);
         String plural = kind.kind().plural();
         List<ApiEndpoint> endpoints = new ArrayList<>();
         String order = kind.kind().named() ? ", by name" : "";
@@ -82,6 +85,11 @@ public final class KindEndpoints {
         }
         endpoints.addAll(List.of(more));
         return endpoints;
+    }
+
+    /** Makes the command of a hand-written endpoint honour the declared references, as declared writes do. */
+    public Command requiringTargets(Command write) {
+        return references.requiringTargets(write);
     }
 
     /** Returns the kinds that it has served so far. */

@@ -9,6 +9,7 @@ import dev.covey.master.platform.api.QueryParameter;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.KindDescription;
 import dev.covey.model.KindDescription.Column;
@@ -33,6 +34,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The declaration of a kind of resource. {@link KindEndpoints} serves it. A kind with {@link #columns} also gets
@@ -48,6 +50,8 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
     private final Map<String, Class<? extends Record>> requests = new LinkedHashMap<>();
     private final List<Option> switches = new ArrayList<>();
     private final List<Note> notes = new ArrayList<>();
+    private final List<Reference<S, T>> references = new ArrayList<>();
+    private KindReferences enforcer = KindReferences.NONE;
     private String path;
     private String itemPath;
     private AccessLevel readers = AccessLevel.VIEWER;
@@ -64,6 +68,9 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
         /** Adds the write to the change and returns its plan. */
         CommandPlan plan(Resource<S, T> resource, ResourceChange change);
     }
+
+    private record Reference<S extends ResourceSpec, T extends ResourceStatus>(
+            Kind target, BiFunction<Resource<S, T>, Resources, String> id) {}
 
     private ResourceKind(Type<S, T> type, Class<? extends Record> view) {
         this.type = type;
@@ -111,6 +118,21 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
     public ResourceKind<S, T> columns(String sentence, Column... all) {
         summary = sentence;
         columns = List.of(all);
+        return this;
+    }
+
+    /**
+     * Declares that it needs a resource of another kind, which then must exist and cannot be deleted.
+     *
+     * @param id returns the empty string for none
+     */
+    public ResourceKind<S, T> refersTo(Kind target, Function<S, String> id) {
+        return refersTo(target, (resource, _) -> id.apply(resource.spec()));
+    }
+
+    /** Like {@link #refersTo(Kind, Function)}, for a reference that depends on more than the specification. */
+    public ResourceKind<S, T> refersTo(Kind target, BiFunction<Resource<S, T>, Resources, String> id) {
+        references.add(new Reference<>(target, id));
         return this;
     }
 
@@ -171,7 +193,12 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
 
     /** Declares what deleting a resource does. */
     public ResourceKind<S, T> delete(String sentence, Edit<S, T> edit) {
-        return write(KindWrite.DELETE, sentence, write -> edit(KindWrite.DELETE, write, edit));
+        return delete(new Verb(KindWrite.DELETE, sentence, "deleted", "", true), edit);
+    }
+
+    /** Declares what deleting a resource does, with the words that the command line uses for it. */
+    public ResourceKind<S, T> delete(Verb verb, Edit<S, T> edit) {
+        return write(verb, write -> edit(KindWrite.DELETE, write, edit));
     }
 
     /** Declares a deletion that removes only the resource. */
@@ -236,8 +263,42 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
         int status = verb.name().equals(KindWrite.CREATE) ? 201 : deletes ? 204 : 200;
         var response = deletes ? EndpointDoc.Payload.NONE : EndpointDoc.Payload.of(view);
         var doc = new EndpointDoc(type.kind().plural(), verb.summary(), request, status, response).with(flags);
-        writes.put(verb.name(), new KindWrite(verb, doc, command));
+        writes.put(verb.name(), new KindWrite(verb, doc, write -> checked(deletes, write, command.apply(write))));
         return this;
+    }
+
+    private Command checked(boolean deletes, WriteRequest write, Command command) {
+        if (deletes) {
+            return enforcer.unlessInUse(command, resources -> find(resources, write.target()));
+        }
+        return references.isEmpty() ? command : enforcer.requiringTargets(command);
+    }
+
+    /** Makes its writes honour the references of all kinds. This ends its configuration. */
+    void enforce(KindReferences all) {
+        enforcer = all;
+    }
+
+    boolean mayReferTo(Kind target) {
+        return references.stream().anyMatch(reference -> reference.target() == target);
+    }
+
+    Stream<String> namesReferringTo(Key target, Resources resources) {
+        return resources.list(type).stream()
+                .filter(resource -> references(resource, resources).contains(target))
+                .map(Resource::name);
+    }
+
+    /** Returns what the resource with this id refers to; nothing if it does not exist. */
+    List<Key> references(String id, Resources resources) {
+        return resources.get(type, id).map(found -> references(found, resources)).orElse(List.of());
+    }
+
+    private List<Key> references(Resource<S, T> resource, Resources resources) {
+        return references.stream()
+                .map(reference -> new Key(reference.target(), reference.id().apply(resource, resources)))
+                .filter(key -> !key.id().isEmpty())
+                .toList();
     }
 
     Resource<S, T> find(Resources resources, String idOrName) {

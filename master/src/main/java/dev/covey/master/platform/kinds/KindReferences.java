@@ -1,0 +1,79 @@
+package dev.covey.master.platform.kinds;
+
+import dev.covey.master.platform.api.KindLookup;
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.model.Key;
+import dev.covey.model.Resource;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.store.KeySpaceView;
+import dev.covey.runtime.store.PreparedTransaction;
+import dev.covey.runtime.store.RowMutation;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Enforces the references that kinds declare with {@link ResourceKind#refersTo}: what a resource refers to exists, and
+ * cannot be deleted. Thread-safe.
+ *
+ * @param kinds all declarations; a live view, because kinds are declared one after another
+ */
+record KindReferences(Collection<ResourceKind<?, ?>> kinds) {
+
+    /** For a declaration that is used without the API, and so knows no other kind. */
+    static final KindReferences NONE = new KindReferences(List.of());
+
+    /** Returns a deletion that is refused while other resources refer to its target. */
+    Command unlessInUse(Command deletion, Function<Resources, Resource<?, ?>> target) {
+        return KindCommand.like(deletion, context -> {
+            Resource<?, ?> old = target.apply(context.resources());
+            List<ResourceKind<?, ?>> referring =
+                    kinds.stream().filter(kind -> kind.mayReferTo(old.kind())).toList();
+            List<String> users = referring.stream()
+                    .flatMap(kind -> kind.namesReferringTo(old.key(), context.resources()))
+                    .sorted()
+                    .toList();
+            if (!users.isEmpty()) {
+                String more = users.size() == 1 ? "" : " and %d more".formatted(users.size() - 1);
+                throw CommandPreconditions.conflict(
+                        "in_use",
+                        "'%s' is in use by '%s'%s. Delete them first.".formatted(old.name(), users.getFirst(), more));
+            }
+            CommandPlan plan = deletion.plan(context);
+            referring.forEach(kind -> plan.builder().expectUnchanged(Key.specPrefix(kind.kind())));
+            return plan;
+        });
+    }
+
+    /** Returns a write that is committed only if the targets of the references that it adds still exist. */
+    Command requiringTargets(Command write) {
+        return KindCommand.like(write, context -> {
+            CommandPlan plan = write.plan(context);
+            for (Key key : added(context.resources(), plan.builder().changes())) {
+                Resource<?, ?> target = context.resources().require(KindLookup.type(key.kind()), key.id());
+                plan.builder().expect(key.specRow(), target.revision());
+            }
+            return plan;
+        });
+    }
+
+    private List<Key> added(Resources before, List<RowMutation> changes) {
+        Resources after =
+                new Resources(new KeySpaceView(before.view().keys().apply(PreparedTransaction.writes(changes))));
+        List<Key> added = new ArrayList<>();
+        for (ResourceKind<?, ?> kind : kinds) {
+            String prefix = Key.specPrefix(kind.kind());
+            changes.stream()
+                    .filter(row -> row.key().startsWith(prefix))
+                    .map(row -> row.key().substring(prefix.length()))
+                    .flatMap(id -> kind.references(id, after).stream()
+                            .filter(Predicate.not(kind.references(id, before)::contains)))
+                    .forEach(added::add);
+        }
+        return added;
+    }
+}
