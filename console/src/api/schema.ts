@@ -511,13 +511,13 @@ export interface CreateImageRequest {
 }
 
 export interface CreateInboundRequest {
+  name: string;
   node: string;
-  name?: string | null;
-  port?: number | null;
-  masquerade?: string | null;
-  route?: string | null;
-  blockTorrents?: boolean | null;
-  allowedNetworks?: string[] | null;
+  route?: string;
+  port?: number;
+  masquerade: string;
+  blockTorrents?: boolean;
+  allowedNetworks?: string[];
   labels?: Record<string, string | null>;
 }
 
@@ -951,14 +951,14 @@ export interface Inbound {
   labels: Record<string, string>;
   revision: number;
   node: string;
-  nodeName: string;
   route: string;
-  routeName: string;
-  protocol: "vlessReality";
   port: number;
   masquerade: string;
   blockTorrents: boolean;
   allowedNetworks: string[];
+  nodeName: string;
+  routeName: string;
+  protocol: "vlessReality";
   publicKey: string;
   shortIds: string[];
   status: {
@@ -1904,12 +1904,12 @@ export interface UpdateFlavorRequest {
 }
 
 export interface UpdateInboundRequest {
-  name?: string | null;
-  port?: number | null;
-  masquerade?: string | null;
-  route?: string | null;
-  blockTorrents?: boolean | null;
-  allowedNetworks?: string[] | null;
+  name?: string;
+  route?: string;
+  port?: number;
+  masquerade?: string;
+  blockTorrents?: boolean;
+  allowedNetworks?: string[];
   labels?: Record<string, string | null>;
 }
 

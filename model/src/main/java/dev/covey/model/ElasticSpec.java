@@ -28,10 +28,9 @@ public record ElasticSpec(
         Optional<Vpn> vpn) {
 
     /**
-     * The settings of the inbounds that elastic workers serve.
+     * The settings of the inbounds that elastic workers serve. The names are those of {@link InboundSettings}.
      *
      * @param route id of the inbounds' route
-     * @param masquerade see {@link InboundSpec}
      */
     public record Vpn(String route, String masquerade, boolean blockTorrents) {
         public Vpn {

@@ -5,26 +5,12 @@ import java.util.List;
 /**
  * An entry point into the VPN on one worker.
  *
- * @param node id of the worker
- * @param route id of its route; empty for none
- * @param masquerade the TLS 1.3 site that it masquerades as, {@code HOST} or {@code HOST:PORT}
- * @param blockTorrents whether to block BitTorrent
  * @param privateKey the sealed X25519 key for Reality
  * @param publicKey the key for clients, in base64url
  * @param shortIds 1-8 Reality short ids, each 2-16 hexadecimal digits
- * @param allowedNetworks at most 32 address ranges (CIDR) that its users may reach
  */
 public record InboundSpec(
-        String node,
-        String route,
-        Protocol protocol,
-        int port,
-        String masquerade,
-        boolean blockTorrents,
-        SealedSecret privateKey,
-        String publicKey,
-        List<String> shortIds,
-        List<String> allowedNetworks)
+        InboundSettings settings, Protocol protocol, SealedSecret privateKey, String publicKey, List<String> shortIds)
         implements ResourceSpec {
 
     /** The supported VPN protocols. */
@@ -33,14 +19,10 @@ public record InboundSpec(
     }
 
     public InboundSpec {
-        FieldChecks.id("node", node);
-        if (!route.isEmpty()) {
-            FieldChecks.id("route", route);
+        FieldChecks.id("node", settings.node());
+        if (!settings.route().isEmpty()) {
+            FieldChecks.id("route", settings.route());
         }
-        allowedNetworks = allowedNetworks == null ? List.of() : List.copyOf(allowedNetworks);
-        FieldChecks.maxCount("allowedNetworks", allowedNetworks.size(), 32);
-        FieldChecks.port("port", port);
-        HostPort.parse("masquerade", masquerade, 443);
         FieldChecks.text("publicKey", publicKey, 43, 43);
         shortIds = List.copyOf(shortIds);
         FieldChecks.range("shortIds", shortIds.size(), 1, 8);
@@ -49,23 +31,33 @@ public record InboundSpec(
         }
     }
 
+    /** The id of its worker. */
+    public String node() {
+        return settings.node();
+    }
+
+    /** The id of its route; empty for none. */
+    public String route() {
+        return settings.route();
+    }
+
+    /** The TCP port that it listens on. */
+    public int port() {
+        return settings.port();
+    }
+
     /** The masquerade site with its port. */
     public HostPort site() {
-        return HostPort.parse("masquerade", masquerade, 443);
+        return HostPort.parse("masquerade", settings.masquerade(), 443);
+    }
+
+    /** Returns a copy with other settings. */
+    public InboundSpec withSettings(InboundSettings other) {
+        return new InboundSpec(other, protocol, privateKey, publicKey, shortIds);
     }
 
     /** Returns a copy in the given route; empty for none. */
     public InboundSpec inRoute(String other) {
-        return new InboundSpec(
-                node,
-                other,
-                protocol,
-                port,
-                masquerade,
-                blockTorrents,
-                privateKey,
-                publicKey,
-                shortIds,
-                allowedNetworks);
+        return withSettings(settings.inRoute(other));
     }
 }

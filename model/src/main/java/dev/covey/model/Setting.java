@@ -13,13 +13,13 @@ public @interface Setting {
     /** The default value, as JSON. Without one the setting is required, unless it is optional or computed. */
     String byDefault() default "";
 
-    /** True if the master chooses a value when the user gives none. */
+    /** True if the master chooses a value when the resource is created without one. */
     boolean computed() default false;
 
     /** True if it cannot change once the resource exists. */
     boolean fixed() default false;
 
-    /** The kind whose ids it holds, if any. Users may give names instead. */
+    /** The kind whose ids it holds, if any. Users may give names instead. They must exist when it is set. */
     Kind[] refersTo() default {};
 
     /** The smallest number that the record's constructor accepts, for the API's document. */
@@ -33,6 +33,9 @@ public @interface Setting {
 
     /** Its option on the command line, such as {@code --limit}. Default: its name, with dashes. */
     String option() default "";
+
+    /** The placeholder of its value in help, such as {@code CIDR}. Default: a word for its type. */
+    String label() default "";
 
     /** The option's value if the user leaves it out. */
     String optionDefault() default "";

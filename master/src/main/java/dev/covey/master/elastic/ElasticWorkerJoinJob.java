@@ -5,11 +5,11 @@ import dev.covey.master.cluster.membership.NodeInput;
 import dev.covey.master.guests.groups.ElasticWorkerSetup;
 import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.kinds.WriteRequest;
 import dev.covey.master.platform.operations.JobCommandRunner;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
-import dev.covey.master.vpn.CreateInbound;
-import dev.covey.master.vpn.InboundInput;
+import dev.covey.master.vpn.InboundKind;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
@@ -19,8 +19,7 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.pki.RandomSource;
-import dev.covey.pki.keys.RealityKeys;
+import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.time.Clock;
 import java.time.Duration;
@@ -29,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Joins an instance of an elastic VPN cluster as a worker and gives it an inbound.
@@ -40,7 +40,6 @@ public record ElasticWorkerJoinJob(
         JobCommandRunner steps,
         StartElasticWorker.Writer writer,
         StoreSealer seals,
-        RandomSource random,
         Clock clock,
         Consumer<Duration> pause)
         implements OperationJob {
@@ -85,15 +84,13 @@ public record ElasticWorkerJoinJob(
                 .flatMap(ElasticSpec::vpn)
                 .orElseThrow();
         if (context.resources().named(Type.INBOUND, instance.name()).isEmpty()) {
-            InboundInput inbound = new InboundInput(
-                    Optional.of(instance.name()),
-                    Optional.of(instance.spec().ports().getFirst().outside()),
-                    Optional.of(vpn.masquerade()),
-                    Optional.of(vpn.route()),
-                    Optional.of(vpn.blockTorrents()),
-                    Optional.empty(),
-                    own);
-            steps.run(context, "inbound", new CreateInbound(node.id(), inbound, RealityKeys.generate(random), seals));
+            ObjectNode inbound = Json.tree(vpn)
+                    .put("name", instance.name())
+                    .put("node", node.id())
+                    .put("port", instance.spec().ports().getFirst().outside());
+            inbound.putObject("labels").put(ElasticWorkerSetup.LABEL, id);
+            steps.run(
+                    context, "inbound", InboundKind.withoutProbe(seals).command("create", WriteRequest.of("", inbound)));
         }
         return "worker " + node.name();
     }

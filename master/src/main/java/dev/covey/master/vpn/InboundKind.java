@@ -1,29 +1,31 @@
 package dev.covey.master.vpn;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.cluster.membership.DeletionPlanner;
 import dev.covey.master.platform.api.QueryParameter;
-import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.master.platform.command.StoreSealer;
-import dev.covey.master.platform.http.IntRange;
-import dev.covey.master.platform.kinds.RequestOption;
+import dev.covey.master.platform.http.RequestBinder;
+import dev.covey.master.platform.kinds.ResourceChange;
 import dev.covey.master.platform.kinds.ResourceKind;
+import dev.covey.master.platform.kinds.ResourceSettings;
 import dev.covey.master.platform.kinds.WriteRequest;
 import dev.covey.model.HostPort;
+import dev.covey.model.InboundSettings;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
 import dev.covey.model.KindDescription.Column;
 import dev.covey.model.Type;
 import dev.covey.pki.keys.RealityKeys;
 import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.resource.Resources;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Inbounds, the ports at which VPN users connect. */
-public record InboundKind(StoreSealer seals, IdGenerator ids, SiteProbe probe) {
+public record InboundKind(StoreSealer seals, SiteProbe probe) {
 
     private static final QueryParameter FORCE =
             QueryParameter.flag("force", "Skips the check that the masquerade site is reachable and speaks TLS 1.3.");
@@ -34,13 +36,34 @@ public record InboundKind(StoreSealer seals, IdGenerator ids, SiteProbe probe) {
             "The VPN core keeps running and open connections stay. After a change of port or site,"
                     + " apps must refresh their subscription to open new ones.";
 
+    /** Parts of a request that are read before the rest. */
+    private record WorkerField(String node) {}
+
+    private record SiteField(Optional<String> masquerade) {}
+
+    /** Returns the declaration for callers inside the master, which accept any masquerade site. */
+    public static ResourceKind<InboundSpec, InboundStatus> withoutProbe(StoreSealer seals) {
+        return new InboundKind(seals, _ -> SiteProbe.Finding.GOOD).declare();
+    }
+
     /** Returns the declaration. */
     public ResourceKind<InboundSpec, InboundStatus> declare() {
         return ResourceKind.of(Type.INBOUND, InboundView.class)
                 .live()
-                .write("create", "Creates an inbound on a worker.", CreateInboundRequest.class, this::create, FORCE)
-                .write("update", "Updates an inbound.", UpdateInboundRequest.class, this::update, FORCE)
-                .write("delete", "Deletes an inbound.", write -> new DeleteInbound(write.target()))
+                .settings(
+                        ResourceSettings.within(
+                                        InboundSettings.class,
+                                        InboundSpec::settings,
+                                        InboundSpec::withSettings,
+                                        this::create)
+                                .computing(InboundKind::freePort)
+                                .check(InboundKind::check)
+                                .precheck(this::checkSite),
+                        FORCE)
+                .delete("Deletes an inbound.", (inbound, change) -> {
+                    CommandPreconditions.unlocked(change.resources());
+                    return change.delete(inbound);
+                })
                 .deletionPlan((inbound, views) -> new DeletionPlanner(views.resources(), views.live()).inbound(inbound))
                 .afterCreation("It is on node '{nodeName}', port {port}.")
                 .note("create", OPENED, "allowedNetworks")
@@ -64,20 +87,42 @@ public record InboundKind(StoreSealer seals, IdGenerator ids, SiteProbe probe) {
                         Column.of("Public key", "publicKey").detail());
     }
 
-    private Command create(WriteRequest write) {
-        var body = write.body(CreateInboundRequest.class);
-        InboundInput input = body.settings().input();
-        checkSite(write, input.masquerade());
-        return new CreateInbound(body.node(), input, RealityKeys.generate(ids::secret), seals);
+    private InboundSpec create(InboundSettings settings, ResourceChange change) {
+        IdGenerator ids = change.context().ids();
+        RealityKeys keys = RealityKeys.generate(ids::secret);
+        return new InboundSpec(
+                settings,
+                InboundSpec.Protocol.VLESS_REALITY,
+                seals.seal(change.key().specRow(), keys.privateKey()),
+                keys.publicKey(),
+                List.of(RealityKeys.shortId(ids::secret)));
     }
 
-    private Command update(WriteRequest write) {
-        InboundInput input = write.body(UpdateInboundRequest.class).input();
-        checkSite(write, input.masquerade());
-        return new ChangeInbound(write.target(), input);
+    private static int freePort(ObjectNode request, Resources resources) {
+        String node = RequestBinder.readPart(request, WorkerField.class).node();
+        return new PortPlan(resources, resources.find(Type.NODE, node), "").next();
     }
 
-    private void checkSite(WriteRequest write, Optional<String> masquerade) {
+    private static void check(InboundSettings settings, ResourceChange change) {
+        Resources resources = change.resources();
+        CommandPreconditions.unlocked(resources);
+        var old = resources.get(Type.INBOUND, change.key().id());
+        if (old.isPresent() && old.get().spec().port() == settings.port()) {
+            return;
+        }
+        var node = resources.require(Type.NODE, settings.node());
+        if (old.isEmpty() && !node.spec().worker()) {
+            throw CommandPreconditions.conflict(
+                    "not_a_worker",
+                    "Node '%s' is not a worker, so it carries no traffic. Choose a worker.".formatted(node.name()));
+        }
+        new PortPlan(resources, node, change.key().id()).free(settings.port());
+        change.builder().expectUnchanged(Key.specPrefix(Kind.INBOUND));
+    }
+
+    private void checkSite(WriteRequest write) {
+        Optional<String> masquerade =
+                RequestBinder.readPart(write.json(), SiteField.class).masquerade();
         if (masquerade.isEmpty() || write.flags().contains(FORCE)) {
             return;
         }
@@ -96,47 +141,4 @@ public record InboundKind(StoreSealer seals, IdGenerator ids, SiteProbe probe) {
                                 + " Choose another site, or use force.");
         }
     }
-
-    /**
-     * The settings of an inbound; omitted ones are unchanged.
-     *
-     * @param name Its name: up to 128 printable characters.
-     * @param port The TCP port that it listens on.
-     * @param masquerade HOST[:PORT] of the TLS 1.3 site that it looks like. Required to create an inbound.
-     * @param route Name or id of its route; empty for none.
-     * @param blockTorrents Whether it blocks BitTorrent.
-     * @param allowedNetworks Private address ranges (CIDR) that every user of this inbound can reach.
-     * @param labels Labels to set; null removes one.
-     */
-    record UpdateInboundRequest(
-            Optional<String> name,
-
-            @RequestOption(label = "P", help = "A new inbound gets the first free port from 8446.")
-            @IntRange(min = 1, max = 65535)
-            Optional<Integer> port,
-
-            @RequestOption(label = "HOST[:PORT]", required = true)
-            Optional<String> masquerade,
-
-            @RequestOption(label = "ROUTE") Optional<String> route,
-            @RequestOption Optional<Boolean> blockTorrents,
-
-            @RequestOption(name = "--allow-network", label = "CIDR", help = "Replaces the list; '' empties it.")
-            Optional<List<String>> allowedNetworks,
-
-            Map<String, Optional<String>> labels) {
-        InboundInput input() {
-            return new InboundInput(
-                    name, port, masquerade, route, blockTorrents, allowedNetworks, new LabelPatch(labels));
-        }
-    }
-
-    /**
-     * The request to create an inbound. It needs a name and a masquerade site.
-     *
-     * @param node Name or id of its worker.
-     */
-    record CreateInboundRequest(
-            @RequestOption(label = "NODE", required = true) String node,
-            @JsonUnwrapped UpdateInboundRequest settings) {}
 }

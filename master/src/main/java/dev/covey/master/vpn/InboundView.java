@@ -5,6 +5,7 @@ import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.master.platform.metrics.NodeMetrics;
+import dev.covey.model.InboundSettings;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.Resource;
@@ -12,22 +13,13 @@ import dev.covey.model.Type;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * An inbound as the API returns it.
- *
- * @param allowedNetworks Private address ranges (CIDR) that every user of this inbound can reach.
- */
+/** An inbound as the API returns it. */
 public record InboundView(
         @JsonUnwrapped ResourceHeader header,
-        String node,
+        @JsonUnwrapped InboundSettings settings,
         String nodeName,
-        String route,
         String routeName,
         InboundSpec.Protocol protocol,
-        int port,
-        String masquerade,
-        boolean blockTorrents,
-        List<String> allowedNetworks,
         String publicKey,
         List<String> shortIds,
         Health status,
@@ -41,15 +33,10 @@ public record InboundView(
         var metrics = context.metrics().inbound(resource.id());
         return new InboundView(
                 ResourceHeader.of(resource),
-                spec.node(),
+                spec.settings(),
                 context.name(Type.NODE, spec.node()),
-                spec.route(),
                 context.name(Type.ROUTE, spec.route()),
                 spec.protocol(),
-                spec.port(),
-                spec.masquerade(),
-                spec.blockTorrents(),
-                spec.allowedNetworks(),
                 spec.publicKey(),
                 spec.shortIds(),
                 new Health(status.state(), status.why(), status.observedGeneration(), status.reason()),

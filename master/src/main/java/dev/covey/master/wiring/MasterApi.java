@@ -413,8 +413,7 @@ public final class MasterApi implements AutoCloseable {
                     machine.time(),
                     new RoutingSnapshotCache(live.metrics(), machine.clock(), dependencies.self()));
             List<ApiEndpoint> all = new ArrayList<>();
-            all.addAll(kinds.of(new InboundKind(
-                            trust.seals(), machine.ids(), dependencies.outside().probe())
+            all.addAll(kinds.of(new InboundKind(trust.seals(), dependencies.outside().probe())
                     .declare()));
             all.addAll(kinds.of(RouteKind.declare()));
             all.addAll(kinds.of(UserKind.declare(trust.seals())));

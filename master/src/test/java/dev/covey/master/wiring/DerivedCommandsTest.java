@@ -151,7 +151,7 @@ final class DerivedCommandsTest {
     }
 
     @Test
-    void anInboundsOptionsComeFromItsRequests() {
+    void anInboundsOptionsComeFromItsSettings() {
         covey("route create europe");
         assertThat(covey(INBOUND + " --route europe --block-torrents --allow-network 10.20.0.0/16,10.30.0.0/16"))
                 .contains("on node 'master-1', port 8446.", "can now reach 10.20.0.0/16, 10.30.0.0/16")

@@ -83,6 +83,24 @@ final class ResourcesTest {
     }
 
     @Test
+    void anInboundStaysOnItsWorkerAndTheAuditLogSaysWhatChanged() {
+        root.post(SELF + "/routes", "{\"name\":\"west\"}");
+        ResourceSeeder seed = new ResourceSeeder(fixture.store);
+        seed.node("other", NodeRole.MASTER);
+        int port = inbound("in").json().path("port").asInt();
+        String path = SELF + "/inbounds/in";
+        assertThat(root.patch(path, "{\"node\":\"other\"}").code()).isEqualTo("field_fixed");
+        assertThat(root.post(SELF + "/inbounds", "{\"name\":\"x\",\"node\":\"other\",\"masquerade\":\"a.b\"}")
+                        .code())
+                .isEqualTo("not_a_worker");
+        JsonNode changed = root.patch(path, "{\"port\":null,\"masquerade\":\"b.example\"}")
+                .json();
+        assertThat(changed.path("port").asInt()).isEqualTo(port);
+        assertThat(root.get("/v1/audit").json().findValuesAsString("detail"))
+                .contains("name in, node master-1", "name in, changed masquerade");
+    }
+
+    @Test
     void anAllowListTakesOnlyAddressRangesAndSurvivesOtherChanges() {
         root.post(SELF + "/routes", "{\"name\":\"west\"}");
         assertThat(inbound("in").json().path("allowedNetworks")).isEmpty();

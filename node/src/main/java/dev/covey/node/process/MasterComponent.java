@@ -235,7 +235,6 @@ final class MasterComponent implements MemberComponent {
                                 new JobCommandRunner(commands()),
                                 this::line,
                                 keys,
-                                context.ids()::secret,
                                 context.clock(),
                                 TaskRunner::pause),
                         new ElasticWorkerLeaveJob(new JobCommandRunner(commands())),

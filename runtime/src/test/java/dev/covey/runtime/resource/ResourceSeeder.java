@@ -1,5 +1,6 @@
 package dev.covey.runtime.resource;
 
+import dev.covey.model.InboundSettings;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
@@ -101,16 +102,11 @@ public final class ResourceSeeder {
         return create(
                 id,
                 new InboundSpec(
-                        node,
-                        route,
+                        new InboundSettings(node, route, 443, "www.example.com", false, List.of()),
                         InboundSpec.Protocol.VLESS_REALITY,
-                        443,
-                        "www.example.com",
-                        false,
                         sealed("key of " + id),
                         "k".repeat(43),
-                        List.of("ab"),
-                        List.of()));
+                        List.of("ab")));
     }
 
     /** A user without limit and expiry. */

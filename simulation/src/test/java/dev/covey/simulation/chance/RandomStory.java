@@ -1,5 +1,6 @@
 package dev.covey.simulation.chance;
 
+import dev.covey.model.InboundSettings;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.Resource;
@@ -74,16 +75,11 @@ final class RandomStory {
 
     private static InboundSpec inbound(String worker, String route, int port) {
         return new InboundSpec(
-                worker,
-                route,
+                new InboundSettings(worker, route, port, "www.example.com", false, List.of()),
                 InboundSpec.Protocol.VLESS_REALITY,
-                port,
-                "www.example.com",
-                false,
                 ResourceSeeder.sealed("k".repeat(43)),
                 "k".repeat(43),
-                List.of("ab"),
-                List.of());
+                List.of("ab"));
     }
 
     /** Plays the story of a seed to its end, or to where something does not hold. */

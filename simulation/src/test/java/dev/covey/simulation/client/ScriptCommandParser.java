@@ -18,17 +18,13 @@ import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.WriteRequest;
 import dev.covey.master.platform.operations.StartOperation;
-import dev.covey.master.vpn.ChangeInbound;
-import dev.covey.master.vpn.CreateInbound;
-import dev.covey.master.vpn.DeleteInbound;
-import dev.covey.master.vpn.InboundInput;
+import dev.covey.master.vpn.InboundKind;
 import dev.covey.master.vpn.RouteKind;
 import dev.covey.master.vpn.UserKind;
 import dev.covey.model.NodeLink;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.json.Json;
-import dev.covey.pki.keys.RealityKeys;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.simulation.time.NodeClock;
@@ -54,6 +50,7 @@ public final class ScriptCommandParser {
     };
 
     private static final ResourceKind<?, ?> USERS = UserKind.declare(SEALS);
+    private static final ResourceKind<?, ?> INBOUNDS = InboundKind.withoutProbe(SEALS);
     private static final ElasticSecrets NO_SECRETS = new ElasticSecrets(Map.of(), Optional.empty());
 
     private final IdGenerator ids;
@@ -89,13 +86,11 @@ public final class ScriptCommandParser {
                 RouteKind.declare()
                         .command(line.at(1), WriteRequest.of(name, Json.object().put("name", name)));
             case "inbound create" ->
-                new CreateInbound(
-                        line.after("on").orElseThrow(),
-                        inbound(line, Optional.of(name), Optional.of("www.example.com")),
-                        RealityKeys.generate(ids::secret),
-                        SEALS);
-            case "inbound update" -> new ChangeInbound(name, inbound(line, Optional.empty(), Optional.empty()));
-            case "inbound delete" -> new DeleteInbound(name);
+                INBOUNDS.command(
+                        "create",
+                        WriteRequest.of(
+                                "", inbound(line).put("name", name).put("masquerade", "www.example.com")));
+            case "inbound update", "inbound delete" -> INBOUNDS.command(line.at(1), WriteRequest.of(name, inbound(line)));
             case "join-string create" -> SimulatedJoins.create(line);
             case "node join" -> joins.join(line);
             case "node ask" -> joins.ask(line);
@@ -186,14 +181,11 @@ public final class ScriptCommandParser {
         return line.has("for-ever") ? body.putNull("expiresAt") : body;
     }
 
-    private static InboundInput inbound(ScriptLine line, Optional<String> name, Optional<String> masquerade) {
-        return new InboundInput(
-                name,
-                line.after("port").map(Integer::parseInt),
-                masquerade,
-                line.has("routeless") ? Optional.of("") : line.after("route"),
-                Optional.empty(),
-                Optional.empty(),
-                LabelPatch.UNCHANGED);
+    private static ObjectNode inbound(ScriptLine line) {
+        ObjectNode body = Json.object();
+        line.after("on").ifPresent(node -> body.put("node", node));
+        line.after("port").ifPresent(port -> body.put("port", Integer.parseInt(port)));
+        line.after("route").ifPresent(route -> body.put("route", route));
+        return line.has("routeless") ? body.put("route", "") : body;
     }
 }

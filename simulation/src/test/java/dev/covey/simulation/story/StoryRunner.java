@@ -1,5 +1,6 @@
 package dev.covey.simulation.story;
 
+import dev.covey.model.InboundSettings;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.json.EnumNames;
@@ -135,16 +136,11 @@ public final class StoryRunner {
         seed.create(
                 name,
                 new InboundSpec(
-                        line.after("on").orElseThrow(),
-                        line.after("route").orElse(""),
+                        new InboundSettings(line.after("on").orElseThrow(), line.after("route").orElse(""), 443, "www.example.com", false, List.of()),
                         InboundSpec.Protocol.VLESS_REALITY,
-                        443,
-                        "www.example.com",
-                        false,
                         ResourceSeeder.sealed("k".repeat(43)),
                         "k".repeat(43),
-                        List.of("ab"),
-                        List.of()));
+                        List.of("ab")));
     }
 
     private void user(ScriptLine line) {

@@ -1,7 +1,6 @@
 package dev.covey.simulation.trace;
 
 import dev.covey.model.SealedSecret;
-import dev.covey.model.UserSettings;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,7 +22,7 @@ public final class RecordFormatter {
             if (was.equals(is)) {
                 continue;
             }
-            if (was instanceof UserSettings old && is instanceof UserSettings next) {
+            if (field.getName().equals("settings") && was instanceof Record old && is instanceof Record next) {
                 changes.addAll(changed(old, next));
                 continue;
             }
@@ -33,12 +32,18 @@ public final class RecordFormatter {
         return changes;
     }
 
-    /** What one component says; empty if the record has none of that name. */
+    /** What one component of a record or of its settings says; empty if there is none of that name. */
     public static Optional<String> read(Record of, String name) {
+        return component(of, name)
+                .or(() -> component(of, "settings").flatMap(settings -> component((Record) settings, name)))
+                .map(RecordFormatter::shown);
+    }
+
+    private static Optional<Object> component(Record of, String name) {
         return Arrays.stream(of.getClass().getRecordComponents())
                 .filter(field -> field.getName().equals(name))
                 .findFirst()
-                .map(field -> shown(value(of, field)));
+                .map(field -> value(of, field));
     }
 
     private static Object value(Record of, RecordComponent field) {

@@ -34,7 +34,7 @@ public final class NetworkKind {
     public static ResourceKind<NetworkSpec, NoStatus> declare() {
         return ResourceKind.of(Type.NETWORK, NetworkView.class)
                 .settings(ResourceSettings.of(NetworkSpec.class)
-                        .computing(NetworkKind::freeRange)
+                        .computing((_, resources) -> freeRange(resources))
                         .check(NetworkKind::check))
                 .delete("Deletes a network that no instance uses.")
                 .columns(

@@ -137,20 +137,29 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
     }
 
     /** Derives {@code create} and {@code update} from a record of settings. */
-    public ResourceKind<S, T> settings(ResourceSettings<S, ?> rules) {
+    public ResourceKind<S, T> settings(ResourceSettings<S, ?> rules, QueryParameter... flags) {
         Kind kind = type.kind();
         settings = Optional.of(rules.record());
+        String noun = (kind.word().matches("[aeio].*") ? "an " : "a ") + kind.word();
         // Creations take turns, because they may choose the same number or range.
         Optional<String> lane = Optional.of("create " + kind.word());
         add(
-                new Verb(KindWrite.CREATE, "Creates a %s.".formatted(kind.word()), "created", "", false),
+                new Verb(KindWrite.CREATE, "Creates %s.".formatted(noun), "created", "", false),
                 EndpointDoc.Payload.of(rules.record(), EndpointDoc.Shape.NEW_SETTINGS),
-                write -> new KindCommand(
-                        kind, KindWrite.CREATE, lane, context -> rules.create(kind, write.json(), context)));
+                write -> {
+                    rules.checkRequest(write);
+                    return new KindCommand(
+                            kind, KindWrite.CREATE, lane, context -> rules.create(kind, write.json(), context));
+                },
+                flags);
         return add(
-                new Verb(KindWrite.UPDATE, "Updates a %s.".formatted(kind.word()), "is updated", "", false),
+                new Verb(KindWrite.UPDATE, "Updates %s.".formatted(noun), "is updated", "", false),
                 EndpointDoc.Payload.of(rules.record(), EndpointDoc.Shape.CHANGED_SETTINGS),
-                write -> edit(KindWrite.UPDATE, write, (old, change) -> rules.update(old, write.json(), change)));
+                write -> {
+                    rules.checkRequest(write);
+                    return edit(KindWrite.UPDATE, write, (old, change) -> rules.update(old, write.json(), change));
+                },
+                flags);
     }
 
     /** Declares a write that a command of its own makes: {@code create}, {@code update} or an action. */

@@ -22,7 +22,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -43,7 +45,8 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
     private final BiFunction<S, V, S> replace;
     private final BiFunction<V, ResourceChange, S> create;
     private BiConsumer<V, ResourceChange> check = (_, _) -> {};
-    private Function<Resources, Object> computed = _ -> "";
+    private BiFunction<ObjectNode, Resources, Object> computed = (_, _) -> "";
+    private Consumer<WriteRequest> precheck = _ -> {};
 
     /** The fields of a request that every kind has. */
     private record Metadata(Optional<String> name, Map<String, Optional<String>> labels) {}
@@ -83,14 +86,26 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
         return this;
     }
 
-    /** Says how to choose the value of the {@link Setting#computed} field. */
-    public ResourceSettings<S, V> computing(Function<Resources, Object> value) {
+    /** Adds a check that may block, such as a probe. It runs once for each request, before that is planned. */
+    public ResourceSettings<S, V> precheck(Consumer<WriteRequest> rule) {
+        precheck = rule;
+        return this;
+    }
+
+    /** Says how to choose the value of the {@link Setting#computed} field from the unchecked request. */
+    public ResourceSettings<S, V> computing(BiFunction<ObjectNode, Resources, Object> value) {
         computed = value;
         return this;
     }
 
     Class<V> record() {
         return record;
+    }
+
+    /** Checks what needs no resources. */
+    void checkRequest(WriteRequest write) {
+        rejectUnknownFields(write.json());
+        precheck.accept(write);
     }
 
     CommandPlan create(Kind kind, ObjectNode body, CommandContext context) {
@@ -102,7 +117,8 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
         ResourceChange change = ResourceChange.of(new Key(kind, meta.id()), context);
         check.accept(settings, change);
         change.builder().create(meta, create.apply(settings, change));
-        return change.plan("name " + meta.name());
+        expectTargets(body, settings, change);
+        return change.plan("name " + meta.name() + fixedTargets(Json.tree(settings), context.resources()));
     }
 
     CommandPlan update(Resource<S, ?> old, ObjectNode patch, ResourceChange change) {
@@ -116,19 +132,19 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
         if (!after.equals(before) || !meta.equals(old.meta())) {
             change.builder().update(old, meta.next(), replace.apply(old.spec(), after));
         }
-        return change.plan("name " + meta.name());
+        expectTargets(patch, after, change);
+        return change.plan("name " + meta.name() + changedFields(Json.tree(before), Json.tree(after)));
     }
 
     private V merge(ObjectNode current, ObjectNode patch, Resources resources) {
-        rejectUnknownFields(patch);
         for (RecordComponent field : record.getRecordComponents()) {
             String name = field.getName();
             Setting setting = field.getAnnotation(Setting.class);
-            if (patch.has(name)) {
+            if (setting.computed() ? patch.hasNonNull(name) : patch.has(name)) {
                 current.set(name, patch.get(name));
             }
             if (!current.hasNonNull(name) && setting.computed()) {
-                current.setAll(Json.tree(Map.of(name, computed.apply(resources))));
+                current.setAll(Json.tree(Map.of(name, computed.apply(patch, resources))));
             } else if (!current.hasNonNull(name) && !setting.byDefault().isEmpty()) {
                 current.set(name, Json.readTree(Json.utf8(setting.byDefault())));
             }
@@ -138,12 +154,49 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
         for (RecordComponent field : record.getRecordComponents()) {
             String name = field.getName();
             for (Kind other : field.getAnnotation(Setting.class).refersTo()) {
-                if (patch.hasNonNull(name)) {
+                if (namesTarget(patch, name)) {
                     current.set(name, resolve(other, patch.get(name), resources));
                 }
             }
         }
         return RequestBinder.read(current, record);
+    }
+
+    /** An empty string stands for no resource. */
+    private static boolean namesTarget(ObjectNode patch, String field) {
+        JsonNode value = patch.path(field);
+        return value.isArray() || (value.isString() && !value.asString().isEmpty());
+    }
+
+    /** Keeps the write from being committed after the deletion of a resource that it names. */
+    private void expectTargets(ObjectNode patch, V settings, ResourceChange change) {
+        JsonNode ids = Json.tree(settings);
+        for (RecordComponent field : record.getRecordComponents()) {
+            for (Kind other : field.getAnnotation(Setting.class).refersTo()) {
+                if (namesTarget(patch, field.getName())) {
+                    targets(other, ids.path(field.getName()), change.resources())
+                            .forEach(each -> change.builder().expect(each.key().specRow(), each.revision()));
+                }
+            }
+        }
+    }
+
+    /** Names for the audit log what a new resource belongs to, such as an inbound's node. */
+    private String fixedTargets(JsonNode settings, Resources resources) {
+        return Stream.of(record.getRecordComponents())
+                .filter(field -> field.getAnnotation(Setting.class).fixed())
+                .flatMap(field -> Stream.of(field.getAnnotation(Setting.class).refersTo())
+                        .flatMap(other -> targets(other, settings.path(field.getName()), resources)))
+                .map(target -> ", %s %s".formatted(target.kind().word(), target.name()))
+                .collect(Collectors.joining());
+    }
+
+    private String changedFields(JsonNode before, JsonNode after) {
+        return Stream.of(record.getRecordComponents())
+                .map(RecordComponent::getName)
+                .filter(name -> !before.path(name).equals(after.path(name)))
+                .map(name -> ", changed " + name)
+                .collect(Collectors.joining());
     }
 
     private void rejectUnknownFields(ObjectNode body) {
@@ -161,12 +214,13 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
     /** Replaces a name, or each of a list, by its id. */
     private static JsonNode resolve(Kind kind, JsonNode names, Resources resources) {
         ArrayNode ids = Json.object().arrayNode();
-        (names.isArray() ? names.valueStream() : Stream.of(names))
-                .map(name ->
-                        resources.find(KindLookup.type(kind), name.asString()).id())
-                .distinct()
-                .forEach(ids::add);
+        targets(kind, names, resources).map(Resource::id).distinct().forEach(ids::add);
         return names.isArray() ? ids : ids.path(0);
+    }
+
+    private static Stream<Resource<?, ?>> targets(Kind kind, JsonNode names, Resources resources) {
+        return (names.isArray() ? names.valueStream() : Stream.of(names))
+                .map(name -> resources.find(KindLookup.type(kind), name.asString()));
     }
 
     private void requireFixedFields(Kind kind, JsonNode before, JsonNode after) {
@@ -175,7 +229,7 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
             if (field.getAnnotation(Setting.class).fixed() && !before.path(name).equals(after.path(name))) {
                 throw CommandPreconditions.conflict(
                         "field_fixed",
-                        "The %s of a %s cannot be changed. Create another %2$s instead.".formatted(name, kind.word()));
+                        "The %s of this %s cannot be changed. Create another %2$s instead.".formatted(name, kind.word()));
             }
         }
     }

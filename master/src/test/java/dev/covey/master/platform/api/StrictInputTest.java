@@ -42,10 +42,10 @@ final class StrictInputTest {
 
     @Test
     void aConditionThatWouldBeIgnoredIsRefused() {
-        root.post("/v1/tokens", "{\"name\":\"ci\"}");
-        assertThat(root.with("If-Match", "\"1\"").delete("/v1/tokens/ci").code())
+        String token = "{\"name\":\"ci\"}";
+        assertThat(root.with("If-Match", "\"1\"").post("/v1/tokens", token).code())
                 .isEqualTo("if_match_not_supported");
-        assertThat(root.delete("/v1/tokens/ci").status()).isEqualTo(204);
+        assertThat(root.post("/v1/tokens", token).status()).isEqualTo(201);
     }
 
     @Test

@@ -159,7 +159,7 @@ final class KindDescriptionsGoldenTest {
             Setting setting = field.getAnnotation(Setting.class);
             options.add(option(field, setting, request));
             if (setting.refersTo().length == 0
-                    && columns.stream().noneMatch(each -> each.field().equals(field.getName()))) {
+                    && columns.stream().flatMap(KindDescriptionsGoldenTest::paths).noneMatch(field.getName()::equals)) {
                 String words = words(field, " ");
                 columns.add(Column.of(
                                 words.substring(0, 1).toUpperCase(Locale.ROOT) + words.substring(1),
@@ -173,6 +173,7 @@ final class KindDescriptionsGoldenTest {
     private static Option option(RecordComponent field, Setting setting, JsonNode request) {
         JsonNode schema = request.path("properties").path(field.getName());
         JsonNode type = schema.path("type");
+        String typeName = (type.isArray() ? type.path(0) : type).asString();
         return new Option(
                 setting.option().isEmpty() ? "--" + words(field, "-") : setting.option(),
                 field.getName(),
@@ -180,7 +181,8 @@ final class KindDescriptionsGoldenTest {
                 RecordSchemas.describe(field.getDeclaringRecord(), field.getName())
                                 .orElseThrow()
                         + hint(setting, schema),
-                (type.isArray() ? type.path(0) : type).asString(),
+                // Only names may contain a comma.
+                typeName.equals("array") && setting.refersTo().length == 0 ? "csv" : typeName,
                 setting.format(),
                 setting.optionDefault(),
                 setting.optionDefault().isEmpty()
@@ -192,6 +194,9 @@ final class KindDescriptionsGoldenTest {
 
     /** Completion offers the names of the kind that a label names. */
     private static String label(Setting setting, JsonNode schema) {
+        if (!setting.label().isEmpty()) {
+            return setting.label();
+        }
         if (setting.refersTo().length > 0) {
             return setting.refersTo()[0].name();
         }

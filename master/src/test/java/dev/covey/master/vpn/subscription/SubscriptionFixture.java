@@ -6,6 +6,7 @@ import dev.covey.master.platform.metrics.NodeMetrics.Beat;
 import dev.covey.master.platform.metrics.NodeMetrics.InboundMetrics;
 import dev.covey.master.vpn.limits.UsageCounter;
 import dev.covey.master.vpn.subscription.choice.RoutingSnapshotCache;
+import dev.covey.model.InboundSettings;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.Kind;
@@ -82,16 +83,11 @@ public final class SubscriptionFixture {
     /** An inbound that is active. */
     public SubscriptionFixture inbound(String id, String name, String node, String route) {
         InboundSpec spec = new InboundSpec(
-                node,
-                route,
+                new InboundSettings(node, route, 443, "www.example.com", false, List.of()),
                 InboundSpec.Protocol.VLESS_REALITY,
-                443,
-                "www.example.com",
-                false,
                 ResourceSeeder.sealed("key"),
                 PUBLIC_KEY,
-                List.of("0123456789abcdef"),
-                List.of());
+                List.of("0123456789abcdef"));
         ResourceMeta meta = ResourceMeta.first(id, name, clock.instant());
         seed.commit(new TransactionBuilder(store.view()).create(meta, spec));
         return inbound(id, InboundStatus.State.ACTIVE);
