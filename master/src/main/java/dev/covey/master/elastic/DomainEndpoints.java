@@ -42,7 +42,8 @@ public record DomainEndpoints(
                 .only(domain -> domain.cluster().equals(cluster))
                 .write(
                         "create",
-                        "Adds a TLS domain to an elastic cluster, with your own certificate or one from an ACME service.",
+                        "Adds a TLS domain to an elastic cluster, with your own certificate"
+                                + " or one from an ACME service.",
                         AddDomainRequest.class,
                         write -> add(cluster, write.body(AddDomainRequest.class)))
                 .delete("Removes a domain from an elastic cluster.");

@@ -117,23 +117,26 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
         ResourceChange change = ResourceChange.of(new Key(kind, meta.id()), context);
         check.accept(settings, change);
         change.builder().create(meta, create.apply(settings, change));
-        expectTargets(body, settings, change);
-        return change.plan("name " + meta.name() + fixedTargets(Json.tree(settings), context.resources()));
+        JsonNode fields = Json.tree(settings);
+        expectTargets(body, fields, change);
+        return change.plan("name " + meta.name() + fixedTargets(fields, context.resources()));
     }
 
     CommandPlan update(Resource<S, ?> old, ObjectNode patch, ResourceChange change) {
         Metadata given = RequestBinder.readPart(patch, Metadata.class);
         V before = read.apply(old.spec());
         V after = merge(Json.tree(before), patch, change.resources());
-        requireFixedFields(old.key().kind(), Json.tree(before), Json.tree(after));
+        JsonNode oldFields = Json.tree(before);
+        JsonNode newFields = Json.tree(after);
+        requireFixedFields(old.key().kind(), oldFields, newFields);
         check.accept(after, change);
         ResourceMeta meta =
                 new LabelPatch(given.labels()).of(old.meta().named(given.name().orElse(old.name())));
         if (!after.equals(before) || !meta.equals(old.meta())) {
             change.builder().update(old, meta.next(), replace.apply(old.spec(), after));
         }
-        expectTargets(patch, after, change);
-        return change.plan("name " + meta.name() + changedFields(Json.tree(before), Json.tree(after)));
+        expectTargets(patch, newFields, change);
+        return change.plan("name " + meta.name() + changedFields(oldFields, newFields));
     }
 
     private V merge(ObjectNode current, ObjectNode patch, Resources resources) {
@@ -169,12 +172,11 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
     }
 
     /** Keeps the write from being committed after the deletion of a resource that it names. */
-    private void expectTargets(ObjectNode patch, V settings, ResourceChange change) {
-        JsonNode ids = Json.tree(settings);
+    private void expectTargets(ObjectNode patch, JsonNode settings, ResourceChange change) {
         for (RecordComponent field : record.getRecordComponents()) {
             for (Kind other : field.getAnnotation(Setting.class).refersTo()) {
                 if (namesTarget(patch, field.getName())) {
-                    targets(other, ids.path(field.getName()), change.resources())
+                    targets(other, settings.path(field.getName()), change.resources())
                             .forEach(each -> change.builder().expect(each.key().specRow(), each.revision()));
                 }
             }

@@ -119,7 +119,8 @@ final class ApiCollectionsTest {
         String shop = elasticCluster("shop", 80) + "/domains";
         String blog = elasticCluster("blog", 81) + "/domains";
         String create = """
-                {"action": "create", "body": {"agree": true}, "items": [{"name": "a.example"}, {"name": "b.example"}]}""";
+                {"action": "create", "body": {"agree": true},
+                 "items": [{"name": "a.example"}, {"name": "b.example"}]}""";
         assertThat(changed(shop, create)).isEqualTo(2);
 
         assertThat(root.get(shop + "/a.example").header("ETag")).isNotEmpty();
