@@ -7,27 +7,20 @@ import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.model.Kind;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 
 /** A command that a kind declares with a function. */
-record KindCommand(
-        Kind kind,
-        String verb,
-        String action,
-        Optional<String> serializationKey,
-        Function<CommandContext, CommandPlan> planner)
+record KindCommand(Kind kind, String verb, String action, Function<CommandContext, CommandPlan> planner)
         implements Command {
 
-    KindCommand(
-            Kind kind, String verb, Optional<String> serializationKey, Function<CommandContext, CommandPlan> planner) {
-        this(kind, verb, kind.word() + "." + verb, serializationKey, planner);
+    KindCommand(Kind kind, String verb, Function<CommandContext, CommandPlan> planner) {
+        this(kind, verb, kind.word() + "." + verb, planner);
     }
 
-    /** Returns a command that is audited and queued like another. */
+    /** Returns a command that is audited like another. */
     static Command like(Command command, Function<CommandContext, CommandPlan> planner) {
-        return new KindCommand(command.kind(), command.verb(), command.action(), command.serializationKey(), planner);
+        return new KindCommand(command.kind(), command.verb(), command.action(), planner);
     }
 
     /** Returns a command that is refused unless its target has the expected revision, if one is given. */

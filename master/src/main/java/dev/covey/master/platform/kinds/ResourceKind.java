@@ -141,15 +141,13 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
         Kind kind = type.kind();
         settings = Optional.of(rules.record());
         String noun = (kind.word().matches("[aeio].*") ? "an " : "a ") + kind.word();
-        // Creations take turns, because they may choose the same number or range.
-        Optional<String> lane = Optional.of("create " + kind.word());
         add(
                 new Verb(KindWrite.CREATE, "Creates %s.".formatted(noun), "created", "", false),
                 EndpointDoc.Payload.of(rules.record(), EndpointDoc.Shape.NEW_SETTINGS),
                 write -> {
                     rules.checkRequest(write);
                     return new KindCommand(
-                            kind, KindWrite.CREATE, lane, context -> rules.create(kind, write.json(), context));
+                            kind, KindWrite.CREATE, context -> rules.create(kind, write.json(), context));
                 },
                 flags);
         return add(
@@ -260,7 +258,7 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
     }
 
     private Command edit(String verb, WriteRequest write, Edit<S, T> edit) {
-        return new KindCommand(type.kind(), verb, Optional.empty(), context -> {
+        return new KindCommand(type.kind(), verb, context -> {
             Resource<S, T> resource = find(context.resources(), write.target());
             return edit.plan(resource, ResourceChange.of(resource.key(), context));
         });

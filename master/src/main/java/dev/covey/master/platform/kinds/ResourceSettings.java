@@ -140,7 +140,7 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
     }
 
     private V merge(ObjectNode current, ObjectNode patch, Resources resources) {
-        for (RecordComponent field : record.getRecordComponents()) {
+        for (RecordComponent field : RequestBinder.components(record)) {
             String name = field.getName();
             Setting setting = field.getAnnotation(Setting.class);
             if (setting.computed() ? patch.hasNonNull(name) : patch.has(name)) {
@@ -154,7 +154,7 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
         }
         // Wrong types are refused before names are looked up.
         V _ = RequestBinder.read(current, record);
-        for (RecordComponent field : record.getRecordComponents()) {
+        for (RecordComponent field : RequestBinder.components(record)) {
             String name = field.getName();
             for (Kind other : field.getAnnotation(Setting.class).refersTo()) {
                 if (namesTarget(patch, name)) {
@@ -173,7 +173,7 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
 
     /** Keeps the write from being committed after the deletion of a resource that it names. */
     private void expectTargets(ObjectNode patch, JsonNode settings, ResourceChange change) {
-        for (RecordComponent field : record.getRecordComponents()) {
+        for (RecordComponent field : RequestBinder.components(record)) {
             for (Kind other : field.getAnnotation(Setting.class).refersTo()) {
                 if (namesTarget(patch, field.getName())) {
                     targets(other, settings.path(field.getName()), change.resources())
@@ -185,7 +185,7 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
 
     /** Names for the audit log what a new resource belongs to, such as an inbound's node. */
     private String fixedTargets(JsonNode settings, Resources resources) {
-        return Stream.of(record.getRecordComponents())
+        return RequestBinder.components(record).stream()
                 .filter(field -> field.getAnnotation(Setting.class).fixed())
                 .flatMap(field -> Stream.of(field.getAnnotation(Setting.class).refersTo())
                         .flatMap(other -> targets(other, settings.path(field.getName()), resources)))
@@ -194,7 +194,7 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
     }
 
     private String changedFields(JsonNode before, JsonNode after) {
-        return Stream.of(record.getRecordComponents())
+        return RequestBinder.components(record).stream()
                 .map(RecordComponent::getName)
                 .filter(name -> !before.path(name).equals(after.path(name)))
                 .map(name -> ", changed " + name)
@@ -203,7 +203,7 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
 
     private void rejectUnknownFields(ObjectNode body) {
         List<String> known = Stream.of(Metadata.class, record)
-                .flatMap(each -> Stream.of(each.getRecordComponents()))
+                .flatMap(each -> RequestBinder.components(each).stream())
                 .map(RecordComponent::getName)
                 .toList();
         for (String name : body.propertyNames()) {
@@ -226,7 +226,7 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
     }
 
     private void requireFixedFields(Kind kind, JsonNode before, JsonNode after) {
-        for (RecordComponent field : record.getRecordComponents()) {
+        for (RecordComponent field : RequestBinder.components(record)) {
             String name = field.getName();
             if (field.getAnnotation(Setting.class).fixed() && !before.path(name).equals(after.path(name))) {
                 throw CommandPreconditions.conflict(
