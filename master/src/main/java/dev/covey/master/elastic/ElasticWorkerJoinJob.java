@@ -89,8 +89,8 @@ public record ElasticWorkerJoinJob(
                     .put("node", node.id())
                     .put("port", instance.spec().ports().getFirst().outside());
             inbound.putObject("labels").put(ElasticWorkerSetup.LABEL, id);
-            steps.run(
-                    context, "inbound", InboundKind.withoutProbe(seals).command("create", WriteRequest.of("", inbound)));
+            WriteRequest request = WriteRequest.of("", inbound);
+            steps.run(context, "inbound", InboundKind.withoutProbe(seals).command("create", request));
         }
         return "worker " + node.name();
     }

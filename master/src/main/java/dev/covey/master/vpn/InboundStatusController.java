@@ -164,7 +164,8 @@ public final class InboundStatusController implements Controller {
             case MASQUERADE_DOWN ->
                 unavailable(
                         Reason.MASQUERADE_DOWN,
-                        "Masquerade site unavailable: the worker gets no TLS 1.3 from %s.".formatted(spec.settings().masquerade()),
+                        "Masquerade site unavailable: the worker gets no TLS 1.3 from %s."
+                                .formatted(spec.settings().masquerade()),
                         seen);
         };
     }

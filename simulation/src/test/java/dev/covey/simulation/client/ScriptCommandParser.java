@@ -91,7 +91,8 @@ public final class ScriptCommandParser {
                         "create",
                         WriteRequest.of(
                                 "", inbound(line).put("name", name).put("masquerade", "www.example.com")));
-            case "inbound update", "inbound delete" -> INBOUNDS.command(line.at(1), WriteRequest.of(name, inbound(line)));
+            case "inbound update", "inbound delete" ->
+                INBOUNDS.command(line.at(1), WriteRequest.of(name, inbound(line)));
             case "join-string create" -> SimulatedJoins.create(line);
             case "node join" -> joins.join(line);
             case "node ask" -> joins.ask(line);

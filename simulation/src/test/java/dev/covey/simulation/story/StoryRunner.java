@@ -136,7 +136,13 @@ public final class StoryRunner {
         seed.create(
                 name,
                 new InboundSpec(
-                        new InboundSettings(line.after("on").orElseThrow(), line.after("route").orElse(""), 443, "www.example.com", false, List.of()),
+                        new InboundSettings(
+                                line.after("on").orElseThrow(),
+                                line.after("route").orElse(""),
+                                443,
+                                "www.example.com",
+                                false,
+                                List.of()),
                         InboundSpec.Protocol.VLESS_REALITY,
                         ResourceSeeder.sealed("k".repeat(43)),
                         "k".repeat(43),

@@ -94,7 +94,8 @@ public final class InstanceKind {
                         "instances", "Lists instances that failed within a day, newest first.", InstanceFailure.class),
                 call -> {
                     StoreView view = executor.reading(call).resources().view();
-                    return ApiResponse.json(new ResourceList<>(ListHandler.select(call, InstanceFailure.list(view)), view.revision()));
+                    return ApiResponse.json(
+                            new ResourceList<>(ListHandler.select(call, InstanceFailure.list(view)), view.revision()));
                 });
     }
 }

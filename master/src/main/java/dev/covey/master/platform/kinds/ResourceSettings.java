@@ -231,7 +231,8 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
             if (field.getAnnotation(Setting.class).fixed() && !before.path(name).equals(after.path(name))) {
                 throw CommandPreconditions.conflict(
                         "field_fixed",
-                        "The %s of this %s cannot be changed. Create another %2$s instead.".formatted(name, kind.word()));
+                        "The %s of this %s cannot be changed. Create another %2$s instead."
+                                .formatted(name, kind.word()));
             }
         }
     }

@@ -28,7 +28,6 @@ import tools.jackson.databind.JsonNode;
 @Timeout(60)
 final class ApiCollectionsTest {
 
-    
 
     private static final Map<String, String> LOGS =
             Map.of(SELF + "/events", "Only Covey writes it.", "/v1/audit", "Only Covey writes it.");
