@@ -1,4 +1,6 @@
-import { expect, test } from "./test";
+import { expect, test } from "./app";
+
+test.use({ seed: "empty" });
 
 test("a token is shown once, then only its name", async ({ page, enter }) => {
   await enter("/settings/tokens");

@@ -1,4 +1,4 @@
-import { type Page, dialogOf, expect, test } from "~/test/harness";
+import { type Page, dialogOf, emptyTest as test, expect } from "~/test/app";
 
 async function fill(page: Page, host: string, password = "secret"): Promise<void> {
   await page.getByRole("button", { name: "Connect a server" }).click();

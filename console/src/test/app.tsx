@@ -96,6 +96,9 @@ export const test = base.extend<Fixtures>({
   },
 });
 
+/** A test with one node and nothing else, which starts faster. */
+export const emptyTest = test.extend<Pick<Fixtures, "seed">>({ seed: "empty" });
+
 /** The open dialog; a toast has the same role. */
 export function dialogOf(page: Page): Locator {
   return page.locator("[role=dialog][data-open]");

@@ -1,4 +1,4 @@
-import type { JoinRequest, JoinString, Node, NodeMetrics } from "~/api/types/cluster";
+import type { Cluster, JoinRequest, JoinString, Node, NodeMetrics } from "~/api/types/cluster";
 import type { Inbound, Route } from "~/api/types/vpn";
 
 const META = { generation: 1, createdAt: "2026-01-01T00:00:00Z", revision: 1, labels: {} };
@@ -52,6 +52,26 @@ export function inbound(
     status: { state: "Active", why: "", observedGeneration: 1 },
     online: 0,
     ...fields,
+  };
+}
+
+export function linkedCluster(
+  name: string,
+  state: Cluster["status"]["state"],
+  awaySince: string | null = null,
+): Cluster {
+  return {
+    ...META,
+    id: name,
+    name,
+    self: false,
+    profileTitle: "",
+    supportUrl: "",
+    firewallPorts: [],
+    caDigest: "",
+    status: { state, why: "", warnings: [] },
+    counts: { masters: 1, workers: 1, inbounds: 0, routes: 0, users: 0, online: 0 },
+    link: { addresses: [], reached: awaySince === null, seenAt: null, awaySince },
   };
 }
 

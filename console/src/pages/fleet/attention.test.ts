@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { Operation } from "~/api/types/work";
-import { inbound, joinRequest, joinString, node, route } from "~/test/fixtures";
+import { inbound, joinRequest, joinString, linkedCluster, node, route } from "~/test/fixtures";
 import { concernsOf } from "./attention";
 
 const now = Date.parse("2026-05-04T12:00:00Z");
@@ -40,6 +40,16 @@ describe("what needs attention", () => {
     });
     const found = concernsOf({ ...none, nodes: [gone], inbounds: [its] }, now);
     expect(found.map((c) => [c.tone, c.title])).toEqual([["bad", "w is lost"]]);
+  });
+
+  it("names a linked cluster that is unreachable, and no healthy or archived one", () => {
+    const clusters = [
+      linkedCluster("borealis", "Ready"),
+      linkedCluster("oslo", "Degraded", "2026-05-04T11:00:00Z"),
+      linkedCluster("testbed", "Archived"),
+    ];
+    const found = concernsOf({ ...none, clusters }, now);
+    expect(found.map((c) => c.title)).toEqual(["Cluster oslo is unreachable"]);
   });
 
   it("puts the worst first", () => {

@@ -1,4 +1,5 @@
-import { dialogOf, expect, test } from "~/test/harness";
+import { choose, dialogOf, emptyTest as test, expect } from "~/test/app";
+import { backupDirectory, mailServer, webhookReceiver } from "~/test/outside";
 
 test("an administrator is added with a generated password, then removed", async ({
   page,
@@ -44,20 +45,26 @@ test("the cluster's name changes everywhere at once", async ({ page, enter }) =>
   await expect(page.getByRole("heading", { name: "cassiopeia", exact: true })).toBeVisible();
 });
 
-test("a backup started by hand is added to the list", async ({ page, enter }) => {
+test("a backup started by hand is added to the list", async ({ page, enter, cluster }) => {
+  const to = await backupDirectory();
+  await cluster.api("PATCH", "backups", { to, everyHours: 0, passphrase: "longer-than-ten" });
+  await cluster.api("POST", "backups", {});
+  await cluster.advance(1000);
   await enter("/settings/cluster");
-  const kept = page.getByText(/, the newest of 2.4 MB/);
-  await expect(kept).toHaveText(/^3,/);
+  const kept = page.getByText(/, the newest of 2.4 kB/);
+  await expect(kept).toHaveText(/^1,/);
   await page.getByRole("button", { name: "Back up now" }).click();
   await expect(page.getByText("Backup started")).toBeVisible();
-  await expect(kept).toHaveText(/^4,/);
+  await expect(kept).toHaveText(/^2,/);
 });
 
 test("mail is set up and tested", async ({ page, enter }) => {
   await enter("/settings/alerts");
   const send = page.getByRole("button", { name: "Send a test message" });
   await expect(send).toHaveAttribute("aria-disabled", "true");
-  await page.getByLabel("Mail server").fill("smtp.example.org");
+  await page.getByLabel("Mail server").fill("127.0.0.1");
+  await choose(page, "Security", "None");
+  await page.getByLabel("Port").fill(String(await mailServer()));
   await page.getByLabel("Sender").fill("covey@example.org");
   await page.getByLabel("Recipients").fill("anna@example.org, ben@example.org");
   await page.getByRole("button", { name: "Save", exact: true }).click();
@@ -76,25 +83,37 @@ test("a webhook is set up, and its secret is shown once", async ({ page, enter }
   await address.fill("http://alerts.example.org");
   await page.getByRole("button", { name: "Save the address" }).click();
   await expect(address).toHaveAccessibleDescription(/https:/);
-  await address.fill("https://alerts.example.org/covey");
+  await address.fill(`http://127.0.0.1:${await webhookReceiver()}/covey`);
   await page.getByRole("button", { name: "Save the address" }).click();
   await expect(dialogOf(page)).toContainText("whsec_");
   await dialogOf(page).getByRole("button", { name: "I have saved it" }).click();
-  await expect(page.getByText("Events go to alerts.example.org.")).toBeVisible();
+  await expect(page.getByText("Events go to 127.0.0.1.")).toBeVisible();
   await send.click();
   await expect(page.getByText("HTTP status 204")).toBeVisible();
   await page.getByRole("button", { name: "Send no more events" }).click();
   await expect(send).toHaveAttribute("aria-disabled", "true");
 });
 
-test("the audit log shows who did what", async ({ page, enter }) => {
+test("the audit log shows who did what", async ({ page, enter, cluster }) => {
+  const { token } = await cluster.api<{ token: string }>("POST", "/v1/tokens", {
+    name: "billing",
+    role: "admin",
+  });
+  const headers = { authorization: `Bearer ${token}`, "content-type": "application/json" };
+  await cluster.send("POST", "/v1/clusters/self/users", headers, '{"name":"yara.nassar"}');
   await enter("/settings/audit");
-  await expect(page.getByRole("row").filter({ hasText: "user yara.nassar" })).toContainText(
+  await expect(page.getByRole("row").filter({ hasText: "name yara.nassar" })).toContainText(
     "Token billing",
   );
 });
 
-test("deleting the cluster shows the plan and then asks for the code", async ({ page, enter }) => {
+test("deleting the cluster shows the plan and then asks for the code", async ({
+  page,
+  enter,
+  cluster,
+}) => {
+  const to = await backupDirectory();
+  await cluster.api("PATCH", "backups", { to, everyHours: 0, passphrase: "longer-than-ten" });
   await enter("/settings/cluster");
   await page.getByRole("button", { name: "Delete cluster…" }).click();
   await expect(page.getByText(/A final backup is written/)).toBeVisible();

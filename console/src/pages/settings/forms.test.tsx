@@ -1,4 +1,4 @@
-import { dialogOf, expect, test } from "~/test/harness";
+import { dialogOf, emptyTest as test, expect } from "~/test/app";
 
 test("a stable address is set and removed", async ({ page, enter }) => {
   await enter("/settings/cluster");
@@ -11,24 +11,31 @@ test("a stable address is set and removed", async ({ page, enter }) => {
   await expect(page.getByText("lb.example.org:8443")).toBeHidden();
 });
 
-test("a changed backup schedule keeps the saved secrets", async ({ page, network, enter }) => {
+test("a changed backup schedule keeps the saved secrets", async ({
+  page,
+  network,
+  enter,
+  cluster,
+}) => {
+  const bucket = { to: "s3://aurora-backups/covey", endpoint: "https://127.0.0.1:1" };
+  const secrets = { passphrase: "longer-than-ten", accessKey: "access", secretKey: "secret" };
+  await cluster.api("PATCH", "backups", { ...bucket, ...secrets, everyHours: 0 });
   await enter("/settings/cluster");
   await page.getByRole("button", { name: "Schedule…" }).click();
   await dialogOf(page).getByLabel("Backups to keep").fill("30");
   await dialogOf(page).getByRole("button", { name: "Save" }).click();
   await expect(page.getByText("The backup schedule is saved")).toBeVisible();
   expect(network.bodies("PATCH")).toEqual([
-    {
-      to: "s3://aurora-backups/covey",
-      endpoint: "https://s3.example.org",
-      region: "us-east-1",
-      everyHours: 24,
-      keep: 30,
-    },
+    { ...bucket, region: "us-east-1", everyHours: 0, keep: 30 },
   ]);
 });
 
-test("a public certificate is ordered once the terms are accepted", async ({ page, enter }) => {
+test("a public certificate is ordered once the terms are accepted", async ({
+  page,
+  enter,
+  cluster,
+}) => {
+  await cluster.api("PATCH", "nodes/fra-1", { publicAddress: "aurora.example.org" });
   await enter("/settings/certificates");
   await page.getByRole("button", { name: /^(Order|Change)…/ }).click();
   const order = dialogOf(page).getByRole("button", { name: "Order" });

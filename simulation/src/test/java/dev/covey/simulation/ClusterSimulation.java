@@ -82,7 +82,7 @@ public final class ClusterSimulation {
                 checker,
                 new SingletonOverlapDetector(),
                 new AvailabilityTracker(),
-                jobs.jobs(),
+                jobs::jobs,
                 machines,
                 new ArrayList<>(),
                 faults::add);
@@ -114,22 +114,30 @@ public final class ClusterSimulation {
     /** Adds a machine that is no node yet. */
     public void addBlank(String name) {
         parser.allowJoining(seed());
-        add(name, NodeRole.WORKER);
+        addMachine(name, NodeRole.WORKER);
     }
 
     /** Adds a machine that is no node yet and will be a master. */
     public void addBlankMaster(String name) {
         parser.allowJoining(seed());
-        add(name, NodeRole.MASTER);
-        votingRole(name);
+        addMachine(name, NodeRole.MASTER);
     }
 
     /** Adds a machine that is no node yet and will be a witness. */
     public void addBlankWitness(String name) {
         parser.allowJoining(seed());
-        add(name, NodeRole.WITNESS);
-        world.group().prepareWitness(name);
-        history.join(name, world.group());
+        addMachine(name, NodeRole.WITNESS);
+    }
+
+    /** Adds a machine that does not run yet, without a join string for it. */
+    public void addMachine(String name, NodeRole role) {
+        add(name, role);
+        if (role == NodeRole.MASTER) {
+            votingRole(name);
+        } else if (role == NodeRole.WITNESS) {
+            world.group().prepareWitness(name);
+            history.join(name, world.group());
+        }
     }
 
     /** A node may become a member of the masters' group. */

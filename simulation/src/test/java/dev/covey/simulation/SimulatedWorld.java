@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * What all machines share.
@@ -34,7 +35,7 @@ record SimulatedWorld(
         EpochWriterChecker checker,
         SingletonOverlapDetector detector,
         AvailabilityTracker tracker,
-        JobRegistry jobs,
+        Supplier<JobRegistry> jobs,
         Map<String, SimulatedMachine> machines,
         List<SimulatedConnection> connections,
         Consumer<Throwable> faults) {

@@ -60,6 +60,10 @@ public final class ConsoleTestServer {
             case "play" -> body.path("lines").forEach(line -> cluster(name).play(line.asString()));
             case "cut-streams" -> cluster(name).streams().cutAll();
             case "close-stream" -> cluster(name).streams().cut(body.path("id").asString());
+            case "lower-feature-level" -> cluster(name).lowerFeatureLevel();
+            case "join" -> {
+                return Map.of("result", cluster(name).join(Json.read(body, JoiningMachines.Machine.class)));
+            }
             case "delete" -> {
                 try (ServedCluster cluster = cluster(name)) {
                     clusters.remove(name);

@@ -3,6 +3,7 @@ package dev.covey.simulation.console;
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.version.FeatureLevel;
+import dev.covey.master.platform.version.ReleaseVersion;
 import dev.covey.master.wiring.MasterApi;
 import dev.covey.model.AccessRole;
 import dev.covey.model.AdminSpec;
@@ -41,6 +42,7 @@ final class ServedCluster implements AutoCloseable {
     private final ServedStreams streams = new ServedStreams(tasks);
     private final Clock realTime = Clock.system();
     private final ServedStore store;
+    private final JoiningMachines machines;
     private final MasterApi api;
     private boolean paced;
     private long pacedNanos;
@@ -57,10 +59,14 @@ final class ServedCluster implements AutoCloseable {
                     new AdminSpec(admin.role(), SimulatedApi.PASSWORD_HASH, admin.mustChangePassword()));
         }
         simulation.seed().commit(rows);
-        simulation.start();
         String self = setup.masters().getFirst();
         store = new ServedStore(simulation.group().cluster().store(self), simulation);
-        api = SimulatedApi.start(simulation, self, store, tasks);
+        machines = new JoiningMachines(simulation, self, store);
+        SimulatedSshServers servers = new SimulatedSshServers(machines);
+        simulation.chores().add(List.of(servers));
+        simulation.chores().add(MaintenanceJobs.all());
+        simulation.start();
+        api = SimulatedApi.start(simulation, self, store, servers, tasks);
         tasks.every(PACE, this::keepPace);
     }
 
@@ -103,6 +109,21 @@ final class ServedCluster implements AutoCloseable {
             if (!new StoryFaults(simulation).done(ScriptLine.of(line))) {
                 throw new IllegalArgumentException("StoryFaults has no verb for '" + line + "'.");
             }
+        }
+    }
+
+    /** Runs the join command once. Returns {@code joined}, or the code of the refusal. */
+    String join(JoiningMachines.Machine machine) {
+        synchronized (simulation) {
+            return machines.join(machine);
+        }
+    }
+
+    /** Puts the cluster into the state after an upgrade that has not been finalized. */
+    void lowerFeatureLevel() {
+        synchronized (simulation) {
+            FeatureLevel lower = new FeatureLevel(FeatureLevel.latest().number() - 1, new ReleaseVersion(0, 0, 0), "");
+            simulation.seed().commit(simulation.draft().put(lower.row()));
         }
     }
 

@@ -5,6 +5,7 @@ import dev.covey.master.cluster.addresses.HostAddresses;
 import dev.covey.master.cluster.membership.ServerProvisioner;
 import dev.covey.master.cluster.upgrade.ReleaseRepository;
 import dev.covey.master.guests.instances.NodeRequestBroker;
+import dev.covey.master.guests.instances.NodeRequestSender;
 import dev.covey.master.platform.api.ActiveMasterForwarder;
 import dev.covey.master.platform.auth.LocalRoot;
 import dev.covey.master.platform.server.EmbeddedHttpServer;
@@ -35,8 +36,10 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /** Wires the real API to a simulated master, and stands in for what lies outside the cluster. */
 final class SimulatedApi {
@@ -49,7 +52,8 @@ final class SimulatedApi {
 
     private SimulatedApi() {}
 
-    static MasterApi start(ClusterSimulation simulation, String self, Store store, TaskRunner tasks) {
+    static MasterApi start(
+            ClusterSimulation simulation, String self, Store store, ServerProvisioner servers, TaskRunner tasks) {
         SimulatedMaster master = simulation.machine(self).master().orElseThrow();
         Clock clock = simulation.machine(self).clock();
         IdGenerator ids = new SeededIdGenerator(0);
@@ -68,24 +72,31 @@ final class SimulatedApi {
                         () -> "cGlu",
                         new LocalRoot(ROOT_TOKEN, self, InetAddress.getLoopbackAddress())),
                 new ApiDependencies.External(
-                        new AnyServer(),
+                        servers,
                         new NoPackages(),
                         _ -> SiteProbe.Finding.GOOD,
                         _ -> ActiveMasterForwarder.NONE,
                         _ -> {},
                         HostAddresses.FIXED,
-                        new NodeRequestBroker(
-                                (_, _, _) -> {
-                                    throw notSimulated("Requests to nodes");
-                                },
-                                tasks,
-                                ids,
-                                store::view,
-                                NodeRequestBroker.RECONNECT_TIMEOUT),
+                        broker(store, ids, tasks),
                         _ -> {},
                         (_, link, _) -> link.address()));
         var listen = new EmbeddedHttpServer.Listen("127.0.0.1", 0, Optional.empty(), HttpLimits.PUBLIC);
         return new MasterApi(dependencies, listen, Optional.empty());
+    }
+
+    private static NodeRequestBroker broker(Store store, IdGenerator ids, TaskRunner tasks) {
+        CompletableFuture<NodeRequestBroker> broker = new CompletableFuture<>();
+        NodeRequestSender nodes = (node, request, claim) -> {
+            if (!request.hasUpgrade()) {
+                throw notSimulated("Requests to nodes");
+            }
+            if (claim.getAsBoolean()) {
+                broker.join().onReply(node, UpgradeReplies.to(request));
+            }
+        };
+        broker.complete(new NodeRequestBroker(nodes, tasks, ids, store::view, NodeRequestBroker.RECONNECT_TIMEOUT));
+        return broker.join();
     }
 
     /** Returns the master's view of the group, with each call under the simulation's lock. */
@@ -109,20 +120,6 @@ final class SimulatedApi {
                 new Problem.Failed("not_simulated", what + " are not simulated. Use a real cluster."));
     }
 
-    private static final class AnyServer implements ServerProvisioner {
-
-        @Override
-        public String hostKey(String host, int port) {
-            return "SHA256:" + "a".repeat(43);
-        }
-
-        @Override
-        public void remember(String operation, Access access) {}
-
-        @Override
-        public void remember(String operation, String password) {}
-    }
-
     private static final class NoPackages implements PackageSource, ReleaseRepository {
 
         @Override
@@ -142,7 +139,7 @@ final class SimulatedApi {
 
         @Override
         public Release find(String source, Optional<ReleaseVersion> version) {
-            throw notSimulated("Releases");
+            return new Release(new ReleaseVersion(1, 2, 0), Map.of("amd64", new Artifact(source, "0".repeat(64))));
         }
 
         @Override

@@ -9,6 +9,7 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.simulation.trace.SimulationTrace;
 import dev.covey.simulation.trace.TraceNames;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -24,6 +25,8 @@ public final class SimulatedJobs {
     private final SimulationTrace trace;
     private final TraceNames names;
     private final Set<String> failing = new HashSet<>();
+    private final List<OperationJob> all =
+            new ArrayList<>(List.of(new Chore("chore", true), new Chore("oneshot", false), new Following()));
 
     /** Jobs whose effects are told to a chronicle. */
     public SimulatedJobs(SimulationTrace trace, TraceNames names) {
@@ -31,9 +34,14 @@ public final class SimulatedJobs {
         this.names = names;
     }
 
-    /** Both of them. */
+    /** Adds jobs for the masters that start from now on. */
+    public void add(List<OperationJob> more) {
+        all.addAll(more);
+    }
+
+    /** Returns all jobs. */
     public JobRegistry jobs() {
-        return new JobRegistry(List.of(new Chore("chore", true), new Chore("oneshot", false), new Following()));
+        return new JobRegistry(all);
     }
 
     /** Has a stage fail from now on, or no longer. */

@@ -34,6 +34,8 @@ public final class SimulatedMaster {
     /** How long a job's thread takes to start. */
     private static final Duration SPAWN = Duration.ofMillis(10);
 
+    private static final Duration JOB_PAUSE = Duration.ofMillis(300);
+
     private final MasterStore store;
     private final ClusterTime time;
     private final ControlPlane plane;
@@ -62,9 +64,17 @@ public final class SimulatedMaster {
                                 secrets(),
                                 metrics,
                                 jobs,
-                                job -> process.later(SPAWN, () -> store.withoutWaiting(job))),
+                                job -> process.later(SPAWN, () -> run(job, process))),
                         process)
                 .start();
+    }
+
+    private void run(Runnable job, SimulatedProcess process) {
+        try {
+            store.withoutWaiting(job);
+        } catch (JobUnfinishedError e) {
+            process.later(JOB_PAUSE, () -> run(job, process));
+        }
     }
 
     private MasterContext.Secrets secrets() {
