@@ -56,6 +56,6 @@ test("a join command is created and the joining node appears", async ({ page, en
   await expect(dialog.getByText("Waiting for the worker…")).toBeVisible();
   const join = joinCommand(cluster, await command.textContent(), "node-9", "192.0.2.210");
   expect(await join()).toBe("joined");
-  await expect(dialog.getByText("node-9")).toBeVisible();
+  await expect(dialog.getByRole("link", { name: "node-9" })).toBeVisible();
   await expect(dialog.getByRole("button", { name: "Done" })).toBeVisible();
 });

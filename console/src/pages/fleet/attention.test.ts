@@ -44,7 +44,7 @@ describe("what needs attention", () => {
 
   it("names a linked cluster that is unreachable, and no healthy or archived one", () => {
     const clusters = [
-      linkedCluster("borealis", "Ready"),
+      linkedCluster("borealis", "Active"),
       linkedCluster("oslo", "Degraded", "2026-05-04T11:00:00Z"),
       linkedCluster("testbed", "Archived"),
     ];
