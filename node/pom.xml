@@ -8,6 +8,8 @@
   <description>The program: wiring, configuration and packaging.</description>
 
   <dependencies>
+    <!-- First on the class path: Java opens every jar before the one that has a class or a resource. -->
+    <dependency><groupId>dev.covey</groupId><artifactId>covey-cli</artifactId></dependency>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-model</artifactId></dependency>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-pki</artifactId></dependency>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-runtime</artifactId></dependency>
@@ -15,7 +17,6 @@
     <dependency><groupId>dev.covey</groupId><artifactId>covey-wire</artifactId></dependency>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-master</artifactId></dependency>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-agent</artifactId></dependency>
-    <dependency><groupId>dev.covey</groupId><artifactId>covey-cli</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>jul-to-slf4j</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
