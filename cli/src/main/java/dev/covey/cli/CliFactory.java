@@ -9,6 +9,7 @@ import dev.covey.cli.command.BackupCommands;
 import dev.covey.cli.command.CertCommands;
 import dev.covey.cli.command.CloudCommands;
 import dev.covey.cli.command.ClusterCommands;
+import dev.covey.cli.command.CommandGroup;
 import dev.covey.cli.command.CompletionCommand;
 import dev.covey.cli.command.ConfigCommands;
 import dev.covey.cli.command.DomainCommands;
@@ -19,8 +20,6 @@ import dev.covey.cli.command.FlavorCommands;
 import dev.covey.cli.command.ImageCommands;
 import dev.covey.cli.command.InstanceBackupCommands;
 import dev.covey.cli.command.InstanceCommands;
-import dev.covey.cli.command.InstanceConsoleCommand;
-import dev.covey.cli.command.InstanceCopyCommands;
 import dev.covey.cli.command.KindCommands;
 import dev.covey.cli.command.MailCommands;
 import dev.covey.cli.command.MasterCommands;
@@ -47,6 +46,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
@@ -68,58 +69,64 @@ public final class CliFactory {
 
     private CliFactory() {}
 
-    /** Returns lazy factories for all commands that call a master, by name. */
-    public static Map<String, Supplier<CommandLine>> commands(InstantSource clock) {
+    /**
+     * Returns lazy factories for all commands that call a master, by name.
+     *
+     * @param arguments if they start with a command and its subcommand, the command may lack its other subcommands
+     */
+    public static Map<String, Supplier<CommandLine>> commands(InstantSource clock, String... arguments) {
+        boolean named = arguments.length > 1 && !arguments[0].equals("help") && !arguments[0].startsWith("-");
+        String wanted = named && !isAboutAll(arguments[0]) ? arguments[1] : "";
+        Function<Object, CommandLine> group = methods -> new CommandGroup(methods).with(wanted);
         Map<String, Supplier<CommandLine>> commands = new LinkedHashMap<>();
         for (Method method : CommandLine.getCommandMethods(RootCommand.class, null)) {
             String name = method.getAnnotation(CommandLine.Command.class).name();
             commands.put(name, () -> new CommandLine(method));
         }
-        commands.put("cluster", () -> new CommandLine(new ClusterCommands(clock)).addSubcommand(new DomainCommands()));
+        commands.put("cluster", () -> group.apply(new ClusterCommands(clock)).addSubcommand(new DomainCommands()));
         commands.put("apply", () -> new CommandLine(new ApplyCommand(clock)));
         commands.put("export", () -> new CommandLine(new ExportCommand()));
-        commands.put("address", () -> new CommandLine(new AddressCommands()));
-        commands.put("config", () -> new CommandLine(new ConfigCommands()));
-        commands.put("mail", () -> new CommandLine(new MailCommands()));
-        commands.put("firewall", () -> new CommandLine(new FirewallCommands()));
-        commands.put("webhook", () -> new CommandLine(new WebhookCommands()));
-        commands.put("master", () -> new CommandLine(new MasterCommands(clock)));
-        commands.put("quorum", () -> new CommandLine(new QuorumCommands()));
-        commands.put("time", () -> new CommandLine(new TimeCommands()));
-        commands.put("standby", () -> new CommandLine(new StandbyCommands()));
+        commands.put("address", () -> group.apply(new AddressCommands()));
+        commands.put("config", () -> group.apply(new ConfigCommands()));
+        commands.put("mail", () -> group.apply(new MailCommands()));
+        commands.put("firewall", () -> group.apply(new FirewallCommands()));
+        commands.put("webhook", () -> group.apply(new WebhookCommands()));
+        commands.put("master", () -> group.apply(new MasterCommands(clock)));
+        commands.put("quorum", () -> group.apply(new QuorumCommands()));
+        commands.put("time", () -> group.apply(new TimeCommands()));
+        commands.put("standby", () -> group.apply(new StandbyCommands()));
         for (String kind : KindCommands.names()) {
-            commands.put(kind, () -> KindCommands.addTo(handWritten(kind, clock), kind));
+            commands.put(kind, () -> KindCommands.group(kind, handWritten(kind, clock).map(CommandGroup::new), wanted, clock));
         }
-        commands.put("operation", () -> new CommandLine(new OperationCommands(clock)));
+        commands.put("operation", () -> group.apply(new OperationCommands(clock)));
         commands.put(
                 "backup",
-                () -> new CommandLine(new BackupCommands(clock))
+                () -> group.apply(new BackupCommands(clock))
                         .addSubcommand(new RepositoryCommands())
                         .addSubcommand(new InstanceBackupCommands(clock)));
-        commands.put("cert", () -> new CommandLine(new CertCommands(clock)));
+        commands.put("cert", () -> group.apply(new CertCommands(clock)));
         commands.put("upgrade", () -> new CommandLine(new UpgradeCommands(clock)));
-        commands.put("admin", () -> new CommandLine(new AccountCommands.Admins()));
-        commands.put("token", () -> new CommandLine(new AccountCommands.Tokens()));
+        commands.put("admin", () -> group.apply(new AccountCommands.Admins()));
+        commands.put("token", () -> group.apply(new AccountCommands.Tokens()));
         commands.put("audit", () -> new CommandLine(new AccountCommands.Audit()));
         commands.put(COMPLETION, () -> new CommandLine(new CompletionCommand()));
         return commands;
     }
 
     /** Returns those commands of a kind that are not derived from its declaration. */
-    private static CommandLine handWritten(String kind, InstantSource clock) {
-        return switch (kind) {
-            case "cloud" -> new CommandLine(new CloudCommands());
-            case "flavor" -> new CommandLine(new FlavorCommands());
-            case "image" -> new CommandLine(new ImageCommands(clock));
-            case "instance" ->
-                InstanceCopyCommands.addTo(new CommandLine(new InstanceCommands(clock)), clock)
-                        .addSubcommand(new InstanceConsoleCommand());
-            case "node" -> new CommandLine(new NodeCommands(clock));
-            case "pool" -> new CommandLine(new PoolCommands(clock));
-            case "user" -> new CommandLine(new UserCommands());
-            case "volume" -> new CommandLine(new VolumeCommands(clock));
-            default -> new CommandLine(CommandSpec.create());
-        };
+    private static Optional<Object> handWritten(String kind, InstantSource clock) {
+        return Optional.ofNullable(
+                switch (kind) {
+                    case "cloud" -> new CloudCommands();
+                    case "flavor" -> new FlavorCommands();
+                    case "image" -> new ImageCommands(clock);
+                    case "instance" -> new InstanceCommands(clock);
+                    case "node" -> new NodeCommands(clock);
+                    case "pool" -> new PoolCommands(clock);
+                    case "user" -> new UserCommands();
+                    case "volume" -> new VolumeCommands(clock);
+                    default -> null;
+                });
     }
 
     /** Moves a leading {@code --cluster NAME} to the end, because it is an option of each subcommand. */

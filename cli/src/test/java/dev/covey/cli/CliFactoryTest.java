@@ -21,7 +21,7 @@ final class CliFactoryTest {
     private final StringWriter err = new StringWriter();
 
     private CommandLine line(String... arguments) {
-        var commands = CliFactory.commands(InstantSource.system());
+        var commands = CliFactory.commands(InstantSource.system(), arguments);
         CommandLine line = CliFactory.commandLine("test", commands, arguments);
         line.setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true));
         return line;
@@ -69,6 +69,13 @@ final class CliFactoryTest {
     @Test
     void onlyTheInvokedCommandIsInstantiated() {
         assertThat(line("user", "list").getSubcommands()).containsOnlyKeys("help", "user");
+        for (String command : List.of("instance list", "instance update", "instance stop", "firewall show")) {
+            String[] words = command.split(" ");
+            assertThat(line(words).getSubcommands().get(words[0]).getSubcommands())
+                    .containsOnlyKeys(words[1]);
+        }
+        assertThat(line("help", "list").getSubcommands().get("user").getSubcommands())
+                .containsKey("create");
         assertThat(line("status").getSubcommands()).containsOnlyKeys("help", "status");
         assertThat(line("completion").getSubcommands()).containsKeys("user", "status", "events");
     }
@@ -148,6 +155,7 @@ final class CliFactoryTest {
         assertThat(next("user", "create", "--li")).containsExactly("--limit");
         assertThat(next("user", "list", "-o", "")).containsExactly("table", "json", "yaml");
         assertThat(next("token", "create", "--role", "v")).containsExactly("viewer");
+        assertThat(next("instance", "create", "--class", "r")).containsExactly("replica");
         assertThat(next("nonsense", "x", "")).isEmpty();
         assertThat(next()).contains("status", "user").doesNotContain("next");
     }

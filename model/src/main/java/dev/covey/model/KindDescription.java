@@ -71,8 +71,9 @@ public record KindDescription(
      *
      * @param label the placeholder of its value in help, such as {@code SIZE}
      * @param type its type in JSON Schema, such as {@code boolean} or {@code array}; or {@code csv} for an array that
-     *     may be written with commas; or {@code switch} for a label that is either absent or {@code off}
+     *     may be written with commas; or {@code switch} for a label that is either absent or {@code off}; or {@code labels}
      * @param whenOmitted the value that {@code create} uses; empty for none
+     * @param verb the only write that has it; empty for both {@code create} and {@code update}
      */
     public record Option(
             String name,
@@ -83,7 +84,7 @@ public record KindDescription(
             ValueFormat format,
             String whenOmitted,
             boolean required,
-            boolean fixed) {}
+            String verb) {}
 
     /**
      * A write, such as {@code create} or {@code revoke}.

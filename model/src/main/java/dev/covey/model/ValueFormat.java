@@ -10,6 +10,10 @@ public enum ValueFormat {
     CAPACITY,
     /** Thousandths of a processor core, written as cores. */
     CORES,
+    /** Seconds, written as a duration such as 90s or 10m. */
+    SECONDS,
+    /** Minutes, written as a duration. */
+    MINUTES,
     /** An instant, written as a date or as a duration from now. */
     DATE,
     /** Text that the command line reads from a file. */

@@ -39,9 +39,9 @@ public final class Main {
     }
 
     private static int run(String[] arguments) {
-        var commands = CliFactory.commands(Clock.system());
-        NodeCommandLine.addTo(commands);
         String[] words = CliFactory.ordered(arguments);
+        var commands = CliFactory.commands(Clock.system(), words);
+        NodeCommandLine.addTo(commands);
         CommandLine line = CliFactory.commandLine(BuildVersion.text(), commands, words);
         line.<RootCommand>getCommand().statusFrom(new LocalStatus(Clock.system()));
         return line.execute(words);

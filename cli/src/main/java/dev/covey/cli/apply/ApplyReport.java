@@ -1,6 +1,6 @@
 package dev.covey.cli.apply;
 
-import dev.covey.cli.output.CellFormatter;
+import dev.covey.cli.output.PlanEntry;
 import dev.covey.model.json.Json;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,28 +16,19 @@ final class ApplyReport {
 
     /** Returns the diff. It leaves out the unchanged resources that have no note. */
     static List<String> diff(List<PlannedChange> changes) {
-        List<String> lines = new ArrayList<>();
-        for (PlannedChange change : changes) {
-            if (change.writes() || !change.notes().isEmpty()) {
-                lines.add(sign(change) + " " + change.title());
-                change.fields().forEach(field -> lines.add("    " + line(field)));
-                change.notes().forEach(note -> lines.add("    (" + note + ")"));
-            }
-        }
-        return lines.stream().map(CellFormatter::safe).toList();
+        return changes.stream()
+                .filter(change -> change.writes() || !change.notes().isEmpty())
+                .map(change -> new PlanEntry(
+                        change.verb(),
+                        change.title(),
+                        change.fields().stream().map(ApplyReport::field).toList(),
+                        change.notes()))
+                .flatMap(entry -> entry.lines().stream())
+                .toList();
     }
 
-    private static String sign(PlannedChange change) {
-        return switch (change.action()) {
-            case PlannedChange.Create _ -> "+";
-            case PlannedChange.Update _ -> "~";
-            case PlannedChange.Delete _ -> "-";
-            case PlannedChange.Unchanged _ -> "=";
-        };
-    }
-
-    private static String line(PlannedChange.FieldDiff diff) {
-        return diff.field() + ": " + (diff.from().isMissingNode() ? "" : text(diff.from()) + " -> ") + text(diff.to());
+    private static PlanEntry.Field field(PlannedChange.FieldDiff diff) {
+        return new PlanEntry.Field(diff.field(), diff.from().asOptional().map(ApplyReport::text), text(diff.to()));
     }
 
     private static String text(JsonNode value) {

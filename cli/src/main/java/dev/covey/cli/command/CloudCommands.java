@@ -3,14 +3,11 @@ package dev.covey.cli.command;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.model.Kind;
 import dev.covey.model.KindDescription.Column;
-import dev.covey.model.ShellWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -21,40 +18,6 @@ import tools.jackson.databind.node.ObjectNode;
 public final class CloudCommands {
 
     private static final String ALL = "clouds";
-
-    @Command(
-            name = "add",
-            description = "Verifies credentials and adds a cloud. Omitted options default to the OS_*"
-                    + " variables of an openrc file.")
-    void add(
-            @Mixin GlobalOptions options,
-            @Mixin CloudLoginOptions login,
-            @Parameters(paramLabel = "NAME", description = "Name of the new resource.") String name,
-            @Option(
-                            names = "--network",
-                            required = true,
-                            paramLabel = "NAME-OR-ID",
-                            description = "Network to attach servers to.")
-                    String network,
-            @Option(
-                            names = "--public-network",
-                            paramLabel = "NAME-OR-ID",
-                            description = "External network for public addresses. Defaults to none.")
-                    @Nullable
-                    String publicNetwork,
-            @Option(
-                            names = "--dns-zone",
-                            paramLabel = "ZONE",
-                            description = "DNS zone for cluster names, such as example.org.")
-                    @Nullable
-                    String dnsZone) {
-        var body = login.body("name", name, "network", network, "publicNetwork", publicNetwork, "dnsZone", dnsZone);
-        options.output()
-                .done(
-                        options.client().post(ApiRequests.of(ALL), body).json(),
-                        "Cloud '%s' added. List its resources with: covey cloud show %s"
-                                .formatted(name, ShellWords.lastArgument(name)));
-    }
 
     @Command(name = "show", description = "Shows a cloud and its available resources.")
     void show(

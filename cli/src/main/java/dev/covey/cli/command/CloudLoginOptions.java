@@ -6,43 +6,17 @@ import dev.covey.cli.client.TextFile;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** OpenStack credentials from command-line options or {@code OS_*} variables. */
-final class CloudLoginOptions {
-
-    @Option(names = "--auth-url", paramLabel = "URL", description = "Keystone URL. Defaults to $OS_AUTH_URL.")
-    @Nullable
-    String authUrl;
-
-    @Option(
-            names = "--region",
-            paramLabel = "REGION",
-            description = "Region. Defaults to $OS_REGION_NAME, or the only region.")
-    @Nullable
-    String region;
-
-    @Option(
-            names = "--user",
-            paramLabel = "USER",
-            description = "User name or credential id. Defaults to $OS_APPLICATION_CREDENTIAL_ID or" + " $OS_USERNAME.")
-    @Nullable
-    String user;
-
-    @Option(
-            names = "--project",
-            paramLabel = "PROJECT",
-            description = "Project. Defaults to $OS_PROJECT_NAME; omit it with an application" + " credential.")
-    @Nullable
-    String project;
-
-    @Option(
-            names = "--domain",
-            paramLabel = "DOMAIN",
-            description = "Domain of the user and project. Defaults to $OS_USER_DOMAIN_NAME or" + " 'default'.")
-    @Nullable
-    String domain;
+/** Completes the request of {@code covey cloud add} with the secret and the {@code OS_*} variables. */
+@Command(
+        name = "add",
+        description =
+                "Verifies credentials and adds a cloud. Omitted options default to the OS_* variables of an openrc file.")
+final class CloudLoginOptions implements WriteHook {
 
     @ApiField("secret")
     @Option(
@@ -53,44 +27,34 @@ final class CloudLoginOptions {
     @Nullable
     Path secret;
 
-    @ApiField("caCertificate")
-    @Option(
-            names = "--ca-cert",
-            paramLabel = "FILE",
-            description = "CA certificates for the cloud's API. Defaults to $OS_CACERT.")
-    @Nullable
-    Path authorities;
-
-    /** Builds a request body from these options and extra name-value pairs. */
-    ObjectNode body(@Nullable Object... more) {
-        Optional<String> credential = given(null, "OS_APPLICATION_CREDENTIAL_ID");
-        boolean byCredential = user == null && credential.isPresent();
-        ObjectNode body = ApiRequests.body(more);
-        body.setAll(ApiRequests.body(
-                "authUrl",
-                need(given(authUrl, "OS_AUTH_URL"), "--auth-url"),
-                "region",
-                given(region, "OS_REGION_NAME").orElse(null),
-                "user",
-                byCredential ? credential.get() : need(given(user, "OS_USERNAME"), "--user"),
-                "secret",
-                need(
-                        SecretSource.read(secret, byCredential ? "OS_APPLICATION_CREDENTIAL_SECRET" : "OS_PASSWORD"),
-                        "--secret-file")));
-        Optional.ofNullable(authorities)
-                .or(() -> given(null, "OS_CACERT").map(Path::of))
-                .ifPresent(file -> body.put("caCertificate", TextFile.read(file)));
+    @Override
+    public void complete(GlobalOptions options, ObjectNode body) {
+        Optional<String> credential = variable("OS_APPLICATION_CREDENTIAL_ID").filter(_ -> !body.has("user"));
+        body.put("authUrl", need(take(body, "authUrl", "OS_AUTH_URL"), "--auth-url"));
+        body.put("user", need(credential.or(() -> take(body, "user", "OS_USERNAME")), "--user"));
+        String source = credential.isPresent() ? "OS_APPLICATION_CREDENTIAL_SECRET" : "OS_PASSWORD";
+        body.put("secret", need(SecretSource.read(secret, source), "--secret-file"));
+        take(body, "region", "OS_REGION_NAME").ifPresent(region -> body.put("region", region));
+        variable("OS_CACERT")
+                .filter(_ -> !body.has("caCertificate"))
+                .ifPresent(file -> body.put("caCertificate", TextFile.read(Path.of(file))));
+        String domain = take(body, "domain", "OS_USER_DOMAIN_NAME").orElse("default");
         // An application credential is already scoped to a project.
-        Optional<String> in = byCredential ? Optional.empty() : given(project, "OS_PROJECT_NAME");
-        in.ifPresent(name -> body.put("project", name)
-                .put("domain", given(domain, "OS_USER_DOMAIN_NAME").orElse("default")));
-        return body;
+        take(body, "project", "OS_PROJECT_NAME")
+                .filter(_ -> credential.isEmpty())
+                .ifPresent(project -> body.put("project", project).put("domain", domain));
     }
 
-    private static Optional<String> given(@Nullable String option, String variable) {
-        return Optional.ofNullable(option)
-                .or(() -> Optional.ofNullable(System.getenv(variable)))
+    /** Removes a field from the request, and returns its value or else the variable's. */
+    private static Optional<String> take(ObjectNode body, String field, String variable) {
+        return Optional.ofNullable(body.remove(field))
+                .map(JsonNode::asString)
+                .or(() -> variable(variable))
                 .filter(text -> !text.isEmpty());
+    }
+
+    private static Optional<String> variable(String name) {
+        return Optional.ofNullable(System.getenv(name)).filter(text -> !text.isEmpty());
     }
 
     private static String need(Optional<String> value, String option) {

@@ -118,6 +118,9 @@ final class CompletionParser {
                     .map(word -> word.toString().toLowerCase(Locale.ROOT))
                     .toList();
         }
+        if (label.matches("[a-z-]+(\\|[a-z-]+)+")) {
+            return List.of(label.split("\\|"));
+        }
         return switch (label) {
             case "ROLE" -> List.of("admin", "viewer", "worker", "master", "master,worker", "witness", "observer");
             case "PATH" -> place.isPositional() ? names(ConfigFileClient.FILES) : List.of();

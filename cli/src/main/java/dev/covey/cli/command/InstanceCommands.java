@@ -1,11 +1,14 @@
 package dev.covey.cli.command;
 
+import dev.covey.cli.client.ApiReply;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TextTable;
 import dev.covey.model.json.Json;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -15,7 +18,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The {@code covey instance} commands that are not derived from the kind. */
-@Command(name = "instance")
+@Command(name = "instance", subcommands = InstanceConsoleCommand.class)
 public final class InstanceCommands {
 
     private static final String ALL = "instances";
@@ -25,155 +28,6 @@ public final class InstanceCommands {
     /** Creates the commands with the clock used for timeouts. */
     public InstanceCommands(InstantSource clock) {
         this.clock = clock;
-    }
-
-    /** The options that control an instance's placement. */
-    static final class PlacementOptions {
-        @Option(names = "--node", paramLabel = "NODE", description = "Run only on this worker.")
-        @Nullable
-        String node;
-
-        @Option(names = "--prefer", paramLabel = "NODE", description = "Prefer this worker when it has room.")
-        @Nullable
-        String prefer;
-
-        @Option(names = "--zone", paramLabel = "ZONE", description = "Run only in this zone.")
-        @Nullable
-        String zone;
-
-        @Option(
-                names = "--apart",
-                paramLabel = "WORD",
-                description = "Anti-affinity group: its instances never share a worker.")
-        @Nullable
-        String apart;
-
-        @Option(
-                names = "--together",
-                paramLabel = "WORD",
-                description = "Affinity group: its instances share a worker.")
-        @Nullable
-        String together;
-
-        ObjectNode body() {
-            return ApiRequests.body(
-                    "prefer", prefer,
-                    "node", node,
-                    "zone", zone,
-                    "apart", apart,
-                    "together", together);
-        }
-    }
-
-    @Command(name = "create", description = "Creates an instance and schedules it on a worker.")
-    void create(
-            @Mixin GlobalOptions globalOptions,
-            @Mixin WaitOptions waitOptions,
-            @Mixin PlacementOptions placementOptions,
-            @Mixin InstanceSettingsOptions settings,
-            @Parameters(index = "0", paramLabel = "NAME", description = "Name of the new resource.") String name,
-            @Option(
-                            names = "--image",
-                            required = true,
-                            paramLabel = "IMAGE",
-                            description = "Image to run. A disk image or an ISO makes it a virtual" + " machine.")
-                    String image,
-            @Option(names = "--vm", description = "Refuse an image that is not for a virtual machine.") boolean vm,
-            @Option(
-                            names = "--pool",
-                            paramLabel = "POOL",
-                            description = "Storage pool of a virtual machine's root disk.")
-                    @Nullable
-                    String pool,
-            @Option(
-                            names = "--volume",
-                            paramLabel = "VOLUME[:PATH]",
-                            description = "Attach a volume; a container mounts it at PATH.")
-                    @Nullable
-                    List<String> volumes,
-            @Parameters(
-                            index = "1..*",
-                            paramLabel = "COMMAND",
-                            description = "Command of a container. Defaults to the image's command.")
-                    @Nullable
-                    List<String> command) {
-        ObjectNode body = ApiRequests.body(
-                "name",
-                name,
-                "image",
-                image,
-                "vm",
-                vm ? true : null,
-                "pool",
-                pool,
-                "command",
-                command,
-                "volumes",
-                volumes == null
-                        ? null
-                        : volumes.stream()
-                                .map(new NameArguments(globalOptions, "volumes")::splitPath)
-                                .map(parts -> ApiRequests.body(
-                                        "volume", parts[0], "path", parts.length > 1 ? parts[1] : null))
-                                .toList());
-        body.setAll(placementOptions.body());
-        body.setAll(settings.body());
-        JsonNode made = globalOptions.client().post(ApiRequests.of(ALL), body).json();
-        new InstanceWaiter(globalOptions, waitOptions, clock).finish(made);
-        if (waitOptions.wait && made.at("/guest/vm").asBoolean(false)) {
-            warnOfEmulation(globalOptions, made);
-        }
-    }
-
-    private static void warnOfEmulation(GlobalOptions options, JsonNode instance) {
-        String node = options.client()
-                .get(ApiRequests.of(ALL, instance.path("id").asString("")))
-                .json()
-                .at("/status/node")
-                .asString("");
-        if (options.client()
-                .get(ApiRequests.of("nodes", node))
-                .json()
-                .at("/machines/accelerator")
-                .asString("")
-                .equals("tcg")) {
-            options.output().note("Its worker has no working KVM, so the guest runs in slow software" + " emulation.");
-        }
-    }
-
-    @Command(
-            name = "update",
-            description = {
-                "Changes an instance.",
-                "What can change while it runs does so at once. The rest waits for its next start."
-            })
-    void update(
-            @Mixin GlobalOptions globalOptions,
-            @Mixin WaitOptions waitOptions,
-            @Mixin InstanceSettingsOptions settings,
-            @Mixin ConfirmOption confirm,
-            @Parameters(index = "0", paramLabel = "INSTANCE", description = "The instance's name or id.") String name,
-            @Mixin InstanceUpdateOptions update,
-            @Parameters(index = "1..*", paramLabel = "COMMAND", description = "New command of a container.") @Nullable
-                    List<String> command) {
-        String path = ApiRequests.of(ALL, name);
-        if (update.image != null
-                && !globalOptions.client().get(path).json().at("/guest/vm").asBoolean(false)) {
-            confirm.ask(
-                    "Replace the disk of container '%s' at its next start, keeping only its volumes".formatted(name));
-        }
-        ObjectNode body = update.addTo(ApiRequests.body("command", command).setAll(settings.body()));
-        JsonNode changed = globalOptions.client().patch(path, body).json();
-        InstanceWaiter waiter = new InstanceWaiter(globalOptions, waitOptions, clock);
-        if (update.restart == InstanceUpdateOptions.RestartTime.NOW
-                && !InstanceWaiter.afterRestart(waiter.await(changed, _ -> true))
-                        .isEmpty()) {
-            var _ = globalOptions.client().post(path + ":restart", Json.object());
-        }
-        waiter.finish(
-                changed,
-                item -> update.restart == InstanceUpdateOptions.RestartTime.LATER
-                        || InstanceWaiter.afterRestart(item).isEmpty());
     }
 
     @Command(name = "rename", description = "Renames an instance.")
@@ -237,6 +91,47 @@ public final class InstanceCommands {
                         .json(),
                 clock,
                 "Migrated:");
+    }
+
+    @Command(name = "clone", description = "Copies an instance with its volumes, also while it runs.")
+    void copy(
+            @Mixin GlobalOptions options,
+            @Mixin OperationFollower follow,
+            @Mixin CopyTargetOptions target,
+            @Parameters(index = "0", paramLabel = "INSTANCE", description = "The instance's name or id.") String from,
+            @Parameters(index = "1", paramLabel = "NAME", description = "Name of the new instance.") String name) {
+        ApiReply started = options.client().post(ApiRequests.of(ALL, from) + ":clone", target.body(name));
+        follow.awaitResult(options, started.json(), clock, "Created");
+    }
+
+    @Command(
+            name = "export",
+            description = {
+                "Saves an instance with its volumes as a .tar.gz file.",
+                "The file is not encrypted, and contains the instance's environment."
+            })
+    void export(
+            @Mixin GlobalOptions options,
+            @Parameters(index = "0", paramLabel = "INSTANCE", description = "The instance's name or id.") String name,
+            @Parameters(index = "1", paramLabel = "FILE", description = "File to create, or - for standard output.")
+                    Path file) {
+        FileDownload.save(options, file, () -> options.client().events(ApiRequests.of(ALL, name) + ":export", Map.of()));
+    }
+
+    @Command(name = "import", description = "Creates an instance from an exported file.")
+    void load(
+            @Mixin GlobalOptions options,
+            @Mixin OperationFollower follow,
+            @Mixin CopyTargetOptions target,
+            @Parameters(index = "0", paramLabel = "NAME", description = "Name of the new instance.") String name,
+            @Parameters(index = "1", paramLabel = "FILE", description = "File that 'covey instance export' wrote.")
+                    Path file) {
+        ImageFile archive = new ImageFile(file);
+        ObjectNode body = ApiRequests.body("target", target.body(name), "bytes", archive.bytes());
+        JsonNode started =
+                options.client().post(ApiRequests.of("instance-imports"), body).json();
+        archive.send(options.client(), ApiRequests.of("instance-imports", started.path("id").asString("")) + "/content");
+        follow.awaitResult(options, started, clock, "Created");
     }
 
     @Command(name = "start", description = "Starts a stopped instance.")

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
@@ -47,20 +49,30 @@ public final class KindCommands {
     }
 
     /**
-     * Completes the command for one of the {@link #names} with the derived subcommands. A hand-written subcommand of
-     * the same name stays.
+     * Builds the command for one of the {@link #names}. A hand-written subcommand replaces the derived one of its name.
+     *
+     * @param wanted the subcommand that will run; if it is a derived one, no other is built
      */
-    public static CommandLine addTo(CommandLine group, String name) {
+    public static CommandLine group(String name, Optional<CommandGroup> handWritten, String wanted, InstantSource clock) {
+        Optional<CommandLine> one = handWritten.flatMap(group -> group.only(wanted));
+        if (one.isPresent()) {
+            return one.get();
+        }
         KindCommands commands = new KindCommands(Stream.of(Kind.values())
                 .filter(each -> commandName(each).equals(name))
                 .findFirst()
                 .orElseThrow());
-        group.getCommandSpec().name(name).usageMessage().description(commands.description.summary());
         Map<String, Supplier<CommandSpec>> derived = new LinkedHashMap<>();
         derived.put("list", commands::list);
         derived.put("show", commands::show);
-        commands.description.verbs().forEach(verb -> derived.put(verb.name(), () -> commands.write(verb)));
-        derived.keySet().removeAll(group.getSubcommands().keySet());
+        commands.description.verbs().forEach(verb -> derived.put(verb.name(), () -> commands.write(verb, clock)));
+        boolean alone = derived.containsKey(wanted);
+        CommandLine group = handWritten
+                .filter(_ -> !alone)
+                .map(CommandGroup::all)
+                .orElseGet(() -> new CommandLine(CommandSpec.create()));
+        group.getCommandSpec().name(name).usageMessage().description(commands.description.summary());
+        derived.keySet().removeIf(each -> alone ? !each.equals(wanted) : group.getSubcommands().containsKey(each));
         derived.values().forEach(command -> group.addSubcommand(command.get()));
         return group;
     }
@@ -127,8 +139,8 @@ public final class KindCommands {
         columns().show(options.output(), options.client().get(path).json());
     }
 
-    private CommandSpec write(Verb verb) {
-        boolean creates = verb.name().equals("create");
+    private CommandSpec write(Verb verb, InstantSource clock) {
+        Optional<WriteHook> hook = WriteHook.of(kind, verb.name(), clock);
         ConfirmOption confirm = new ConfirmOption();
         SettingOptions settings = new SettingOptions(description.options(), verb.name());
         List<Flag> flags = description.flags().stream()
@@ -137,11 +149,12 @@ public final class KindCommands {
         CommandSpec spec = command(verb.name(), verb.summary(), (parsed, options) -> {
             boolean plan = parsed.commandLine().getParseResult().hasMatchedOption("--plan");
             ObjectNode body = settings.body(parsed, options);
+            hook.ifPresent(each -> each.complete(options, body));
             List<String> given = flags.stream()
                     .map(Flag::name)
                     .filter(flag -> parsed.commandLine().getParseResult().hasMatchedOption("--" + flag))
                     .toList();
-            KindWriter writer = new KindWriter(options, kind, verb, body, plan, given);
+            KindWriter writer = new KindWriter(options, kind, verb, body, plan, given, hook.orElse(WriteHook.NONE));
             Optional<String> filter =
                     Optional.ofNullable(parsed.commandLine().getParseResult().matchedOptionValue("--filter", null));
             if (name(parsed).isPresent() == filter.isPresent()) {
@@ -164,18 +177,34 @@ public final class KindCommands {
                 .type(boolean.class)
                 .description("Show what would change, and change nothing.")
                 .build());
-        if (creates) {
-            return spec.addPositional(target().paramLabel("NAME")
+        addTarget(spec, verb, confirm);
+        hook.ifPresent(each -> addHook(spec, each));
+        return spec;
+    }
+
+    private static void addHook(CommandSpec spec, WriteHook hook) {
+        mixin(spec, hook);
+        hook.parameters().forEach(spec::addPositional);
+        Command replaced = hook.getClass().getAnnotation(Command.class);
+        if (replaced != null) {
+            spec.name(replaced.name()).usageMessage().description(replaced.description());
+        }
+    }
+
+    private void addTarget(CommandSpec spec, Verb verb, ConfirmOption confirm) {
+        if (verb.name().equals("create")) {
+            spec.addPositional(target().paramLabel("NAME")
                     .description("Name of the new %s.".formatted(kind.word()))
                     .required(true)
                     .build());
+            return;
         }
         spec.addOption(OptionSpec.builder("--filter")
                 .paramLabel("FILTER")
                 .type(String.class)
                 .description("Do this to all %s that 'list --filter' shows.".formatted(kind.plural()))
                 .build());
-        return mixin(spec.addPositional(target().arity("0..1").build()), confirm);
+        mixin(spec.addPositional(target().arity("0..1").build()), confirm);
     }
 
     private List<String> notes(Verb verb, JsonNode request) {

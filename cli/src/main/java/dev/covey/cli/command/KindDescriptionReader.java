@@ -62,7 +62,7 @@ final class KindDescriptionReader {
                 format(node),
                 text(node, "whenOmitted"),
                 node.path("required").asBoolean(),
-                node.path("fixed").asBoolean());
+                text(node, "verb"));
     }
 
     private static Verb verb(JsonNode node) {

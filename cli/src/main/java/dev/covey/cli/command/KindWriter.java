@@ -6,6 +6,7 @@ import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.FieldTemplate;
+import dev.covey.cli.output.PlanEntry;
 import dev.covey.model.Kind;
 import dev.covey.model.KindDescription.Verb;
 import dev.covey.model.PluralForms;
@@ -25,7 +26,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param plan true for a dry run
  * @param flags the query parameters to turn on, such as {@code force}
  */
-record KindWriter(GlobalOptions options, Kind kind, Verb verb, ObjectNode body, boolean plan, List<String> flags) {
+record KindWriter(GlobalOptions options, Kind kind, Verb verb, ObjectNode body, boolean plan, List<String> flags, WriteHook hook) {
 
     private static final int ITEMS_PER_REQUEST = 1000;
     private static final int NAMES_SHOWN = 5;
@@ -34,6 +35,9 @@ record KindWriter(GlobalOptions options, Kind kind, Verb verb, ObjectNode body, 
         if (verb.destructive() && !plan) {
             confirm.explain(verb.summary());
             confirm.ask("%s %s '%s'".formatted(capitalized(verb.name()), kind.word(), name));
+        }
+        if (!plan) {
+            hook.confirm(options, name, body, confirm);
         }
         String query = query();
         String path = ApiRequests.of(kind.plural(), name);
@@ -57,12 +61,13 @@ record KindWriter(GlobalOptions options, Kind kind, Verb verb, ObjectNode body, 
         } else if (verb.name().equals("delete")) {
             options.output().deleted(name, sentence);
         } else {
-            options.output().done(reply.json(), sentence);
+            hook.finish(options, reply.json(), sentence);
         }
     }
 
     /** Writes the resources that match now, and that the user has confirmed, unless they change meanwhile. */
     void matching(String filter, ConfirmOption confirm) {
+        hook.checkBulk(body);
         List<JsonNode> selected = options.client()
                 .list(ApiRequests.of(kind.plural()) + ApiRequests.query("filter", filter))
                 .path("items")
@@ -114,9 +119,7 @@ record KindWriter(GlobalOptions options, Kind kind, Verb verb, ObjectNode body, 
         ObjectNode document = Json.object();
         document.putArray("items").addAll(results);
         if (!options.output().isMachineReadable()) {
-            options.output()
-                    .lines((plan ? results : failed)
-                            .stream().map(KindWriter::line).toList());
+            (plan ? results : failed).forEach(item -> options.output().lines(lines(item)));
         }
         options.output()
                 .done(
@@ -130,11 +133,15 @@ record KindWriter(GlobalOptions options, Kind kind, Verb verb, ObjectNode body, 
         }
     }
 
-    /** A changed item is only listed in a plan. */
-    private static String line(JsonNode item) {
-        String outcome = outcome(item).equals("changed") ? "would change" : outcome(item);
-        return CellFormatter.text(item.path("name")) + ": "
-                + (item.has("problem") ? CellFormatter.text(item.at("/problem/detail")) : CellFormatter.safe(outcome));
+    private List<String> lines(JsonNode item) {
+        String name = CellFormatter.text(item.path("name"));
+        String why = CellFormatter.text(item.has("problem") ? item.at("/problem/detail") : item.path("outcome"));
+        if (!plan) {
+            return List.of(name + ": " + why);
+        }
+        String action = outcome(item).equals("changed") ? verb.name() : "unchanged";
+        List<String> notes = outcome(item).endsWith("changed") ? List.of() : List.of(why);
+        return new PlanEntry(action, "%s '%s'".formatted(kind.word(), name), List.of(), notes).lines();
     }
 
     private String query() {

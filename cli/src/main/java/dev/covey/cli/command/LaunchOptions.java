@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The launch options that instances and elastic clusters share, such as network and keypair. */
+/** The launch options of an elastic cluster's instances, such as network and keypair. */
 final class LaunchOptions {
 
     @ApiField("backendNetwork")

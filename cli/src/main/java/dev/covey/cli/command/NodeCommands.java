@@ -3,9 +3,7 @@ package dev.covey.cli.command;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TextTable;
-import java.math.BigDecimal;
 import java.time.InstantSource;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -101,70 +99,6 @@ public final class NodeCommands {
             @Parameters(paramLabel = "NAME", description = "The requested node name, or the request's id.")
                     String machine) {
         PendingJoins.decide(globalOptions, machine, "reject", "Rejected '%s' with key %s.");
-    }
-
-    @Command(name = "update", description = "Updates a node.")
-    void update(
-            @Mixin GlobalOptions globalOptions,
-            @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node,
-            @Option(names = "--zone", paramLabel = "ZONE", description = "The node's zone (failure domain).") @Nullable
-                    String zone,
-            @Option(
-                            names = "--role",
-                            paramLabel = "ROLE",
-                            description = "Must match the node's current role; this command cannot change" + " it.")
-                    @Nullable
-                    String role,
-            @Option(
-                            names = "--public-address",
-                            paramLabel = "HOST",
-                            description = "Public address that users and other nodes connect to.")
-                    @Nullable
-                    String publicAddress,
-            @ApiField("coefficientMilli")
-                    @Option(
-                            names = "--coefficient",
-                            paramLabel = "N",
-                            description = "Traffic multiplier: 1 counts traffic once, 2 twice, 0 not at" + " all.")
-                    @Nullable
-                    BigDecimal coefficient,
-            @ApiField("standInSeconds")
-                    @Option(
-                            names = "--stand-in",
-                            paramLabel = "DURATION",
-                            description = "Promote this worker when a master has been lost for this long,"
-                                    + " such as 10m. 0s turns it off.")
-                    @Nullable
-                    String standIn,
-            @ApiField("labels")
-                    @Option(
-                            names = "--label",
-                            paramLabel = "K=V",
-                            description = "Label to set; repeatable. K= removes it.")
-                    @Nullable
-                    Map<String, String> labels) {
-        Integer milli = coefficient == null ? null : ApiRequests.milli("--coefficient", coefficient);
-        var body = ApiRequests.body(
-                "zone", zone,
-                "role", role,
-                "publicAddress", publicAddress,
-                "coefficientMilli", milli,
-                "standInSeconds",
-                        standIn == null
-                                ? null
-                                : ApiRequests.parseDuration(standIn).toSeconds());
-        if (labels != null) {
-            ObjectNode changes = body.putObject("labels");
-            labels.forEach((k, v) -> changes.put(k, v.isEmpty() ? null : v));
-        }
-        globalOptions
-                .output()
-                .done(
-                        globalOptions
-                                .client()
-                                .patch(ApiRequests.of(ALL, node), body)
-                                .json(),
-                        "Node '" + node + "' is updated.");
     }
 
     @Command(name = "rename", description = "Renames a node.")

@@ -4,11 +4,9 @@ import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.client.TextFile;
 import dev.covey.model.KindDescription.Option;
-import dev.covey.model.ValueFormat;
 import dev.covey.model.json.Json;
 import java.math.BigDecimal;
 import java.util.List;
-import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import tools.jackson.databind.JsonNode;
@@ -20,34 +18,19 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class SettingOptions {
 
-    private static final String LABEL = "--label";
-    private static final Option NAME =
-            new Option("--name", "name", "NEW", "New name.", "string", ValueFormat.PLAIN, "", false, false);
-
     private final boolean creates;
     private final List<Option> options;
 
     SettingOptions(List<Option> settings, String verb) {
         creates = verb.equals("create");
-        options = switch (verb) {
-            case "create" -> settings;
-            case "update" ->
-                Stream.concat(Stream.of(NAME), settings.stream().filter(each -> !each.fixed()))
-                        .toList();
-            default -> List.of();
-        };
+        boolean sets = creates || verb.equals("update");
+        options = settings.stream()
+                .filter(each -> each.verb().isEmpty() ? sets : each.verb().equals(verb))
+                .toList();
     }
 
     void addTo(CommandSpec command) {
         options.forEach(option -> command.addOption(spec(option)));
-        if (!options.isEmpty()) {
-            command.addOption(OptionSpec.builder(LABEL)
-                    .paramLabel("KEY=VALUE")
-                    .type(List.class)
-                    .auxiliaryTypes(String.class)
-                    .description("Label to set; KEY- removes one. Repeatable.")
-                    .build());
-        }
     }
 
     private OptionSpec spec(Option option) {
@@ -62,7 +45,7 @@ final class SettingOptions {
         }
         return switch (option.type()) {
             case "boolean", "switch" -> spec.type(Boolean.class).negatable(true).build();
-            case "array" -> spec.type(List.class).auxiliaryTypes(String.class).build();
+            case "array", "labels" -> spec.type(List.class).auxiliaryTypes(String.class).build();
             case "csv" ->
                 spec.type(List.class)
                         .auxiliaryTypes(String.class)
@@ -90,17 +73,18 @@ final class SettingOptions {
                 put(body, option, value, global);
             }
         }
-        for (String label : command.commandLine().getParseResult().matchedOptionValue(LABEL, List.<String>of())) {
-            int equals = label.indexOf('=');
-            if (equals > 0) {
-                body.withObjectProperty("labels").put(label.substring(0, equals), label.substring(equals + 1));
-            } else if (label.endsWith("-")) {
-                body.withObjectProperty("labels").putNull(label.substring(0, label.length() - 1));
-            } else {
-                throw new CliException(ExitCode.USAGE, "--label needs KEY=VALUE, or KEY- to remove a label.");
-            }
-        }
         return body;
+    }
+
+    private static void putLabel(ObjectNode labels, String label) {
+        int equals = label.indexOf('=');
+        if (equals > 0 && equals < label.length() - 1) {
+            labels.put(label.substring(0, equals), label.substring(equals + 1));
+        } else if (label.endsWith("-") || label.endsWith("=")) {
+            labels.putNull(label.substring(0, label.length() - 1));
+        } else {
+            throw new CliException(ExitCode.USAGE, "--label needs KEY=VALUE, or KEY- to remove a label.");
+        }
     }
 
     private static void put(ObjectNode body, Option option, Object value, GlobalOptions global) {
@@ -112,6 +96,9 @@ final class SettingOptions {
             case Boolean flag -> body.put(field, flag);
             case Long number -> body.put(field, number);
             case BigDecimal cores -> body.put(field, ApiRequests.milli(option.name(), cores));
+            case List<?> items
+            when option.type().equals("labels") ->
+                items.forEach(label -> putLabel(body.withObjectProperty(field), label.toString()));
             case List<?> items -> {
                 ArrayNode array = body.putArray(field);
                 items.stream()
@@ -119,15 +106,23 @@ final class SettingOptions {
                         .filter(item -> !items.equals(List.of("")))
                         .forEach(array::add);
             }
-            default -> body.set(field, parse(option.format(), value.toString(), global));
+            default -> body.set(field, parse(option, value.toString(), global));
         }
     }
 
-    private static JsonNode parse(ValueFormat format, String text, GlobalOptions global) {
+    private static JsonNode parse(Option option, String text, GlobalOptions global) {
         ObjectNode nodes = Json.object();
-        return switch (format) {
+        return switch (option.format()) {
             case TRAFFIC -> nodes.numberNode(ApiRequests.size(text));
             case CAPACITY -> nodes.numberNode(ApiRequests.capacity(text));
+            case SECONDS -> nodes.numberNode(ApiRequests.parseDuration(text).toSeconds());
+            case MINUTES -> {
+                long minutes = ApiRequests.parseDuration(text).toMinutes();
+                if (minutes == 0) {
+                    throw new CliException(ExitCode.USAGE, option.name() + " must be at least 1m.");
+                }
+                yield nodes.numberNode(minutes);
+            }
             case FILE -> nodes.stringNode(TextFile.read(ApiRequests.parsePath(text)));
             case DATE ->
                 text.equals("never")

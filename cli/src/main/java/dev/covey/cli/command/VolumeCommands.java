@@ -1,8 +1,6 @@
 package dev.covey.cli.command;
 
 import dev.covey.cli.client.ApiClient;
-import dev.covey.cli.client.CliException;
-import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TextTable;
@@ -17,7 +15,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** The {@code covey volume} commands that are not derived from the kind. */
 @Command(name = "volume")
@@ -58,131 +55,6 @@ public final class VolumeCommands {
                 + (dataFrom.isEmpty()
                         ? "no data yet"
                         : CellFormatter.brief(Duration.between(Instant.parse(dataFrom), clock.instant())) + " old");
-    }
-
-    @Command(name = "create", description = "Creates a volume.")
-    void create(
-            @Mixin GlobalOptions options,
-            @Mixin WaitOptions waitOptions,
-            @Parameters(paramLabel = "NAME", description = "Name of the new resource.") String name,
-            @ApiField("bytes")
-                    @Option(
-                            names = "--size",
-                            required = true,
-                            paramLabel = "SIZE",
-                            description = "Size, such as 20G. A container needs at least 300M.")
-                    String size,
-            @ApiField("node")
-                    @Option(
-                            names = "--on",
-                            paramLabel = "NODE",
-                            description = "Its worker. Defaults to that of the first instance that uses" + " it.")
-                    @Nullable
-                    String node,
-            @Option(
-                            names = "--pool",
-                            paramLabel = "POOL",
-                            description = "Storage pool. Defaults to the worker's data directory.")
-                    @Nullable
-                    String pool,
-            @Option(names = "--image", paramLabel = "IMAGE", description = "Fill it from this qcow2 or raw image.")
-                    @Nullable
-                    String image) {
-        JsonNode made = options.client()
-                .post(
-                        ApiRequests.of(ALL),
-                        ApiRequests.body(
-                                "name",
-                                name,
-                                "bytes",
-                                ApiRequests.capacity(size),
-                                "node",
-                                node,
-                                "pool",
-                                pool,
-                                "image",
-                                image))
-                .json();
-        options.output().done(applied(options, waitOptions, made), "Volume '%s' created.".formatted(name));
-    }
-
-    /** Waits until the volume's worker, if it has one, has applied a change; throws if that fails. */
-    private JsonNode applied(GlobalOptions options, WaitOptions waitOptions, JsonNode changed) {
-        if (!waitOptions.wait || changed.at("/status/node").asString("").isEmpty()) {
-            return changed;
-        }
-        JsonNode now = waitOptions.awaitFirst(
-                options,
-                clock,
-                ALL,
-                item -> item.path("id").equals(changed.path("id"))
-                        && (state(item).equals("Unreachable")
-                                || (!state(item).equals("Pending")
-                                        && item.at("/status/generation").asLong(0)
-                                                >= changed.path("generation").asLong(0))),
-                "Timed out waiting for the volume. See 'covey volume list'.");
-        if (!state(now).equals("Ready")) {
-            throw new CliException(
-                    ExitCode.FAILED,
-                    "Volume '%s' is not ready. %s%s"
-                            .formatted(
-                                    CellFormatter.text(now.path("name")),
-                                    CellFormatter.text(now.at("/status/why")),
-                                    state(now).equals("Unreachable") ? InstanceWaiter.SAVED : ""));
-        }
-        return now;
-    }
-
-    private static String state(JsonNode volume) {
-        return volume.at("/status/state").asString("");
-    }
-
-    @Command(name = "update", description = "Grows a volume or changes its replication.")
-    void update(
-            @Mixin GlobalOptions options,
-            @Mixin WaitOptions waitOptions,
-            @Parameters(paramLabel = "VOLUME", description = VOLUME) String name,
-            @ApiField("bytes")
-                    @Option(names = "--size", paramLabel = "SIZE", description = "Larger size; it grows while in use.")
-                    @Nullable
-                    String size,
-            @Option(
-                            names = "--replicate-to",
-                            paramLabel = "NODE",
-                            description = "Keep a replica on this worker; '' to delete the replica.")
-                    @Nullable
-                    String node,
-            @ApiField("replicateEveryMinutes")
-                    @Option(
-                            names = "--every",
-                            paramLabel = "DURATION",
-                            description = "Time between replications, from 1m. Defaults to 15m.")
-                    @Nullable
-                    String every) {
-        ObjectNode body = ApiRequests.body(
-                "bytes",
-                size == null ? null : ApiRequests.capacity(size),
-                "replicateTo",
-                node,
-                "replicateEveryMinutes",
-                every == null ? null : minutes(every));
-        options.output()
-                .done(
-                        applied(
-                                options,
-                                waitOptions,
-                                options.client()
-                                        .patch(ApiRequests.of(ALL, name), body)
-                                        .json()),
-                        "Volume '%s' updated.".formatted(name));
-    }
-
-    private static long minutes(String every) {
-        Duration interval = ApiRequests.parseDuration(every);
-        if (interval.toMinutes() == 0) {
-            throw new CliException(ExitCode.USAGE, "--every must be at least 1m.");
-        }
-        return interval.toMinutes();
     }
 
     @Command(

@@ -36,7 +36,7 @@ public final class CellFormatter {
             case CAPACITY -> capacity(node);
             case CORES -> cores(node.asLong(0));
             case DATE -> time(node);
-            case PLAIN, FILE -> text(node);
+            case PLAIN, SECONDS, MINUTES, FILE -> text(node);
         };
     }
 

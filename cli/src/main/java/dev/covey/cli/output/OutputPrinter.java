@@ -68,17 +68,7 @@ public final class OutputPrinter {
             document(plan);
             return;
         }
-        plan.path("creates").forEach(each -> out.println("Creates " + named(each) + "."));
-        for (JsonNode update : plan.path("updates")) {
-            out.println("Updates " + named(update) + ":");
-            update.path("fields")
-                    .forEach(field -> out.printf(
-                            "  %s: %s -> %s%n",
-                            CellFormatter.text(field.path("field")),
-                            CellFormatter.text(field.path("from")),
-                            CellFormatter.text(field.path("to"))));
-        }
-        plan.path("removes").forEach(each -> out.println("Removes " + named(each) + "."));
+        PlanEntry.of(plan).forEach(entry -> lines(entry.lines()));
         plan.path("effects").forEach(effect -> out.println(CellFormatter.text(effect)));
         plan.path("refusal")
                 .asOptional()
@@ -86,11 +76,6 @@ public final class OutputPrinter {
                         refusal -> out.println("It would be refused: " + CellFormatter.text(refusal.path("detail"))));
         out.flush();
         note("This is a plan. Nothing was changed.");
-    }
-
-    private static String named(JsonNode resource) {
-        return "%s '%s'"
-                .formatted(CellFormatter.text(resource.path("kind")), CellFormatter.text(resource.path("name")));
     }
 
     /** Reports a successful deletion. */

@@ -50,7 +50,7 @@ final class InProcessCli {
         String[] words = (arguments + " --data-dir=" + data(host)).split(" ");
         StringWriter output = new StringWriter();
         PrintWriter writer = new PrintWriter(output, true);
-        var line = CliFactory.commandLine("test", CliFactory.commands(InstantSource.system()), words);
+        var line = CliFactory.commandLine("test", CliFactory.commands(InstantSource.system(), words), words);
         line.setOut(writer).setErr(writer);
         int exit = assertTimeoutPreemptively(bound, () -> line.execute(words), () -> arguments + "\n" + output);
         return new ShellRunner.Result(exit, output.toString());

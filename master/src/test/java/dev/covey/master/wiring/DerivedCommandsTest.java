@@ -2,6 +2,7 @@ package dev.covey.master.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.master.elastic.openstack.CloudStub;
 import dev.covey.master.vpn.SiteProbe;
 import dev.covey.master.wiring.ApplyCommandTest.Ended;
 import dev.covey.master.wiring.ApplyCommandTest.LocalCluster;
@@ -102,13 +103,13 @@ final class DerivedCommandsTest {
         covey("user create anna");
         covey(INBOUND);
         long revision = cluster.revision();
-        assertThat(covey("user create ben --plan")).contains("Creates user 'ben'.");
-        assertThat(covey("user update anna --note paid --plan")).contains("note", "paid");
-        assertThat(covey("user delete anna --plan")).contains("Removes user 'anna'.");
-        assertThat(covey("user delete --filter name=anna --plan")).contains("1 would change");
+        assertThat(covey("user create ben --plan")).contains("+ user 'ben'");
+        assertThat(covey("user update anna --note paid --plan")).contains("~ user 'anna'", "note: \"\" -> \"paid\"");
+        assertThat(covey("user delete anna --plan")).contains("- user 'anna'");
+        assertThat(covey("user delete --filter name=anna --plan")).contains("- user 'anna'", "1 would change");
         assertThat(covey("inbound update front --port 4443 --plan")).doesNotContain("refresh");
         assertThat(covey("inbound delete front --plan")).contains("Nothing was changed.");
-        assertThat(covey("image delete web --plan")).contains("Removes image 'web'.");
+        assertThat(covey("image delete web --plan")).contains("- image 'web'");
         assertThat(covey("node drain master-1 --plan")).contains("drained");
         assertThat(cluster.revision()).isEqualTo(revision);
     }
@@ -205,6 +206,52 @@ final class DerivedCommandsTest {
         assertThat(Json.readTree(Json.utf8(covey("instance show blog -o json"))))
                 .isEqualTo(cluster.get("instances/blog"));
         assertThat(lines("instance list")).endsWith("blog container Pending web 0.5 CPU, 256 MiB 8080:80");
+    }
+
+    @Test
+    void anInstancesDerivedAndHandWrittenOptionsMakeOneRequest() throws IOException {
+        Path script = Files.writeString(directory.resolve("first.sh"), "#!/bin/sh\n");
+        covey("instance create app --image web --memory 64M --class singleton --restart-policy on-failure --boot-order 2"
+                + " --boot-delay 1m --cap-add NET_RAW,MKNOD --env A=1 --port 8080:80 --no-wait --user-data " + script
+                + " -- serve -v");
+        JsonNode made = cluster.get("instances/app");
+        assertThat(made.path("class").asString()).isEqualTo("singleton");
+        assertThat(made.path("command")).hasToString("[\"serve\",\"-v\"]");
+        assertThat(made.at("/guest/restartPolicy").asString()).isEqualTo("onFailure");
+        assertThat(made.at("/guest/bootDelaySeconds").asInt()).isEqualTo(60);
+
+        covey("instance update app --name web --env B=2 --unset-env A --port= --label tier=web --no-wait");
+        assertThat(lines("instance show web")).contains("Environment B", "Labels tier=web", "Command serve -v");
+        assertThat(cluster.get("instances/web").path("ports")).isEmpty();
+        assertThat(covey("instance update --filter labels.tier=web --memory 128M --yes")).contains("1 changed");
+        assertThat(tried("instance update --filter name=web --image web --yes").exit()).isEqualTo(USAGE);
+        assertThat(tried("instance update web --image web").err()).contains("--yes");
+        assertThat(tried("instance update web --boot-delay 9d").err()).startsWith("covey: --boot-delay ");
+        assertThat(tried("instance update web --port 0:80").err()).startsWith("covey: --port ");
+
+        covey("instance create box --vm --image debian --firmware uefi --disk 64M --bridge vmbr0 --no-wait");
+        covey("instance update box --bridge= --no-wait");
+        assertThat(covey("instance show box")).doesNotContain("vmbr0");
+    }
+
+    @Test
+    void volumesNodesAndCloudsHaveTheOptionsOfTheirRequests() throws IOException {
+        covey("volume create data --size 1G --on master-1 --no-wait");
+        assertThat(covey("volume update data --size 2G --plan")).contains("bytes: 1073741824 -> 2147483648");
+        assertThat(tried("volume update data --every 30s").err()).contains("--every must be at least 1m.");
+
+        covey("node update master-1 --zone de --coefficient 1.5 --label a=1 --label b=2");
+        covey("node update master-1 --label a=");
+        assertThat(lines("node show master-1")).contains("Zone de", "Labels b=2");
+        assertThat(cluster.get("nodes/master-1").path("coefficientMilli").asInt()).isEqualTo(1500);
+        assertThat(tried("node update master-1 --stand-in 1s").err()).startsWith("covey: --stand-in ");
+
+        try (CloudStub stub = new CloudStub()) {
+            Path secret = Files.writeString(directory.resolve("secret"), "right");
+            assertThat(covey("cloud add north --network backend --project demo --auth-url %s --user %s --secret-file %s"
+                            .formatted(stub.login().authUrl(), stub.login().user(), secret)))
+                    .contains("covey cloud show north");
+        }
     }
 
     @Test

@@ -16,6 +16,7 @@ import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.IntRange;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.kinds.KindEndpoints;
+import dev.covey.master.platform.kinds.RequestOption;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.WriteRequest;
 import dev.covey.master.platform.operations.OperationView;
@@ -27,6 +28,7 @@ import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.ShellWords;
 import dev.covey.model.Type;
+import dev.covey.model.ValueFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -225,12 +227,13 @@ public final class NodeEndpoints {
      */
     record UpdateNodeRequest(
             Optional<String> name,
-            Optional<String> zone,
+            @RequestOption(label = "ZONE") Optional<String> zone,
             Optional<List<NodeInputParser.NodeLinkRequest>> links,
-            Optional<String> publicAddress,
-            @IntRange(min = 0, max = 1_000_000) Optional<Integer> coefficientMilli,
+            @RequestOption(label = "HOST") Optional<String> publicAddress,
+            @RequestOption(name = "--coefficient", format = ValueFormat.CORES, description = "Traffic multiplier: 1 counts traffic once, 2 twice, 0 not at all.") @IntRange(min = 0, max = 1_000_000) Optional<Integer> coefficientMilli,
             Optional<NodeSpec.Availability> availability,
-            @IntRange(min = 0, max = NodeSpec.MAX_STAND_IN) Optional<Integer> standInSeconds,
+            @RequestOption(name = "--stand-in", format = ValueFormat.SECONDS, description = "Promote this worker when a master has been lost for this long, such as 10m."
+ + " 0s turns it off.") @IntRange(min = 0, max = NodeSpec.MAX_STAND_IN) Optional<Integer> standInSeconds,
             Map<String, Optional<String>> labels,
-            Optional<String> role) {}
+            @RequestOption(label = "ROLE") Optional<String> role) {}
 }

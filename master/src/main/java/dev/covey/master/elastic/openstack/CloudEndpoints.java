@@ -11,6 +11,7 @@ import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.kinds.KindEndpoints;
+import dev.covey.master.platform.kinds.RequestOption;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.WriteRequest;
 import dev.covey.model.CloudSpec;
@@ -20,6 +21,7 @@ import dev.covey.model.Kind;
 import dev.covey.model.KindDescription.Column;
 import dev.covey.model.KindDescription.Verb;
 import dev.covey.model.Type;
+import dev.covey.model.ValueFormat;
 import dev.covey.model.json.Json;
 import dev.covey.pki.x509.PemCodec;
 import dev.covey.runtime.ids.IdGenerator;
@@ -65,6 +67,7 @@ public final class CloudEndpoints {
                                 "Adds a cloud after verifying its credentials.",
                                 CreateCloudRequest.class,
                                 this::create)
+                        .afterCreation("List its resources with: covey cloud show %s")
                         .write(
                                 new Verb("delete", "Removes a cloud that is no longer in use.", "is removed", "", true),
                                 write -> new DeleteCloud(write.target()))
@@ -141,15 +144,15 @@ public final class CloudEndpoints {
     record CreateCloudRequest(
             String name,
             String secret,
-            String authUrl,
-            Optional<String> region,
-            String user,
-            Optional<String> domain,
-            Optional<String> project,
-            String network,
-            Optional<String> publicNetwork,
-            Optional<String> dnsZone,
-            Optional<String> caCertificate) {
+            @RequestOption(label = "URL", help = "Defaults to $OS_AUTH_URL.") String authUrl,
+            @RequestOption(label = "REGION", help = "Defaults to $OS_REGION_NAME.") Optional<String> region,
+            @RequestOption(label = "NAME", help = "Defaults to $OS_APPLICATION_CREDENTIAL_ID or $OS_USERNAME.") String user,
+            @RequestOption(label = "NAME", help = "Defaults to $OS_USER_DOMAIN_NAME or 'default'.") Optional<String> domain,
+            @RequestOption(label = "PROJECT", help = "Defaults to $OS_PROJECT_NAME.") Optional<String> project,
+            @RequestOption(label = "NAME-OR-ID", required = true) String network,
+            @RequestOption(label = "NAME-OR-ID") Optional<String> publicNetwork,
+            @RequestOption(label = "ZONE") Optional<String> dnsZone,
+            @RequestOption(name = "--ca-cert", format = ValueFormat.FILE, help = "Defaults to $OS_CACERT.") Optional<String> caCertificate) {
         @Override
         public String toString() {
             return "CreateCloudRequest[redacted]";

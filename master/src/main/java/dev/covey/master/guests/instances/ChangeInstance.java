@@ -13,6 +13,7 @@ import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.http.RequestBinder;
+import dev.covey.master.platform.kinds.RequestOption;
 import dev.covey.model.CloudServerSpec;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
@@ -47,7 +48,7 @@ public record ChangeInstance(String instance, UpdateInstanceRequest request, Sto
     public record UpdateInstanceRequest(
             Optional<String> name,
             Map<String, Optional<String>> labels,
-            Optional<String> node,
+            @RequestOption(label = "NODE") Optional<String> node,
             @JsonUnwrapped InstanceChanges settings) {}
 
     @Override

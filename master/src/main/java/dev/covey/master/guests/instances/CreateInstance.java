@@ -7,6 +7,7 @@ import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.kinds.RequestOption;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.ImageSpec;
@@ -52,14 +53,14 @@ public record CreateInstance(CreateInstanceRequest request, StoreSealer seals) i
     public record CreateInstanceRequest(
             String name,
             @JsonUnwrapped InstanceChanges settings,
-            Optional<Boolean> vm,
-            Optional<String> pool,
+            @RequestOption Optional<Boolean> vm,
+            @RequestOption(label = "POOL") Optional<String> pool,
             Optional<List<MountRequest>> volumes,
-            Optional<String> node,
-            Optional<String> zone,
-            Optional<String> apart,
-            Optional<String> together,
-            Optional<String> prefer) {}
+            @RequestOption(label = "NODE") Optional<String> node,
+            @RequestOption(label = "ZONE") Optional<String> zone,
+            @RequestOption(label = "WORD") Optional<String> apart,
+            @RequestOption(label = "WORD") Optional<String> together,
+            @RequestOption(label = "NODE") Optional<String> prefer) {}
 
     /**
      * An existing volume to attach.

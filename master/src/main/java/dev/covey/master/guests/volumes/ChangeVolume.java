@@ -6,8 +6,10 @@ import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.http.IntRange;
+import dev.covey.master.platform.kinds.RequestOption;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Kind;
+import dev.covey.model.ValueFormat;
 import dev.covey.model.VolumeSpec;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -30,10 +32,10 @@ public record ChangeVolume(String volume, UpdateVolumeRequest request) implement
      * @param replicateEveryMinutes Default: 15.
      */
     public record UpdateVolumeRequest(
-            Optional<Long> bytes,
-            Optional<String> replicateTo,
+            @RequestOption(name = "--size", format = ValueFormat.CAPACITY) Optional<Long> bytes,
+            @RequestOption(label = "NODE") Optional<String> replicateTo,
 
-            @IntRange(min = 1, max = VolumeSpec.Replication.MAX_MINUTES)
+            @RequestOption(name = "--every", format = ValueFormat.MINUTES, description = "Time between replications, from 1m. Defaults to 15m.") @IntRange(min = 1, max = VolumeSpec.Replication.MAX_MINUTES)
             Optional<Integer> replicateEveryMinutes) {}
 
     @Override

@@ -5,6 +5,7 @@ import dev.covey.master.guests.scheduler.VolumeRoom;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.kinds.RequestOption;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.ImageSpec;
 import dev.covey.model.Key;
@@ -16,6 +17,7 @@ import dev.covey.model.PoolSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.Type;
+import dev.covey.model.ValueFormat;
 import dev.covey.model.VolumeSpec;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -35,7 +37,7 @@ public record CreateVolume(CreateVolumeRequest request) implements Command {
      * @param image A qcow2 or raw image with its initial content.
      */
     public record CreateVolumeRequest(
-            String name, long bytes, Optional<String> pool, Optional<String> node, Optional<String> image) {}
+            String name, @RequestOption(name = "--size", format = ValueFormat.CAPACITY, required = true, description = "Size, such as 20G. A container needs at least 300M.") long bytes, @RequestOption(label = "POOL", description = "Storage pool. Defaults to the worker's data directory.") Optional<String> pool, @RequestOption(name = "--on", label = "NODE") Optional<String> node, @RequestOption(label = "IMAGE") Optional<String> image) {}
 
     @Override
     public Kind kind() {

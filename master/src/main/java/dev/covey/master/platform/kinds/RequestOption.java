@@ -1,5 +1,6 @@
 package dev.covey.master.platform.kinds;
 
+import dev.covey.model.ValueFormat;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -17,10 +18,16 @@ public @interface RequestOption {
     String name() default "";
 
     /** The placeholder of its value in help. If it is the name of a kind, completion offers that kind's resources. */
-    String label() default "TEXT";
+    String label() default "";
 
     /** True if {@code create} needs it. */
     boolean required() default false;
+
+    /** How people write its value. */
+    ValueFormat format() default ValueFormat.PLAIN;
+
+    /** Replaces the {@code @param} tag in help, where that speaks of the API's units or values. */
+    String description() default "";
 
     /** A sentence that follows the description in help. */
     String help() default "";

@@ -162,7 +162,7 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
 
     /** Adds {@code --no-LABEL}, which sets a label to {@code off}, and {@code --LABEL}, which removes it. */
     public ResourceKind<S, T> labelSwitch(String label, String sentence) {
-        switches.add(new Option("--" + label, label, "", sentence, "switch", ValueFormat.PLAIN, "", false, false));
+        switches.add(new Option("--" + label, label, "", sentence, "switch", ValueFormat.PLAIN, "", false, ""));
         return this;
     }
 

@@ -213,6 +213,8 @@ public final class RecordSchemas {
 
     private static String unit(Setting setting) {
         return switch (setting.format()) {
+            case SECONDS -> " In seconds.";
+            case MINUTES -> " In minutes.";
             case TRAFFIC, CAPACITY -> " In bytes.";
             case CORES -> " In thousandths of a core.";
             case PLAIN, DATE, FILE -> setting.refersTo().length == 0 ? "" : " By id; a request may give names.";

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,6 +35,8 @@ import tools.jackson.databind.JsonNode;
 final class KindDescriptionsGoldenTest {
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{([\\w.]+)");
+    private static final Option NAME =
+            new Option("--name", "name", "NEW", "New name.", "string", ValueFormat.PLAIN, "", false, KindWrite.UPDATE);
     private static final Path DIRECTORY =
             Path.of(System.getProperty("covey.root", ".."), "cli/src/main/resources/dev/covey/cli/kinds");
 
@@ -45,7 +48,7 @@ final class KindDescriptionsGoldenTest {
                 if (!kind.description().columns().isEmpty()) {
                     String command = kind.kind().word().replace("-", "");
                     index.append(command).append('\n');
-                    check(command + ".json", Json.tree(describe(kind)).toPrettyString() + "\n");
+                    check(command + ".json", text(Json.tree(describe(kind))));
                 }
             }
         }
@@ -92,6 +95,20 @@ final class KindDescriptionsGoldenTest {
         return renamed == null ? field.getName() : renamed.value();
     }
 
+    /** Writes one column, option or verb per line. */
+    private static String text(JsonNode description) {
+        return description
+                .propertyStream()
+                .map(part -> "\"%s\": %s".formatted(part.getKey(), lines(part.getValue())))
+                .collect(Collectors.joining(",\n  ", "{\n  ", "\n}\n"));
+    }
+
+    private static String lines(JsonNode list) {
+        return list.isEmpty()
+                ? list.toString()
+                : list.valueStream().map(Json::text).collect(Collectors.joining(",\n    ", "[\n    ", "\n  ]"));
+    }
+
     private static void check(String name, String text) throws IOException {
         if (Boolean.getBoolean("rewrite")) {
             Files.writeString(Files.createDirectories(DIRECTORY).resolve(name), text);
@@ -108,53 +125,89 @@ final class KindDescriptionsGoldenTest {
         List<Column> columns = new ArrayList<>(declared.columns());
         List<Option> options = new ArrayList<>();
         kind.settings().ifPresent(settings -> addSettings(settings, options, columns));
-        List<String> changeable = requestOptions(kind.request(KindWrite.UPDATE).stream())
-                .map(RecordComponent::getName)
+        List<String> withOptions = Stream.of(KindWrite.CREATE, KindWrite.UPDATE)
+                .filter(verb -> fields(kind, verb).anyMatch(field -> field.isAnnotationPresent(RequestOption.class)))
                 .toList();
-        requestOptions(kind.request(KindWrite.CREATE).stream())
-                .forEach(field -> options.add(requestOption(field, !changeable.contains(field.getName()))));
+        for (String verb : withOptions) {
+            fields(kind, verb).forEach(field -> addRequestOption(kind, verb, field, options));
+        }
         List<Verb> verbs = declared.verbs().stream()
                 .filter(verb -> !verb.done().isEmpty())
-                .filter(verb -> kind.request(verb.name()).isEmpty() || !options.isEmpty())
+                .filter(verb -> kind.request(verb.name()).isEmpty() || withOptions.contains(verb.name()))
                 .toList();
         options.addAll(declared.options());
-        return new KindDescription(declared.summary(), columns, options, verbs, declared.flags(), declared.notes());
+        return new KindDescription(
+                declared.summary(),
+                columns,
+                options.stream().distinct().toList(),
+                verbs,
+                declared.flags(),
+                declared.notes());
     }
 
-    private static Stream<RecordComponent> requestOptions(Stream<? extends Class<?>> requests) {
-        return requests.flatMap(request -> Stream.of(request.getRecordComponents()))
+    private static Stream<RecordComponent> fields(ResourceKind<?, ?> kind, String verb) {
+        return kind.request(verb).stream().flatMap(KindDescriptionsGoldenTest::fields);
+    }
+
+    private static Stream<RecordComponent> fields(Class<?> request) {
+        return Stream.of(request.getRecordComponents())
                 .flatMap(field -> field.getAccessor().isAnnotationPresent(JsonUnwrapped.class)
-                        ? requestOptions(Stream.of(field.getType()))
-                        : Stream.of(field))
-                .filter(field -> field.isAnnotationPresent(RequestOption.class));
+                        ? fields(field.getType())
+                        : Stream.of(field));
     }
 
-    private static Option requestOption(RecordComponent field, boolean fixed) {
+    private static void addRequestOption(
+            ResourceKind<?, ?> kind, String verb, RecordComponent field, List<Option> options) {
+        boolean shared = Stream.of(KindWrite.CREATE, KindWrite.UPDATE)
+                .allMatch(each -> fields(kind, each).map(RecordComponent::getAccessor).anyMatch(field.getAccessor()::equals));
+        if (field.isAnnotationPresent(RequestOption.class)) {
+            options.add(requestOption(field, shared ? "" : verb));
+        } else if (field.getName().equals("labels")) {
+            options.add(labels(shared ? "" : verb));
+        } else if (field.getName().equals("name") && verb.equals(KindWrite.UPDATE)) {
+            options.add(NAME);
+        }
+    }
+
+    private static Option labels(String verb) {
+        String description = "Label to set; KEY- removes one. Repeatable.";
+        return new Option("--label", "labels", "KEY=VALUE", description, "labels", ValueFormat.PLAIN, "", false, verb);
+    }
+
+    private static Option requestOption(RecordComponent field, String verb) {
         RequestOption option = field.getAnnotation(RequestOption.class);
-        String description = RecordSchemas.describe(field.getDeclaringRecord(), field.getName())
-                .orElseThrow();
-        String type = field.getGenericType().getTypeName().replaceAll("java\\.\\w+\\.|Optional|[<>]", "");
-        return new Option(
-                option.name().isEmpty() ? "--" + words(field, "-") : option.name(),
-                field.getName(),
-                option.label(),
-                (description + " " + option.help()).strip(),
-                switch (type) {
+        String description = option.description().isEmpty()
+                ? RecordSchemas.describe(field.getDeclaringRecord(), field.getName())
+                        .orElseThrow()
+                : option.description();
+        Type value = field.getType() == Optional.class
+                ? ((ParameterizedType) field.getGenericType()).getActualTypeArguments()[0]
+                : field.getGenericType();
+        boolean choice = value instanceof Class<?> plain && plain.isEnum();
+        String type =
+                switch (choice ? "String" : value.getTypeName().replaceAll("java\\.\\w+\\.", "")) {
                     case "String" -> "string";
                     case "Boolean" -> "boolean";
-                    case "Integer", "Long" -> "integer";
-                    case "ListString" -> "csv";
+                    case "Integer", "Long", "long" -> "integer";
+                    case "List<String>" -> "csv";
                     default -> throw new IllegalArgumentException("No option can set " + field);
-                },
-                ValueFormat.PLAIN,
+                };
+        return new Option(
+                option.name().isEmpty() ? "--" + words(field, "-") : option.name(),
+                jsonName(field),
+                option.label().isEmpty() ? label(option.format(), type) : option.label(),
+                (description + " " + option.help()).strip(),
+                type,
+                option.format(),
                 "",
                 option.required(),
-                fixed);
+                verb);
     }
 
     /** A setting without a column gets one in {@code show}. */
     private static void addSettings(Class<?> settings, List<Option> options, List<Column> columns) {
         JsonNode request = new RecordSchemas().settingsRequest(settings, true);
+        options.addAll(List.of(NAME, labels("")));
         for (RecordComponent field : settings.getRecordComponents()) {
             Setting setting = field.getAnnotation(Setting.class);
             options.add(option(field, setting, request));
@@ -187,7 +240,7 @@ final class KindDescriptionsGoldenTest {
                         && request.path("required")
                                 .valueStream()
                                 .anyMatch(name -> name.asString().equals(field.getName())),
-                setting.fixed());
+                setting.fixed() ? KindWrite.CREATE : "");
     }
 
     /** Completion offers the names of the kind that a label names. */
@@ -195,13 +248,19 @@ final class KindDescriptionsGoldenTest {
         if (setting.refersTo().length > 0) {
             return setting.refersTo()[0].name();
         }
-        return switch (setting.format()) {
+        return schema.has("enum")
+                ? "WORD"
+                : label(setting.format(), schema.path("type").asString(""));
+    }
+
+    private static String label(ValueFormat format, String type) {
+        return switch (format) {
             case TRAFFIC, CAPACITY -> "SIZE";
+            case SECONDS, MINUTES -> "DURATION";
             case CORES -> "N";
             case DATE -> "WHEN";
             case FILE -> "FILE";
-            case PLAIN ->
-                schema.has("enum") ? "WORD" : schema.path("type").asString("").equals("integer") ? "N" : "TEXT";
+            case PLAIN -> type.equals("integer") ? "N" : "TEXT";
         };
     }
 
@@ -216,6 +275,7 @@ final class KindDescriptionsGoldenTest {
             case TRAFFIC -> " Such as 50GB.";
             case CAPACITY -> " Such as 512MiB or 10G.";
             case CORES -> " In cores, such as 2 or 0.5.";
+            case SECONDS, MINUTES -> " Such as 10m.";
             case DATE -> " A date, a duration such as 30d, or 'never'.";
             case FILE -> " It is read from this file.";
             case PLAIN -> schema.has("items") ? " Repeatable; '' for none." : "";

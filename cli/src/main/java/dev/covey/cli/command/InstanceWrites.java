@@ -1,0 +1,214 @@
+package dev.covey.cli.command;
+
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ExitCode;
+import dev.covey.cli.client.TextFile;
+import dev.covey.cli.output.CellFormatter;
+import dev.covey.model.json.Json;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.PositionalParamSpec;
+import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** What {@code covey instance create} and {@code update} add to their derived options: parsing and waiting. */
+abstract class InstanceWrites implements WriteHook {
+
+    final InstantSource clock;
+
+    @Mixin
+    WaitOptions waitOptions = new WaitOptions();
+
+    @ApiField({"ports", "ports.inside", "ports.outside"})
+    @Option(
+            names = "--port",
+            paramLabel = "OUT:IN",
+            description = "Publish port IN as port OUT on the worker. Replaces all ports; '' for none.")
+    @Nullable
+    List<String> ports;
+
+    @ApiField("environment")
+    @Option(names = "--env", paramLabel = "NAME=VALUE", description = "Set an environment variable of a container.")
+    Map<String, String> environment = new TreeMap<>();
+
+    @Option(
+            names = "--ssh-key",
+            paramLabel = "FILE",
+            description = "Public key that can log in: its file, or the key itself; '' for none.")
+    @Nullable
+    String sshKey;
+
+    private final PositionalParamSpec command = PositionalParamSpec.builder()
+            .index("1..*")
+            .arity("0..*")
+            .paramLabel("COMMAND")
+            .type(List.class)
+            .auxiliaryTypes(String.class)
+            .description("Command of a container, instead of its image's.")
+            .build();
+
+    private InstanceWrites(InstantSource clock) {
+        this.clock = clock;
+    }
+
+    static final class Create extends InstanceWrites {
+
+        @Option(
+                names = "--volume",
+                paramLabel = "VOLUME[:PATH]",
+                description = "Attach a volume; a container mounts it at PATH.")
+        List<String> volumes = new ArrayList<>();
+
+        Create(InstantSource clock) {
+            super(clock);
+        }
+
+        @Override
+        public void complete(GlobalOptions options, ObjectNode body) {
+            super.complete(options, body);
+            for (String volume : volumes) {
+                String[] parts = new NameArguments(options, "volumes").splitPath(volume);
+                body.withArrayProperty("volumes")
+                        .add(ApiRequests.body("volume", parts[0], "path", parts.length > 1 ? parts[1] : null));
+            }
+        }
+
+        @Override
+        public void finish(GlobalOptions options, JsonNode written, String sentence) {
+            new InstanceWaiter(options, waitOptions, clock).finish(written);
+            if (waitOptions.wait && written.at("/guest/vm").asBoolean(false)) {
+                warnOfEmulation(options, written);
+            }
+        }
+    }
+
+    @Command(
+            name = "update",
+            description = {
+                "Changes an instance.",
+                "What can change while it runs does so at once. The rest waits for its next start."
+            })
+    static final class Update extends InstanceWrites {
+
+        /** When an update restarts the instance. */
+        enum RestartTime {
+            NOW,
+            LATER
+        }
+
+        @Option(names = "--unset-env", paramLabel = "NAME", description = "Remove an environment variable.")
+        List<String> unset = new ArrayList<>();
+
+        @Option(
+                names = "--restart",
+                paramLabel = "WHEN",
+                description = "now: restart it if a change needs that. Defaults to later.")
+        RestartTime restart = RestartTime.LATER;
+
+        Update(InstantSource clock) {
+            super(clock);
+        }
+
+        @Override
+        public void complete(GlobalOptions options, ObjectNode body) {
+            super.complete(options, body);
+            unset.forEach(variable -> body.withObjectProperty("environment").putNull(variable));
+        }
+
+        @Override
+        public void confirm(GlobalOptions options, String name, ObjectNode body, ConfirmOption confirm) {
+            String path = ApiRequests.of("instances", name);
+            if (body.has("image") && !options.client().get(path).json().at("/guest/vm").asBoolean(false)) {
+                confirm.ask(
+                        "Replace the disk of container '%s' at its next start, keeping only its volumes".formatted(name));
+            }
+        }
+
+        @Override
+        public void checkBulk(ObjectNode body) {
+            if (restart == RestartTime.NOW || body.has("image")) {
+                throw new CliException(
+                        ExitCode.USAGE, "--image and --restart now work on one instance. Name it instead of using --filter.");
+            }
+        }
+
+        @Override
+        public void finish(GlobalOptions options, JsonNode written, String sentence) {
+            InstanceWaiter waiter = new InstanceWaiter(options, waitOptions, clock);
+            Predicate<JsonNode> applied = item ->
+                    restart == RestartTime.LATER || InstanceWaiter.afterRestart(item).isEmpty();
+            if (restart == RestartTime.NOW && !applied.test(waiter.await(written, _ -> true))) {
+                String path = ApiRequests.of("instances", written.path("name").asString(""));
+                var _ = options.client().post(path + ":restart", Json.object());
+            }
+            waiter.finish(written, applied);
+        }
+    }
+
+    @Override
+    public void complete(GlobalOptions options, ObjectNode body) {
+        if (ports != null) {
+            ArrayNode mappings = body.putArray("ports");
+            ports.stream().filter(text -> !text.isEmpty()).forEach(text -> mappings.add(port(text)));
+        }
+        if (sshKey != null) {
+            body.put("sshKey", publicKey(sshKey));
+        }
+        environment.forEach((name, value) -> body.withObjectProperty("environment").put(name, value));
+        List<String> words = command.getValue();
+        if (words != null) {
+            words.forEach(body.putArray("command")::add);
+        }
+    }
+
+    @Override
+    public List<PositionalParamSpec> parameters() {
+        return List.of(command);
+    }
+
+    private static void warnOfEmulation(GlobalOptions options, JsonNode instance) {
+        String node = options.client()
+                .get(ApiRequests.of("instances", instance.path("id").asString("")))
+                .json()
+                .at("/status/node")
+                .asString("");
+        if (options.client()
+                .get(ApiRequests.of("nodes", node))
+                .json()
+                .at("/machines/accelerator")
+                .asString("")
+                .equals("tcg")) {
+            options.output().note("Its worker has no working KVM, so the guest runs in slow software emulation.");
+        }
+    }
+
+    private static String publicKey(String fileOrKey) {
+        String key = fileOrKey.isEmpty() || fileOrKey.matches("(ssh|ecdsa|sk)-\\S+ .*")
+                ? fileOrKey
+                : TextFile.read(ApiRequests.parsePath(fileOrKey));
+        if (key.contains("PRIVATE KEY")) {
+            throw new CliException(ExitCode.USAGE, "--ssh-key is a private key. Use its .pub file.");
+        }
+        return key;
+    }
+
+    private static ObjectNode port(String text) {
+        if (!text.matches("[0-9]{1,5}:[0-9]{1,5}")) {
+            throw new CliException(
+                    ExitCode.USAGE, "--port must look like 8080:80, not '%s'.".formatted(CellFormatter.quoted(text)));
+        }
+        int colon = text.indexOf(':');
+        return Json.object()
+                .put("outside", Integer.parseInt(text.substring(0, colon)))
+                .put("inside", Integer.parseInt(text.substring(colon + 1)));
+    }
+}
