@@ -11,11 +11,12 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Sends the requests of planned changes. */
-record ApplyExecutor(ClusterInventory inventory, OutputPrinter output, InstantSource clock, Duration timeout) {
+record ApplyExecutor(ClusterInventory inventory, OutputPrinter output, InstantSource clock, Duration timeout, Supplier<Optional<ObjectNode>> sshLogin) {
 
     private static final int ACCEPTED = 202;
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
@@ -24,6 +25,10 @@ record ApplyExecutor(ClusterInventory inventory, OutputPrinter output, InstantSo
     /** Makes one change, and returns the id of the operation that goes on afterwards, if there is one. */
     Optional<String> execute(PlannedChange change) {
         return switch (change.action()) {
+            case PlannedChange.Create create
+            when change.kind().isReplaced() -> replace(change.kind(), create.values());
+            case PlannedChange.Update update
+            when change.kind().isReplaced() -> replace(change.kind(), update.patch());
             case PlannedChange.Create create -> create(change, create);
             case PlannedChange.Update update -> operation(patch(change.kind(), update.view(), update.patch()));
             // No If-Match: deleting an instance changes its volumes, and the path's id says which resource is meant.
@@ -31,6 +36,21 @@ record ApplyExecutor(ClusterInventory inventory, OutputPrinter output, InstantSo
                 operation(inventory.client().delete(inventory.path(change.kind(), delete.view())));
             case PlannedChange.Unchanged _ -> Optional.empty();
         };
+    }
+
+    private Optional<String> replace(DeclaredKind kind, ObjectNode fields) {
+        ObjectNode body = fields.deepCopy();
+        if (kind == DeclaredKind.FIREWALL) {
+            inventory.find(kind, "").ifPresent(view -> body.set("baseVersion", view.path("version")));
+            sshLogin.get().ifPresent(login -> body.set("ssh", login));
+        }
+        JsonNode pending = inventory.client().put(kind.path(), body).json().path("pending");
+        if (pending.isObject()) {
+            output.note(("The firewall change is rolled back in %s seconds. To keep it, run 'covey firewall confirm'"
+                            + " from a new SSH login or another machine.")
+                    .formatted(CellFormatter.text(pending.path("remainingSeconds"))));
+        }
+        return Optional.empty();
     }
 
     private Optional<String> create(PlannedChange change, PlannedChange.Create create) {

@@ -1,6 +1,7 @@
 package dev.covey.cli.apply;
 
 import dev.covey.cli.client.ApiClient;
+import dev.covey.cli.client.ApiReply;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Works out the changes that bring a cluster to its manifests, and has the API check them in dry runs. */
 final class ApplyPlanner {
@@ -21,6 +23,7 @@ final class ApplyPlanner {
     private final ExternalValues external;
     private final ManifestErrors errors;
     private final Set<DeclaredKind> updated = EnumSet.noneOf(DeclaredKind.class);
+    private boolean anyCreated;
 
     ApplyPlanner(ClusterInventory inventory, ExternalValues external, ManifestErrors errors) {
         this.inventory = inventory;
@@ -39,7 +42,10 @@ final class ApplyPlanner {
             boolean allExist = references.check(manifest, errors);
             compare(manifest, resend)
                     .map(change -> allExist && errors.count() == before ? tried(manifest, change) : change)
-                    .ifPresent(changes::add);
+                    .ifPresent(change -> {
+                        changes.add(change);
+                        anyCreated |= change.action() instanceof PlannedChange.Create;
+                    });
         }
         for (DeclaredKind kind : List.of(DeclaredKind.values()).reversed()) {
             if (references.prunes(kind)) {
@@ -75,12 +81,14 @@ final class ApplyPlanner {
         ApiClient client = inventory.client();
         try {
             if (change.action() instanceof PlannedChange.Create create) {
-                client.post(
-                        inventory.createPath(create.request(), create.values()) + DRY_RUN, create.body(change.name()));
+                String path = inventory.createPath(create.request(), create.values()) + DRY_RUN;
+                ObjectNode body = create.body(change.name());
+                var _ = change.kind().isReplaced() ? client.put(path, body) : client.post(path, body);
             } else if (change.action() instanceof PlannedChange.Update update) {
-                JsonNode plan = client.patch(inventory.path(change.kind(), update.view()) + DRY_RUN, update.patch())
-                        .json();
-                if (wouldShow(change, update) && changesNothing(plan)) {
+                String path = inventory.path(change.kind(), update.view()) + DRY_RUN;
+                ApiReply reply =
+                        change.kind().isReplaced() ? client.put(path, update.patch()) : client.patch(path, update.patch());
+                if (wouldShow(change, update) && changesNothing(reply.json())) {
                     return new PlannedChange(
                             change.kind(), change.name(), new PlannedChange.Unchanged(), List.of(), change.notes());
                 }
@@ -94,10 +102,10 @@ final class ApplyPlanner {
         return change;
     }
 
-    /** A dry run reports only resources that have a revision, and only the fields that the API returns. */
+    /** A dry run reports only resources that have a revision, such as the cluster with its sections, and only the fields that the API returns. */
     private boolean wouldShow(PlannedChange change, PlannedChange.Update update) {
         KindSchema schema = inventory.schema(change.kind());
-        return update.view().has("revision")
+        return (update.view().has("revision") || !change.kind().section().isEmpty())
                 && update.patch().propertyNames().stream()
                         .allMatch(field -> schema.pointer(field).isPresent() && !FieldRules.isSealed(field));
     }
@@ -111,10 +119,11 @@ final class ApplyPlanner {
                         .allMatch(update -> update.path("fields").isEmpty());
     }
 
-    /** A dry run does not see earlier changes, which may free a port or put a node into a zone. */
+    /** A dry run does not see earlier changes, which may free a port, put a node into a zone or add a rule's target. */
     private boolean mayPassLater(DeclaredKind kind, CliException refusal) {
         boolean placed = kind == DeclaredKind.INSTANCE || kind == DeclaredKind.CLUSTER;
         return (placed && updated.contains(DeclaredKind.NODE))
+                || (kind == DeclaredKind.FIREWALL && anyCreated && refusal.exit() != ExitCode.USAGE)
                 || (refusal.exit() == ExitCode.CONFLICT && updated.contains(kind));
     }
 

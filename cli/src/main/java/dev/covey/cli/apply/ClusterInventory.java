@@ -44,7 +44,7 @@ final class ClusterInventory {
         return kind.isForwarded() || !client.isForLinkedCluster();
     }
 
-    /** Returns the resources of a kind by name. The settings have the empty name. */
+    /** Returns the resources of a kind by name. A kind without names has at most one, with the empty name. */
     Map<String, JsonNode> all(DeclaredKind kind) {
         return listing(kind).byName();
     }
@@ -65,7 +65,7 @@ final class ClusterInventory {
         }
         Listing listing = new Listing(new LinkedHashMap<>(), new HashMap<>());
         for (JsonNode view : list(kind)) {
-            String name = kind == DeclaredKind.SETTINGS ? "" : view.path("name").asString("");
+            String name = kind.isNamed() ? view.path("name").asString("") : "";
             listing.byName().put(name, view);
             listing.namesById().put(view.path("id").asString(name), name);
         }
@@ -80,8 +80,11 @@ final class ClusterInventory {
                     "The kind '%s' does not work with --cluster. Use --server to connect to that cluster directly."
                             .formatted(kind.word()));
         }
+        if (!kind.isNamed()) {
+            JsonNode view = client.get(kind.readPath()).json().at(kind.section());
+            return kind.isSet(view) ? List.of(view) : List.of();
+        }
         return switch (kind) {
-            case SETTINGS -> List.of(client.get(kind.path()).json());
             case DOMAIN ->
                 all(DeclaredKind.CLUSTER).values().stream()
                         .flatMap(cluster -> cluster.at("/elastic/domains").valueStream())
@@ -95,10 +98,10 @@ final class ClusterInventory {
         String id = ApiClient.encodeSegment(
                 view.path("id").asString(view.path("name").asString("")));
         return switch (kind) {
-            case SETTINGS -> kind.path();
+            
             case CLUSTER -> clusterPath(id);
             case DOMAIN -> clusterPath(view.path("cluster").asString("")) + "/domains/" + id;
-            default -> kind.path() + "/" + id;
+            default -> kind.isNamed() ? kind.path() + "/" + id : kind.path();
         };
     }
 

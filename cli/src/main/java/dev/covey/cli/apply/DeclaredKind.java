@@ -12,6 +12,12 @@ import tools.jackson.databind.JsonNode;
 /** The kinds that a manifest can declare, in the order of their creation: a kind refers only to earlier ones. */
 enum DeclaredKind {
     SETTINGS("/v1/clusters/self"),
+    MAIL("/v1/clusters/self/mail", "/mail"),
+    WEBHOOK("/v1/clusters/self/webhook", "/webhook"),
+    VIRTUAL_IP("/v1/clusters/self/address/virtual-ip", "/address/virtualIp"),
+    DNS_NAME("/v1/clusters/self/address/dns-name", "/address/dnsName"),
+    DNS_ZONE("/v1/clusters/self/address/dns-zone", "/address/dnsZone"),
+    BALANCER("/v1/clusters/self/address/balancer", "/address"),
     NODE("/v1/clusters/self/nodes"),
     ADMIN("/v1/admins"),
     ROUTE("/v1/clusters/self/routes"),
@@ -27,15 +33,22 @@ enum DeclaredKind {
     INSTANCE("/v1/clusters/self/instances"),
     CLUSTER("/v1/clusters"),
     DOMAIN("/v1/clusters/{name}/{id}/domains"),
-    REPOSITORY("/v1/clusters/self/backup-repositories");
+    REPOSITORY("/v1/clusters/self/backup-repositories"),
+    FIREWALL("/v1/clusters/self/firewall");
 
     /** The label of the nodes and inbounds that an elastic cluster creates. */
     private static final String OWNER_LABEL = "instance";
 
     private final String path;
+    private final String section;
 
     DeclaredKind(String path) {
+        this(path, "");
+    }
+
+    DeclaredKind(String path, String section) {
         this.path = path;
+        this.section = section;
     }
 
     static List<String> words() {
@@ -47,12 +60,41 @@ enum DeclaredKind {
     }
 
     String word() {
-        return name().toLowerCase(Locale.ROOT);
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Returns whether it has resources with names, instead of being one setting of the cluster. */
+    boolean isNamed() {
+        return this != SETTINGS && !isReplaced();
+    }
+
+    /** Returns whether one PUT request sets all of its fields. */
+    boolean isReplaced() {
+        return this == FIREWALL || !section.isEmpty();
+    }
+
+    /** Returns the JSON pointer at which the answer from {@link #readPath} has it; empty for the whole answer. */
+    String section() {
+        return section;
+    }
+
+    String readPath() {
+        return section.isEmpty() ? path : SETTINGS.path;
+    }
+
+    /** Returns whether the section of a kind without names shows that it is set up. */
+    boolean isSet(JsonNode view) {
+        return this == BALANCER ? view.has("balancer") : view.isObject();
+    }
+
+    /** Returns whether the field is a URL that may itself be the credential. */
+    boolean isSecretUrl(String field) {
+        return this == WEBHOOK && field.equals("url");
     }
 
     /** Returns how messages name a resource of this kind. */
     String title(String name) {
-        return this == SETTINGS ? word() : "%s '%s'".formatted(word(), CellFormatter.quoted(name));
+        return isNamed() ? "%s '%s'".formatted(word(), CellFormatter.quoted(name)) : word();
     }
 
     /** Returns the path of the collection, as the OpenAPI document writes it. */
@@ -84,6 +126,7 @@ enum DeclaredKind {
         return switch (this) {
             // A file in git must not undo a drain or a change of address.
             case NODE -> Set.of("role", "links", "availability");
+            case FIREWALL -> Set.of("baseVersion", "timeoutSeconds", "force", "ssh");
             case CLUSTER ->
                 Set.of(
                         "server",
@@ -109,6 +152,7 @@ enum DeclaredKind {
             case "volume.node" -> List.of("/status/nodeName");
             case "volume.replicateTo" -> List.of("/replication/nodeName");
             case "volume.replicateEveryMinutes" -> List.of("/replication/everyMinutes");
+            case "balancer.address" -> List.of("/balancer");
             case "repository.node" -> List.of("/nodeName");
             default -> sections.stream().map(section -> section + field).toList();
         };

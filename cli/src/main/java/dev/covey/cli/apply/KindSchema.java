@@ -19,9 +19,9 @@ final class KindSchema {
             return body.fields().contains(field);
         }
 
-        List<String> missing(ObjectNode fields) {
+        List<String> missing(DeclaredKind kind, ObjectNode fields) {
             return body.required().stream()
-                    .filter(field -> !field.equals("name") && !fields.hasNonNull(field))
+                    .filter(field -> !(kind.isNamed() && field.equals("name")) && !fields.hasNonNull(field))
                     .toList();
         }
     }
@@ -37,25 +37,27 @@ final class KindSchema {
     KindSchema(JsonNode document, DeclaredKind kind) {
         this.kind = kind;
         creates = kind.createPaths().stream()
-                .flatMap(path -> request(document, path, "post").stream())
+                .flatMap(path -> request(document, path, kind.isReplaced() ? "put" : "post").stream())
                 .toList();
         Pattern item = Pattern.compile(Pattern.quote(kind.path()) + "(/\\{\\w+})+");
-        boolean single = kind == DeclaredKind.SETTINGS;
+        boolean single = !kind.isNamed();
         update = document.path("paths").propertyNames().stream()
                 .filter(path ->
                         single ? path.equals(kind.path()) : item.matcher(path).matches())
-                .flatMap(path -> request(document, path, "patch").stream())
+                .flatMap(path -> request(document, path, kind.isReplaced() ? "put" : "patch").stream())
                 .findFirst();
         var answer = OpenApiSchema.of(
-                document, document.path("paths").path(kind.path()).at("/get/responses/200" + JSON));
-        view = single ? answer : answer.field("items").items();
+                document, document.path("paths").path(kind.readPath()).at("/get/responses/200" + JSON));
+        view = single ? answer.at(kind.section()) : answer.field("items").items();
         if (kind == DeclaredKind.DOMAIN) {
             fields.put("cluster", view.field("cluster")); // the request has it in its path
         }
         Stream.concat(creates.stream(), update.stream())
                 .map(WriteRequest::body)
                 .forEach(body -> body.fields().forEach(name -> fields.putIfAbsent(name, body.field(name))));
-        fields.remove("name");
+        if (!single) {
+            fields.remove("name");
+        }
         fields.keySet().removeAll(kind.excludedFields());
     }
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -91,9 +92,14 @@ public final class ManifestApplier {
         }
     }
 
-    /** Makes the changes in order, and stops at the first that fails. The timeout applies to each awaited operation. */
-    public void apply(InstantSource clock, Duration timeout) {
-        ApplyExecutor executor = new ApplyExecutor(inventory, output, clock, timeout);
+    /**
+     * Makes the changes in order, and stops at the first that fails.
+     *
+     * @param timeout applies to each awaited operation
+     * @param sshLogin the user's SSH session, which a firewall change must not block
+     */
+    public void apply(InstantSource clock, Duration timeout, Supplier<Optional<ObjectNode>> sshLogin) {
+        ApplyExecutor executor = new ApplyExecutor(inventory, output, clock, timeout, sshLogin);
         List<ObjectNode> done = new ArrayList<>();
         for (PlannedChange change : changes) {
             Optional<String> operation;

@@ -55,7 +55,7 @@ final class ManifestBinder {
         if (kind.isEmpty()) {
             return Optional.empty();
         }
-        Optional<String> name = kind.get() == DeclaredKind.SETTINGS
+        Optional<String> name = !kind.get().isNamed()
                 ? Optional.of("")
                 : header(entries, "name").map(node -> DisplayNames.normalized(node.getValue()));
         Map<String, OpenApiSchema> known = schemas.apply(kind.get()).fields();

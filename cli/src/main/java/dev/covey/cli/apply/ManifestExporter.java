@@ -73,6 +73,8 @@ public final class ManifestExporter {
     private static Optional<String> omission(JsonNode manifest) {
         return Optional.ofNullable(
                 switch (kind(manifest.path("kind").asString(""))) {
+                    case MAIL -> manifest.has("user") ? "To create it, add password." : null;
+                    case DNS_NAME -> "To create it, add algorithm unless it is hmac-sha256.";
                     case IMAGE -> "To create it, add reference, or url and checksum.";
                     case DOMAIN -> "To create it, add agree, or certificate and key.";
                     case REPOSITORY ->
@@ -93,17 +95,17 @@ public final class ManifestExporter {
 
     private ObjectNode manifest(DeclaredKind kind, String name, JsonNode view) {
         ObjectNode manifest = Json.object().put("kind", kind.word());
-        if (kind != DeclaredKind.SETTINGS) {
+        if (kind.isNamed()) {
             manifest.put("name", name);
         }
         KindSchema schema = inventory.schema(kind);
         for (String field : schema.fields().keySet()) {
             JsonNode value = inventory.value(kind, view, field).orElseGet(MissingNode::getInstance);
-            String prefix = "COVEY_" + kind.word() + "_" + name + "_";
+            String prefix = "COVEY_" + kind.word() + (kind.isNamed() ? "_" + name : "") + "_";
             if (FieldRules.isSealed(field) && value.isArray()) {
                 value.forEach(key ->
                         manifest.withObjectProperty(field).set(key.asString(), fromEnv(prefix + key.asString())));
-            } else if (FieldRules.isSealed(field) || FieldRules.isSecret(field)) {
+            } else if (FieldRules.isSealed(field) || FieldRules.isSecret(field) || kind.isSecretUrl(field)) {
                 if (value.asBoolean(false) || schema.isRequired(field)) {
                     manifest.set(field, fromEnv(prefix + field));
                 }

@@ -2,6 +2,7 @@ package dev.covey.cli.apply;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** One schema of the OpenAPI document, with its references resolved and null set aside. */
@@ -70,7 +71,7 @@ record OpenApiSchema(JsonNode document, JsonNode node, boolean nullable) {
 
     OpenApiSchema at(String pointer) {
         OpenApiSchema found = this;
-        for (String name : pointer.substring(1).split("/", -1)) {
+        for (String name : Stream.of(pointer.split("/", -1)).skip(1).toList()) {
             found = found.field(name);
         }
         return found;

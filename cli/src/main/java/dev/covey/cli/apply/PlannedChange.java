@@ -22,7 +22,7 @@ record PlannedChange(DeclaredKind kind, String name, Action action, List<FieldDi
     record Create(KindSchema.WriteRequest request, ObjectNode values) implements Action {
 
         ObjectNode body(String name) {
-            ObjectNode body = Json.object().put("name", name);
+            ObjectNode body = name.isEmpty() ? Json.object() : Json.object().put("name", name);
             values.propertyStream()
                     .filter(each -> request.takes(each.getKey()))
                     .forEach(each -> body.set(each.getKey(), each.getValue()));

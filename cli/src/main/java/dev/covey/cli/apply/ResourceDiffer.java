@@ -55,7 +55,7 @@ record ResourceDiffer(
     }
 
     private List<String> missing(KindSchema.WriteRequest request) {
-        List<String> missing = new ArrayList<>(request.missing(manifest.fields()));
+        List<String> missing = new ArrayList<>(request.missing(manifest.kind(), manifest.fields()));
         if (manifest.kind() == DeclaredKind.DOMAIN
                 && FieldComparison.isEmpty(manifest.fields().path("cluster"))) {
             missing.add("cluster");
@@ -92,9 +92,33 @@ record ResourceDiffer(
                 skipped.add(field);
             }
         }
+        if (manifest.kind().isReplaced() && !diffs.isEmpty()) {
+            completeReplacement(view, patch);
+            skipped.clear();
+        }
         List<String> notes = skipped.isEmpty() ? List.of() : List.of("not compared: " + String.join(", ", skipped));
         return change(
                 diffs.isEmpty() ? new PlannedChange.Unchanged() : new PlannedChange.Update(view, patch), diffs, notes);
+    }
+
+    /** A PUT resets what it lacks, so it needs the fields that were not compared and those that keep their value. */
+    private void completeReplacement(JsonNode view, ObjectNode body) {
+        for (String field : schema().fields().keySet()) {
+            if (manifest.fields().has(field)) {
+                body.set(field, resolved(field));
+            } else {
+                inventory
+                        .value(manifest.kind(), view, field)
+                        .filter(value -> !FieldComparison.isEmpty(value))
+                        .ifPresent(value -> body.set(field, value));
+            }
+        }
+        List<String> missing = schema().creates().getFirst().missing(manifest.kind(), body);
+        if (!missing.isEmpty()) {
+            errors.add(
+                    manifest.place(),
+                    "Give '%s' to update %s.".formatted(String.join("' and '", missing), manifest.title()));
+        }
     }
 
     private boolean differs(String field, JsonNode actual) {
@@ -138,12 +162,12 @@ record ResourceDiffer(
                 ExitCode.CONFLICT);
     }
 
-    private static JsonNode shown(String field, JsonNode value) {
+    private JsonNode shown(String field, JsonNode value) {
         if (FieldRules.isSealed(field) && !FieldComparison.isEmpty(value)) {
             return value.isObject() ? FieldComparison.outline(value) : hidden();
         }
         boolean signedUrl = field.equals("url") && value.toString().matches(".*[?@].*");
-        return ExternalValues.occurIn(value) || signedUrl ? hidden() : value;
+        return ExternalValues.occurIn(value) || signedUrl || manifest.kind().isSecretUrl(field) ? hidden() : value;
     }
 
     private static JsonNode hidden() {

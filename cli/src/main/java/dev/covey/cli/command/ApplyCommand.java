@@ -71,7 +71,7 @@ public final class ApplyCommand implements Runnable {
             applier.printPlan();
         } else {
             applier.confirmDeletions(confirm::ask);
-            applier.apply(clock, maxWait);
+            applier.apply(clock, maxWait, SshLogin::find);
         }
     }
 }

@@ -24,6 +24,9 @@ public final class YamlWriter {
     private static final Pattern PLAIN =
             Pattern.compile("(?!(?i:y|n|yes|no|on|off|true|false|null)$)[A-Za-z_/][A-Za-z0-9_./@-]*");
 
+    /** Lines that can be written as they are. */
+    private static final Pattern BLOCK = Pattern.compile("[!-~][ -~\n]*");
+
     private YamlWriter() {}
 
     /** Returns the lines of one document in which every string value is quoted. */
@@ -81,6 +84,9 @@ public final class YamlWriter {
     }
 
     private static Node string(String text, boolean quoted) {
+        if (!quoted && text.endsWith("\n") && !text.endsWith("\n\n") && BLOCK.matcher(text).matches()) {
+            return new ScalarNode(Tag.STR, text, ScalarStyle.LITERAL);
+        }
         boolean plain = !quoted && PLAIN.matcher(text).matches();
         return new ScalarNode(Tag.STR, text, plain ? ScalarStyle.PLAIN : ScalarStyle.DOUBLE_QUOTED);
     }

@@ -132,10 +132,10 @@ final class ApplyCommandTest {
 
         Ended covey(InstantSource clock, String... words) {
             List<String> all = new ArrayList<>(List.of(words));
-            all.add("--data-dir=" + data);
+            all.add(all.contains("--") ? all.indexOf("--") : all.size(), "--data-dir=" + data);
             StringWriter out = new StringWriter();
             StringWriter err = new StringWriter();
-            int exit = CliFactory.commandLine("test", CliFactory.commands(clock), words)
+            int exit = CliFactory.commandLine("test", CliFactory.commands(clock, words), words)
                     .setOut(new PrintWriter(out, true))
                     .setErr(new PrintWriter(err, true))
                     .execute(all.toArray(String[]::new));
@@ -262,6 +262,45 @@ final class ApplyCommandTest {
     }
 
     @Test
+    void theClustersOwnSettingsAreAppliedAndExportedWithoutSecrets() throws IOException {
+        Files.writeString(directory.resolve("key"), "whsec_" + "c2VjcmV0".repeat(4));
+        String yaml = """
+                - {kind: mail, server: smtp.example.org, user: covey, password: {fromFile: secret},
+                   from: covey@example.org, to: [ops@example.org]}
+                - {kind: webhook, url: "https://hooks.example.org/private", secret: {fromFile: key}}
+                - {kind: dns-zone, name: lab.example.org, port: 5353}
+                - {kind: balancer, address: lb.example.org}
+                """;
+        assertThat(withoutWrite(yaml, "--plan").succeeded()).contains("+ webhook").doesNotContain("private");
+        assertThat(apply(yaml).succeeded()).contains("4 created");
+        assertThat(withoutWrite(yaml, "--prune").succeeded()).contains("0 deleted, 4 unchanged");
+        String exported = cluster.covey("export").succeeded();
+        assertThat(exported)
+                .contains("fromEnv: COVEY_WEBHOOK_URL", "fromEnv: COVEY_WEBHOOK_SECRET", "name: lab.example.org")
+                .doesNotContain(SECRET, "c2VjcmV0", "private");
+        assertThat(withoutWrite(exported).succeeded()).contains("0 created, 0 updated");
+
+        apply("[{kind: mail, to: [dev@example.org]}, {kind: dns-zone, name: new.example.org}]").succeeded();
+        JsonNode self = cluster.client().get("/v1/clusters/self").json();
+        assertThat(self.path("mail").toString()).contains("dev@example.org", "\"user\":\"covey\"");
+        assertThat(self.at("/address/dnsZone/port").asInt()).isEqualTo(5353);
+        assertThat(refused(2, "{kind: webhook, severity: alarm}")).contains("Give 'url' and 'secret'");
+        assertThat(refused(4, "{kind: virtual-ip, address: 10.0.0.200}")).contains("addresses cannot be changed");
+    }
+
+    @Test
+    void anAppliedFirewallWaitsForItsConfirmation() throws IOException {
+        String yaml = "kind: firewall\ntext: |\n  [OPTIONS]\n  enable: 1\n  policy_in: ACCEPT\n";
+        assertThat(refused(2, "[{kind: route, name: a}, {kind: firewall, text: nonsense}]")).contains("firewall");
+        assertThat(apply(yaml).succeeded()).contains("covey firewall confirm");
+        assertThat(cluster.covey("export", "firewall").succeeded()).contains("enable: 0");
+        cluster.covey("firewall", "confirm", "--force").succeeded();
+        assertThat(cluster.covey("export", "firewall").succeeded()).isEqualTo("---\n" + yaml);
+        assertThat(withoutWrite(yaml).succeeded()).contains("1 unchanged");
+        assertThat(apply(yaml + "  policy_out: ACCEPT\n").succeeded()).contains("1 updated", "confirm");
+    }
+
+    @Test
     void aCloudIsAppliedWithoutItsSecretOnceItExists() throws IOException {
         try (CloudStub stub = new CloudStub()) {
             Files.writeString(directory.resolve("secret"), "right");
@@ -367,7 +406,7 @@ final class ApplyCommandTest {
                 new OutputPrinter(OutputFormat.TABLE, ignored, ignored),
                 new ManifestApplier.ApplyOptions(false, false, Map.of("NOTE", "mine"), Long::parseLong));
         cluster.client().patch("/v1/clusters/self/users/ben", Map.of("note", "theirs"));
-        assertThatThrownBy(() -> applier.apply(InstantSource.system(), Duration.ZERO))
+        assertThatThrownBy(() -> applier.apply(InstantSource.system(), Duration.ZERO, Optional::empty))
                 .isInstanceOf(CliException.class)
                 .hasMessageContaining("Made 0 of 1 changes");
         assertThat(cluster.get("users/ben").path("note").asString()).isEqualTo("theirs");
