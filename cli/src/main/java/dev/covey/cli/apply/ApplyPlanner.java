@@ -102,7 +102,7 @@ final class ApplyPlanner {
         return change;
     }
 
-    /** A dry run reports only resources that have a revision, such as the cluster with its sections, and only the fields that the API returns. */
+    /** A dry run reports only what has a revision or is part of the cluster, and only fields that the API returns. */
     private boolean wouldShow(PlannedChange change, PlannedChange.Update update) {
         KindSchema schema = inventory.schema(change.kind());
         return (update.view().has("revision") || !change.kind().section().isEmpty())

@@ -98,7 +98,6 @@ final class ClusterInventory {
         String id = ApiClient.encodeSegment(
                 view.path("id").asString(view.path("name").asString("")));
         return switch (kind) {
-            
             case CLUSTER -> clusterPath(id);
             case DOMAIN -> clusterPath(view.path("cluster").asString("")) + "/domains/" + id;
             default -> kind.isNamed() ? kind.path() + "/" + id : kind.path();
