@@ -77,6 +77,17 @@ final class RestoreCommand implements Runnable {
         if (!directory.isRetired()) {
             directory.checkEmpty();
         }
+        NodeFile node = restore(directory);
+        if (service) {
+            connection.output().note(NodeRunner.serve(directory, false));
+            ready(directory, node);
+        } else {
+            NodeRunner.run(directory, () -> ready(directory, node));
+        }
+    }
+
+    /** A method of its own, so that the backup is not in memory beside the running node's copy of the data. */
+    private NodeFile restore(DataDirectory directory) {
         OutputPrinter output = connection.output();
         BackupArchive archive = archive(directory, output);
         BackupRestorer restorer = new BackupRestorer(directory, clock, IdGenerator.secure());
@@ -96,12 +107,7 @@ final class RestoreCommand implements Runnable {
             output.note("The backup's firewall rules apply to this machine at once. Keep this session"
                     + " open and try a new login. If it fails, run 'covey firewall stop'.");
         }
-        if (service) {
-            output.note(NodeRunner.serve(directory, false));
-            ready(directory, node);
-        } else {
-            NodeRunner.run(directory, () -> ready(directory, node));
-        }
+        return node;
     }
 
     private void ready(DataDirectory directory, NodeFile node) {
