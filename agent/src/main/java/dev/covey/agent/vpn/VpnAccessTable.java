@@ -5,14 +5,16 @@ import dev.covey.agent.vpn.driver.VpnDriver;
 import dev.covey.model.ProblemException;
 import dev.covey.wire.v1.InboundItem;
 import dev.covey.wire.v1.Item;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
-import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +29,8 @@ final class VpnAccessTable {
     private final Map<String, AssignedInbound> inbounds = new TreeMap<>();
     private final Map<Long, AssignedUser> users = new HashMap<>();
     private final Map<String, Long> numbers = new HashMap<>();
-    private final NavigableMap<Long, Set<Long>> expiries = new TreeMap<>();
+    private final NavigableSet<AssignedUser> expiries = new TreeSet<>(
+            Comparator.comparingLong(AssignedUser::expiresAtMillis).thenComparingLong(AssignedUser::number));
 
     Map<String, AssignedInbound> inbounds() {
         return inbounds;
@@ -44,16 +47,16 @@ final class VpnAccessTable {
 
     /** Returns the users who have expired since the previous call. */
     Set<Long> expire(long clusterMillis) {
-        Map<Long, Set<Long>> due = expiries.headMap(clusterMillis, true);
         Set<Long> gone = new HashSet<>();
-        due.values().forEach(gone::addAll);
-        due.clear();
+        while (!expiries.isEmpty() && expiries.first().expired(clusterMillis)) {
+            gone.add(expiries.removeFirst().number());
+        }
         return gone;
     }
 
     /** Returns the cluster time of the next expiry. */
     OptionalLong nextExpiry() {
-        return expiries.isEmpty() ? OptionalLong.empty() : OptionalLong.of(expiries.firstKey());
+        return expiries.isEmpty() ? OptionalLong.empty() : OptionalLong.of(expiries.first().expiresAtMillis());
     }
 
     /** Rebuilds the expiry schedule. */
@@ -117,18 +120,13 @@ final class VpnAccessTable {
 
     private void arm(AssignedUser user) {
         if (user.expiresAtMillis() != 0) {
-            expiries.computeIfAbsent(user.expiresAtMillis(), _ -> new HashSet<>())
-                    .add(user.number());
+            expiries.add(user);
         }
     }
 
     private void disarm(@Nullable AssignedUser user) {
-        if (user == null) {
-            return;
+        if (user != null) {
+            expiries.remove(user);
         }
-        expiries.computeIfPresent(user.expiresAtMillis(), (_, numbersThen) -> {
-            numbersThen.remove(user.number());
-            return numbersThen.isEmpty() ? null : numbersThen;
-        });
     }
 }
