@@ -9,16 +9,30 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Caches decoded resources by row revision, so that large lists decode only what changed. Cleared when full.
- * Thread-safe.
+ * Caches decoded resources by row revision, so that large lists decode only what changed. It takes a fixed share of
+ * the heap and is cleared when full. Thread-safe.
  */
 public final class ResourceCache {
 
-    private static final int MAX_ENTRIES = 250_000;
+    private static final int HEAP_SHARE = 32;
 
-    private record Entry(long spec, long status, Resource<ResourceSpec, ResourceStatus> resource) {}
+    /** A decoded resource takes about as much as its JSON, and this much besides. */
+    private static final int ENTRY_BYTES = 192;
+
+    private record Entry(long spec, long status, int bytes, Resource<ResourceSpec, ResourceStatus> resource) {}
 
     private final ConcurrentHashMap<Key, Entry> entries = new ConcurrentHashMap<>();
+    private final long maxBytes;
+    private long usedBytes;
+
+    /** Creates an empty cache. */
+    public ResourceCache() {
+        this(Runtime.getRuntime().maxMemory() / HEAP_SHARE);
+    }
+
+    ResourceCache(long maxBytes) {
+        this.maxBytes = maxBytes;
+    }
 
     Resource<ResourceSpec, ResourceStatus> read(Key key, StoreRow row, Optional<StoreRow> status) {
         long statusRevision = status.map(StoreRow::modRevision).orElse(0L);
@@ -27,10 +41,19 @@ public final class ResourceCache {
             return entry.resource();
         }
         Resource<ResourceSpec, ResourceStatus> resource = Resources.decode(key, row, status);
-        if (entries.size() >= MAX_ENTRIES) {
-            entries.clear();
-        }
-        entries.put(key, new Entry(row.modRevision(), statusRevision, resource));
+        int bytes = ENTRY_BYTES
+                + row.value().length
+                + status.map(each -> each.value().length).orElse(0);
+        put(key, new Entry(row.modRevision(), statusRevision, bytes, resource));
         return resource;
+    }
+
+    private synchronized void put(Key key, Entry entry) {
+        if (usedBytes + entry.bytes() > maxBytes) {
+            entries.clear();
+            usedBytes = 0;
+        }
+        Entry replaced = entries.put(key, entry);
+        usedBytes += entry.bytes() - (replaced == null ? 0 : replaced.bytes());
     }
 }

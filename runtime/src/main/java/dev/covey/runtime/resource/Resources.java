@@ -12,6 +12,8 @@ import dev.covey.model.ResourceSpec;
 import dev.covey.model.ResourceStatus;
 import dev.covey.model.Type;
 import dev.covey.model.json.RowCodec;
+import dev.covey.runtime.keyspace.Bytes;
+import dev.covey.runtime.keyspace.KeyRange;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Reads typed resources from a snapshot of the store. Immutable and thread-safe. */
 public final class Resources {
@@ -90,6 +93,15 @@ public final class Resources {
             }
         }
         return Collections.unmodifiableList(all);
+    }
+
+    /**
+     * Returns what {@link #list} does, but decodes one resource at a time. Use it for kinds that are too many to hold
+     * decoded, such as users. Controllers cannot use it.
+     */
+    public <S extends ResourceSpec, T extends ResourceStatus> Stream<Resource<S, T>> stream(Type<S, T> type) {
+        return view.keys().list(KeyRange.prefix(Bytes.of(Key.specPrefix(type.kind())))).stream()
+                .flatMap(row -> get(type, StoreRow.of(row).id()).stream());
     }
 
     @SuppressWarnings("unchecked") // the kind decides both types

@@ -1,5 +1,7 @@
 package dev.covey.runtime.store;
 
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
 import dev.covey.runtime.keyspace.Bytes;
 import dev.covey.runtime.keyspace.KeyRange;
 import dev.covey.runtime.keyspace.KeySpace;
@@ -35,6 +37,13 @@ public record KeySpaceView(KeySpace keys) implements StoreView {
     @Override
     public List<StoreRow> list(String prefix) {
         return keys.list(range(prefix)).stream().map(StoreRow::of).toList();
+    }
+
+    @Override
+    public List<String> ids(Kind kind) {
+        return keys.list(range(Key.specPrefix(kind))).stream()
+                .map(row -> StoreRow.id(row.key().utf8()))
+                .toList();
     }
 
     /** The revision and nothing of what is stored. */

@@ -2,6 +2,7 @@ package dev.covey.master.cluster.deletion;
 
 import dev.covey.master.cluster.firewall.StoredFirewall;
 import dev.covey.master.platform.api.PlanView;
+import dev.covey.model.Kind;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
@@ -19,7 +20,7 @@ final class ClusterDeletionPlanner {
     static PlanView plan(Resources resources, boolean force) {
         var nodes = resources.list(Type.NODE);
         var inbounds = resources.list(Type.INBOUND);
-        var users = resources.list(Type.USER);
+        var users = resources.stream(Type.USER).limit(MAX_LISTED).toList();
         var instances = resources.list(Type.INSTANCE);
         var inClouds = ClusterDeletionJob.cloudClusters(resources);
         List<Resource<?, ?>> removes = Stream.of(nodes, inbounds, users, instances, inClouds)
@@ -38,7 +39,7 @@ final class ClusterDeletionPlanner {
                     "Clusters in OpenStack (%d) are deleted with their servers and disks.".formatted(inClouds.size()));
         }
         if (!users.isEmpty() || !inbounds.isEmpty()) {
-            effects.add("Inbounds (%d) close, and users (%d) lose access.".formatted(inbounds.size(), users.size()));
+            effects.add("Inbounds (%d) close, and users (%d) lose access.".formatted(inbounds.size(), resources.view().ids(Kind.USER).size()));
         }
         if (!instances.isEmpty()) {
             effects.add(

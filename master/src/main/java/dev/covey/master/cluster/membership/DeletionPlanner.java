@@ -89,7 +89,7 @@ public final class DeletionPlanner {
             effects.add(PluralForms.count(inbounds, "inbound stays", "inbounds stay")
                     + " without a route, hidden from users.");
         }
-        long users = resources.list(Type.USER).stream()
+        long users = resources.stream(Type.USER)
                 .filter(u -> u.spec().settings().routes().equals(List.of(route.id())))
                 .count();
         if (users > 0) {

@@ -69,7 +69,7 @@ public final class TimeEndpoints {
         Instant now = time.now();
         Clock clock = time.clock();
         Instant wall = clock.instant();
-        List<Instant> expiries = resources.list(Type.USER).stream()
+        List<Instant> expiries = resources.stream(Type.USER)
                 .flatMap(user -> user.spec().settings().expiresAt().stream())
                 .toList();
         return new TimeView(

@@ -21,7 +21,6 @@ import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.StoreRow;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
@@ -39,21 +38,23 @@ final class AffectedResources {
 
     private final Set<Kind> wanted;
     private final @Nullable String cluster;
-    private final Map<Long, String> users = new HashMap<>();
+    private final Map<Long, String> users;
 
     /**
      * Creates a mapper for the watched kinds.
      *
      * @param cluster id of this cluster, whose counts change with its resources
+     * @param users user ids by number, shared with other streams
      */
-    AffectedResources(Set<Kind> wanted, Optional<String> cluster) {
+    AffectedResources(Set<Kind> wanted, Optional<String> cluster, Map<Long, String> users) {
+        this.users = users;
         this.wanted = wanted;
         this.cluster = cluster.orElse(null);
     }
 
     /** Indexes a user by number, which is the key of its traffic counter. */
     void user(String id, UserSpec user) {
-        users.put(user.number(), id);
+        users.putIfAbsent(user.number(), id);
     }
 
     /** Returns the keys of the resources affected by the changes. */
@@ -88,6 +89,9 @@ final class AffectedResources {
         }
         if (key.kind() == Kind.USER && specification && wanted.contains(Kind.USER)) {
             change.row().ifPresent(row -> user(key.id(), (UserSpec) spec(Kind.USER, row)));
+            change.previous()
+                    .filter(_ -> change.row().isEmpty())
+                    .ifPresent(row -> users.remove(((UserSpec) spec(Kind.USER, row)).number()));
         }
         if (key.kind() == Kind.INBOUND && specification && wanted.contains(Kind.ROUTE)) {
             change.row().flatMap(AffectedResources::route).ifPresent(keys::add);
@@ -120,7 +124,7 @@ final class AffectedResources {
                     .forEach(i -> keys.add(i.key()));
         }
         if (wanted.contains(Kind.USER)) {
-            resources.list(Type.USER).stream()
+            resources.stream(Type.USER)
                     .filter(u -> u.spec().settings().routes().contains(key.id()))
                     .forEach(u -> keys.add(u.key()));
         }

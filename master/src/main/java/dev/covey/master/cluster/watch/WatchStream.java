@@ -23,7 +23,9 @@ import dev.covey.runtime.store.Store;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
@@ -77,16 +79,16 @@ final class WatchStream {
         this.seenLinkedChanges = linkedClusters.changes();
     }
 
-    void run() throws IOException {
+    void run(Map<Long, String> userIds) throws IOException {
         Resources start = reader.local();
-        AffectedResources affected = new AffectedResources(options.kinds(), cluster(start));
+        AffectedResources affected = new AffectedResources(options.kinds(), cluster(start), userIds);
         long after = options.after().orElse(start.view().revision());
         if (after > start.view().revision()) {
             resync();
             return;
         }
         if (options.kinds().contains(Kind.USER)) {
-            start.list(Type.USER).forEach(user -> affected.user(user.id(), user.spec()));
+            start.stream(Type.USER).forEach(user -> affected.user(user.id(), user.spec()));
         }
         try (RowChangeQueue changes = new RowChangeQueue(store, after)) {
             if (options.after().isEmpty()) {
@@ -102,8 +104,9 @@ final class WatchStream {
         ViewContext views = new ViewContext(resources, live);
         long revision = resources.view().revision();
         for (Kind kind : options.kinds()) {
-            for (Resource<?, ?> resource : present(resources, kind)) {
-                sse.send(name(kind, "put"), views.of(resource));
+            Iterator<? extends Resource<?, ?>> all = present(resources, kind);
+            while (all.hasNext()) {
+                sse.send(name(kind, "put"), views.of(all.next()));
             }
         }
         sse.send("synced", revision, Json.object().put("revision", revision));
@@ -111,10 +114,10 @@ final class WatchStream {
     }
 
     /** Returns the initial resources to send; only the newest for events and audit entries. */
-    private static List<? extends Resource<?, ?>> present(Resources resources, Kind kind) {
-        List<? extends Resource<?, ?>> all = KindLookup.all(resources, kind);
+    private static Iterator<? extends Resource<?, ?>> present(Resources resources, Kind kind) {
         boolean grows = kind == Kind.EVENT || kind == Kind.AUDIT;
-        return grows ? all.subList(Math.max(0, all.size() - MAX_LINES), all.size()) : all;
+        long skipped = grows ? Math.max(0, resources.view().ids(kind).size() - MAX_LINES) : 0;
+        return resources.stream(KindLookup.type(kind)).skip(skipped).iterator();
     }
 
     private void follow(RowChangeQueue changes, AffectedResources affected) throws IOException, InterruptedException {

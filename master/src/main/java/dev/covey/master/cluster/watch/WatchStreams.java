@@ -12,9 +12,12 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.store.Store;
 import dev.covey.runtime.time.Clock;
+import java.lang.ref.WeakReference;
 import java.util.Arrays;
 import java.util.EnumSet;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 
 /** Opens watch streams for API clients and limits how many are open at once. Thread-safe. */
@@ -28,6 +31,9 @@ public final class WatchStreams implements EventStreamSource {
     private final LinkedClusterCache linkedClusters;
     private final Clock clock;
     private final Semaphore slots = new Semaphore(MAX_STREAMS);
+
+    /** User ids by number. All streams share one index, which is freed when the last of them has ended. */
+    private WeakReference<Map<Long, String>> userIds = new WeakReference<>(null);
 
     /** Creates a factory of streams that watch the given store. */
     public WatchStreams(
@@ -48,11 +54,21 @@ public final class WatchStreams implements EventStreamSource {
         }
         return ApiResponse.stream(SseWriter.TYPE, out -> {
             try {
-                new WatchStream(store, reader, live, linkedClusters, clock, options, new SseWriter(out)).run();
+                new WatchStream(store, reader, live, linkedClusters, clock, options, new SseWriter(out))
+                        .run(options.kinds().contains(Kind.USER) ? userIds() : Map.of());
             } finally {
                 slots.release();
             }
         });
+    }
+
+    private synchronized Map<Long, String> userIds() {
+        Map<Long, String> shared = userIds.get();
+        if (shared == null) {
+            shared = new ConcurrentHashMap<>();
+            userIds = new WeakReference<>(shared);
+        }
+        return shared;
     }
 
     /** Parses comma-separated plural kind names; {@code metrics} is left to the caller. */

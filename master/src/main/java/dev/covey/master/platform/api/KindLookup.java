@@ -7,7 +7,6 @@ import dev.covey.model.ResourceSpec;
 import dev.covey.model.ResourceStatus;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
-import java.util.List;
 import java.util.Optional;
 
 /** Reads resources of a kind that is known at run time only. */
@@ -43,12 +42,6 @@ public final class KindLookup {
             case TOKEN -> Type.TOKEN;
             case AUDIT -> Type.AUDIT;
         };
-    }
-
-    /** Returns all resources of a kind, ordered by id. */
-    public static List<? extends Resource<? extends ResourceSpec, ? extends ResourceStatus>> all(
-            Resources resources, Kind kind) {
-        return resources.list(type(kind));
     }
 
     /** One resource, if it exists. */

@@ -61,7 +61,7 @@ record ListPage(List<Resource<?, ?>> resources, Optional<String> next) {
                         ? byName(views.resources(), kind, search(call), from)
                         : newestFirst(views.resources(), kind, from))
                 .filter(entry -> filter.isEmpty() || filter.get().matches(views.of(entry.resource())));
-        List<Entry> found = (sort.isPresent() ? sorted(all, views, sort.get(), after) : all)
+        List<Entry> found = (sort.isPresent() ? sorted(all, views, sort.get(), after, limit + 1) : all)
                 .limit(limit + 1L)
                 .toList();
         return new ListPage(
@@ -107,7 +107,7 @@ record ListPage(List<Resource<?, ?>> resources, Optional<String> next) {
         return KindLookup.one(resources, key).stream().map(resource -> new Entry(resource, position));
     }
 
-    private static Stream<Entry> sorted(Stream<Entry> all, ViewContext views, String sort, Optional<String> after) {
+    private static Stream<Entry> sorted(Stream<Entry> all, ViewContext views, String sort, Optional<String> after, int count) {
         ViewField field = new ViewField(sort.replaceFirst("^-", ""));
         Comparator<SortKey> order = sort.startsWith("-") ? SortKey.ORDER.reversed() : SortKey.ORDER;
         Optional<SortKey> from = after.map(token -> Json.readTree(Json.utf8(token)))
@@ -118,9 +118,15 @@ record ListPage(List<Resource<?, ?>> resources, Optional<String> next) {
             JsonNode value = field.values(view, Json.tree(view)).stream()
                     .findFirst()
                     .orElse(Json.object().stringNode(""));
-            sorted.put(new SortKey(value, resource.id()), resource);
+            SortKey key = new SortKey(value, resource.id());
+            if (from.isEmpty() || order.compare(key, from.get()) > 0) {
+                sorted.put(key, resource);
+            }
+            if (sorted.size() > count) {
+                sorted.pollLastEntry();
+            }
         });
-        return from.map(key -> sorted.tailMap(key, false)).orElse(sorted).entrySet().stream()
+        return sorted.entrySet().stream()
                 .map(each -> new Entry(each.getValue(), Json.text(each.getKey())));
     }
 

@@ -140,7 +140,7 @@ final class BulkHandler {
         /** The revisions keep a resource from being written if it changes after it has matched. */
         private List<BulkRequest.Item> matching(ListFilter filter) {
             ViewContext views = new ViewContext(context.resources(), executor.live());
-            List<BulkRequest.Item> items = context.resources().list(kind.type()).stream()
+            List<BulkRequest.Item> items = context.resources().stream(kind.type())
                     .filter(resource -> filter.matches(views.of(resource)))
                     .limit(BulkRequest.MAX_ITEMS + 1L)
                     .map(resource ->
