@@ -243,6 +243,7 @@ export interface Cluster {
     users: number;
     online: number;
   };
+  database?: Database;
   link?: LinkOfCluster;
   deletion?: Deletion;
   elastic?: Elastic;
@@ -626,6 +627,12 @@ export interface CreateVolumeRequest {
   pool?: string | null;
   node?: string | null;
   image?: string | null;
+}
+
+export interface Database {
+  usedBytes: number;
+  limitBytes: number;
+  limitedBy: string;
 }
 
 export interface DecideJoinRequest {

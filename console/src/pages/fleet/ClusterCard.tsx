@@ -5,7 +5,7 @@ import { SAMPLES } from "~/live/history";
 import { Notice } from "~/ui/Notice";
 import { Sparkline } from "~/ui/Sparkline";
 import { State } from "~/ui/State";
-import { rate } from "~/util/bytes";
+import { binary, rate } from "~/util/bytes";
 import { day } from "~/util/time";
 import styles from "./ClusterCard.module.css";
 import { HeldClock } from "./HeldClock";
@@ -13,7 +13,7 @@ import { useTotals } from "./useTotals";
 
 export function ClusterCard(props: { cluster: Cluster }) {
   const { cluster } = props;
-  const { counts, status } = cluster;
+  const { counts, database, status } = cluster;
   const totals = useTotals();
   return (
     <article className={styles["card"]}>
@@ -39,6 +39,12 @@ export function ClusterCard(props: { cluster: Cluster }) {
         <Count name="Users" value={counts.users} />
         <Count name="Online" value={totals.traffic.length > 0 ? totals.online : counts.online} />
       </dl>
+      {database ? (
+        <p className={styles["database"]}>
+          Database: {binary(database.usedBytes)} of {binary(database.limitBytes)} used, limited by
+          the memory of {database.limitedBy}
+        </p>
+      ) : null}
       <div className={styles["traffic"]}>
         <div className={styles["trafficText"]}>
           <span>Traffic</span>

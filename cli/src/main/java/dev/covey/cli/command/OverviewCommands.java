@@ -65,7 +65,17 @@ final class OverviewCommands {
                                     count(c, "user"),
                                     c.at("/counts/online").asLong(0))));
         }
+        if (c.has("database")) {
+            lines.add(fact("Database", database(c.path("database"))));
+        }
         return lines;
+    }
+
+    private static String database(JsonNode database) {
+        long used = database.path("usedBytes").asLong(0) >> 20;
+        long limit = database.path("limitBytes").asLong(0) >> 20;
+        return "%d of %d MiB used, %d MiB free; limited by the memory of '%s'"
+                .formatted(used, limit, Math.max(0, limit - used), text(database, "/limitedBy"));
     }
 
     private static String text(JsonNode node, String pointer) {

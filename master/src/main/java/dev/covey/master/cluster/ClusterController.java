@@ -5,6 +5,7 @@ import dev.covey.master.cluster.certificates.CertificateWarnings;
 import dev.covey.master.cluster.certificates.PublicOrderHistory;
 import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.cluster.membership.RivalIncarnation;
+import dev.covey.master.platform.capacity.StoreCapacity;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.ClusterStatus.State;
 import dev.covey.model.EventSpec;
@@ -58,12 +59,13 @@ public final class ClusterController implements Controller {
                 Key.specPrefix(Kind.CLUSTER),
                 Key.statusPrefix(Kind.INBOUND),
                 Key.specPrefix(Kind.NODE),
-                Key.statusPrefix(Kind.NODE));
+                Key.statusPrefix(Kind.NODE),
+                ObservedNode.PREFIX);
     }
 
     @Override
     public Set<ControllerOutput> outputs() {
-        return Set.of(ControllerOutput.status(Kind.CLUSTER));
+        return Set.of(ControllerOutput.status(Kind.CLUSTER), ControllerOutput.rows(StoreCapacity.ROW));
     }
 
     @Override
@@ -73,7 +75,14 @@ public final class ClusterController implements Controller {
 
     @Override
     public Collection<String> touched(RowChange change, StoreView view) {
-        return List.of(SELF);
+        // Of all the reports, only the first heap size is urgent: there is no limit without it.
+        boolean urgent = !change.key().startsWith(ObservedNode.PREFIX)
+                || (view.get(StoreCapacity.ROW).isEmpty()
+                        && ObservedNode.of(view, change.id())
+                                .capacity()
+                                .flatMap(ObservedNode.Capacity::heapBytes)
+                                .isPresent());
+        return urgent ? List.of(SELF) : List.of();
     }
 
     @Override
@@ -97,11 +106,17 @@ public final class ClusterController implements Controller {
         RivalIncarnation.warning(context.untrackedView(), context.time()).ifPresent(warnings::add);
         InboundProblems inbounds = new InboundProblems(untracked.list(Type.INBOUND));
         inbounds.warning().ifPresent(warnings::add);
+        Optional<StoreCapacity> capacity = CapacityMonitor.smallest(nodes, context.untrackedView());
+        capacity.flatMap(smallest -> CapacityMonitor.warning(smallest, context.untrackedView(), known))
+                .ifPresent(warnings::add);
         ClusterStatus now = fullDisk(nodes, context.untrackedView())
                 .map(why -> new ClusterStatus(State.DEGRADED, why, warnings))
                 .orElseGet(() -> computeStatus(nodes, inbounds, warnings));
         TransactionBuilder builder = context.newTransaction();
         builder.status(cluster.key(), now);
+        if (capacity.isPresent() && !capacity.equals(StoreCapacity.of(context.view()))) {
+            builder.put(capacity.get().row());
+        }
         emitEvents(context, builder, cluster, now);
         linkEvents(cluster.key().toString(), known, warnings).forEach(event -> context.event(builder, event));
         String why = now.why().isEmpty() ? "" : ": " + now.why();
@@ -195,6 +210,7 @@ public final class ClusterController implements Controller {
     private static Severity severity(String warning) {
         return ClusterWarnings.isClock(warning)
                         || RivalIncarnation.isWarning(warning)
+                        || CapacityMonitor.isWarning(warning)
                         || warning.startsWith(CertificateWarnings.BEGINNING)
                 ? Severity.ALARM
                 : Severity.WARNING;

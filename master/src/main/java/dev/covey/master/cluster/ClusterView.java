@@ -14,6 +14,7 @@ import dev.covey.master.elastic.ElasticView;
 import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
+import dev.covey.master.platform.capacity.StoreCapacity;
 import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
@@ -56,6 +57,7 @@ public record ClusterView(
         @OmittedIfEmpty Optional<AcmeView> acme,
         ClusterStatus status,
         LinkedClusterSnapshot.Counts counts,
+        @OmittedIfEmpty Optional<DatabaseView> database,
         @OmittedIfEmpty Optional<LinkOfClusterView> link,
         @OmittedIfEmpty Optional<DeletionView> deletion,
         @OmittedIfEmpty Optional<ElasticView> elastic) {
@@ -65,6 +67,21 @@ public record ClusterView(
      * @param restoreCommand The shell command that restores the cluster.
      */
     public record DeletionView(@JsonUnwrapped ClusterTombstone tombstone, String restoreCommand) {}
+
+    /**
+     * How full the database is.
+     *
+     * @param usedBytes Memory that the data takes on each master, estimated and rounded up to whole MiB.
+     * @param limitBytes The size at which new data is refused.
+     * @param limitedBy The master or witness with the least memory.
+     */
+    public record DatabaseView(long usedBytes, long limitBytes, String limitedBy) {
+
+        static DatabaseView of(StoreCapacity capacity, StoreView view) {
+            long used = Math.ceilDiv(StoreCapacity.usedBytes(view), 1 << 20) << 20;
+            return new DatabaseView(used, capacity.limitBytes() >> 20 << 20, capacity.node());
+        }
+    }
 
     private record Summary(ClusterStatus status, LinkedClusterSnapshot.Counts counts) {}
 
@@ -105,6 +122,7 @@ public record ClusterView(
                         .map(deleted -> new ClusterStatus(ClusterStatus.State.ARCHIVED, deleted.summary(), List.of()))
                         .orElse(summary.status()),
                 summary.counts(),
+                StoreCapacity.of(view).filter(_ -> self).map(capacity -> DatabaseView.of(capacity, view)),
                 spec.remote().map(remote -> LinkOfClusterView.of(remote, health)),
                 tombstone.map(deleted -> new DeletionView(deleted, deleted.restoreCommand())),
                 spec.elastic().map(elastic -> ElasticView.of(resource.id(), elastic, state.orElseThrow(), context)));

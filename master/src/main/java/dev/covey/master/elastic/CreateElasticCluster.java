@@ -55,6 +55,11 @@ public record CreateElasticCluster(
     }
 
     @Override
+    public boolean isEssential() {
+        return false;
+    }
+
+    @Override
     public CommandPlan plan(CommandContext context) {
         String row = new Key(Kind.CLUSTER, cluster).specRow();
         ElasticSpec spec = ElasticClusterInput.DEFAULTS

@@ -2,11 +2,14 @@ package dev.covey.master.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.master.cluster.membership.ObservedNode;
+import dev.covey.master.platform.capacity.StoreCapacity;
 import dev.covey.master.platform.metrics.NodeMetrics;
 import dev.covey.model.AcmeSettings;
 import dev.covey.model.BackupSchedule;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.ClusterStatus.State;
+import dev.covey.model.EventSpec;
 import dev.covey.model.HostPort;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.Kind;
@@ -25,6 +28,7 @@ import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.QuorumView;
 import dev.covey.runtime.quorum.VotingRole;
 import dev.covey.runtime.resource.ResourceSeeder;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -89,6 +93,43 @@ class ClusterControllerTest {
     private void inbound(InboundStatus.State state, InboundStatus.Reason reason) {
         bench.seed.status(Kind.INBOUND, "i1", new InboundStatus(state, "Cause.", 1, Optional.of(reason)));
         bench.settle();
+    }
+
+    @Test
+    void theSmallestMasterSetsTheCapacityAndEachLevelRaisesOneAlarm() {
+        bench.seed.node("m2", NodeRole.MASTER).node("m3", NodeRole.MASTER).node("w1", NodeRole.WORKER);
+        heap("m1", 500 << 20);
+        heap("m2", 83 << 20);
+        heap("w1", 1 << 20);
+        StoreCapacity capacity = StoreCapacity.of(bench.store.view()).orElseThrow();
+        assertThat(capacity).isEqualTo(new StoreCapacity("m2", 83 << 20));
+
+        assertThat(warningAt(65, capacity)).isEmpty();
+        assertThat(warningAt(70, capacity)).contains("70 % full", "'m2'");
+        assertThat(warningAt(67, capacity)).contains("70 % full");
+        assertThat(warningAt(80, capacity)).contains("70 % full");
+        assertThat(warningAt(100, capacity)).contains("refuses new data");
+        assertThat(warningAt(50, capacity)).isEmpty();
+        assertThat(bench.resources().list(Type.EVENT))
+                .filteredOn(event -> event.spec().severity() == EventSpec.Severity.ALARM)
+                .hasSize(2);
+    }
+
+    private void heap(String node, long bytes) {
+        var capacity = new ObservedNode.Capacity(1, 1, 1, false, false, false, "", Optional.empty(), Optional.of(bytes));
+        var report = new ObservedNode("", List.of(), Optional.of(capacity));
+        bench.seed.commit(new TransactionBuilder(bench.store.view()).addAll(List.of(), List.of(report.put(node))));
+        bench.pass(Duration.ofSeconds(6));
+    }
+
+    private String warningAt(int percent, StoreCapacity capacity) {
+        byte[] filler = new byte[Math.toIntExact(capacity.limitBytes() * percent / 100)];
+        bench.seed.commit(new TransactionBuilder(bench.store.view()).put("x/filler/1", filler));
+        bench.pass(Duration.ofSeconds(6));
+        return status().warnings().stream()
+                .filter(CapacityMonitor::isWarning)
+                .findFirst()
+                .orElse("");
     }
 
     @Test

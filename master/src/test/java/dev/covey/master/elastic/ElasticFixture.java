@@ -109,7 +109,7 @@ final class ElasticFixture {
                                 true,
                                 true,
                                 "A".repeat(43) + "=",
-                                Optional.empty())))
+                                Optional.empty(), Optional.empty())))
                 .put(id));
     }
 

@@ -105,7 +105,7 @@ final class ApplyCommandTest {
                     Json.text(Map.of("server", "https://127.0.0.1:1", "token", ApiFixture.ROOT)));
             seed.create("web", new ImageSpec("a".repeat(64), 1, ImageSpec.Layout.ROOT, true));
             seed.create("debian", new ImageSpec("b".repeat(64), 1, ImageSpec.Layout.QCOW2, true));
-            var room = new ObservedNode.Capacity(8000, 1L << 35, 1L << 40, true, true, true, "", Optional.empty());
+            var room = new ObservedNode.Capacity(8000, 1L << 35, 1L << 40, true, true, true, "", Optional.empty(), Optional.empty());
             var observed = new ObservedNode("1", List.of(), Optional.of(room));
             seed.commit(new TransactionBuilder(fixture.store.view())
                     .put(ObservedNode.row(ApiFixture.NODE), Json.bytes(observed)));

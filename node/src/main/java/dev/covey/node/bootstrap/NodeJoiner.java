@@ -252,6 +252,7 @@ public final class NodeJoiner {
         body.set("ports", Json.tree(plan.ports()));
         body.put("zone", plan.zone());
         body.put("version", version);
+        body.put("heapBytes", Runtime.getRuntime().maxMemory());
         body.put("clockMillis", clock.millis());
         return body;
     }

@@ -206,6 +206,7 @@ final class AgentComponent implements AutoCloseable {
         return Capacity.newBuilder()
                 .setCpuMillis(Runtime.getRuntime().availableProcessors() * 1000)
                 .setMemoryBytes(hostMetrics.memoryTotalBytes())
+                .setHeapBytes(Runtime.getRuntime().maxMemory())
                 .setDiskBytes(hostMetrics.diskTotalBytes())
                 .setBalancer(proxy.isAvailable())
                 .setTunnelKey(tunnels.key())

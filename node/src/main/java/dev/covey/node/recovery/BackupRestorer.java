@@ -3,9 +3,11 @@ package dev.covey.node.recovery;
 import dev.covey.master.cluster.backups.BackupArchive;
 import dev.covey.master.cluster.membership.RecoveryRecord;
 import dev.covey.master.cluster.recovery.NewEpoch;
+import dev.covey.master.platform.capacity.StoreCapacity;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.OperationStatus;
+import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.node.bootstrap.NodePlan;
@@ -41,6 +43,11 @@ public record BackupRestorer(DataDirectory directory, InstantSource clock, IdGen
 
     /** Restores the backup; undoes its work on failure. A deleted cluster's directory is reused. */
     public NodeFile restore(BackupArchive archive, NodePlan plan) {
+        new StoreCapacity(plan.name(), Runtime.getRuntime().maxMemory())
+                .tooSmallFor(new KeySpaceView(archive.state()))
+                .ifPresent(problem -> {
+                    throw new ProblemException(problem);
+                });
         boolean retired = directory.isRetired();
         if (!retired) {
             directory.checkEmpty();

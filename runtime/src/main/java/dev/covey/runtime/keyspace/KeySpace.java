@@ -25,9 +25,14 @@ public final class KeySpace {
     private final Totals totals;
     private final History history;
 
-    private record Totals(long bytes, long hash) {
+    private record Totals(long bytes, long cost, long hash) {
         Totals plus(int sign, @Nullable KeyValue kv) {
-            return kv == null ? this : new Totals(bytes + sign * kv.heapBytes(), hash + sign * kv.hash());
+            return kv == null
+                    ? this
+                    : new Totals(
+                            bytes + sign * kv.heapBytes(),
+                            cost + sign * RowCost.bytes(kv.key(), kv.value()),
+                            hash + sign * kv.hash());
         }
     }
 
@@ -56,7 +61,7 @@ public final class KeySpace {
     public static KeySpace of(long revision, List<KeyValue> keys) {
         TreeEditor<Bytes, KeyValue> index =
                 PersistentTree.<Bytes, KeyValue>empty().edit();
-        Totals totals = new Totals(0, 0);
+        Totals totals = new Totals(0, 0, 0);
         for (KeyValue kv : keys) {
             index.put(kv.key(), kv);
             totals = totals.plus(1, kv);
@@ -77,6 +82,11 @@ public final class KeySpace {
     /** Estimates the heap that the keys take without their history. */
     public long heapBytes() {
         return totals.bytes();
+    }
+
+    /** Returns the sum of every row's {@link RowCost}, in constant time. */
+    public long costBytes() {
+        return totals.cost();
     }
 
     /** Returns a hash of the content, by which replicas at the same revision detect damage. */

@@ -11,7 +11,7 @@ import java.util.zip.CRC32C;
  */
 public record KeyValue(Bytes key, Bytes value, long createRevision, long modRevision, long version) {
 
-    private static final int OBJECT_BYTES = 128;
+    static final int OBJECT_BYTES = 128;
 
     /** Returns what the event of a deletion carries: the key and the revision. */
     public static KeyValue deleted(Bytes key, long revision) {

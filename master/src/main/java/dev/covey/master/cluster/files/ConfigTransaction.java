@@ -111,7 +111,7 @@ final class ConfigTransaction {
     void requireSpace(long capacityBytes) {
         if (entries > ConfigEntry.MAX_ENTRIES || (usedBytes > capacityBytes && usedBytes > head.usedBytes())) {
             String advice = capacityBytes < ConfigEntry.MAX_TOTAL_BYTES
-                    ? ", or give every master and witness 4 GB of memory"
+                    ? ", or give every master and witness 1 GB of memory"
                     : "";
             throw new ProblemException(new Problem.LimitReached(
                     "quota",

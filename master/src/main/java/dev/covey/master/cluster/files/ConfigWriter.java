@@ -2,9 +2,9 @@ package dev.covey.master.cluster.files;
 
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.capacity.StoreCapacity;
 import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.CommandResult;
-import dev.covey.master.platform.metrics.NodeMetrics;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -33,9 +33,6 @@ final class ConfigWriter {
     private static final int MAX_APPEND_ROUNDS = 10;
     private static final int APPEND_LOCKS = 16;
 
-    /** The launcher gives a node an eighth of its machine's memory as heap, and at least this. */
-    private static final long MIN_HEAP_BYTES = 192L << 20;
-
     private final CommandExecutor executor;
     private final ConfigContentCipher cipher;
     private final Clock clock;
@@ -56,12 +53,9 @@ final class ConfigWriter {
 
     /** Every member holds the store in its heap, so files get a third of the smallest heap. */
     long capacityBytes() {
-        long heap = executor.live().quorum().view().members().stream()
-                .flatMap(member -> executor.live().metrics().latest(member.node()).stream())
-                .mapToLong(NodeMetrics::memoryTotalBytes)
-                .filter(memory -> memory > 0)
-                .map(memory -> Math.max(MIN_HEAP_BYTES, memory / 8))
-                .reduce(Runtime.getRuntime().maxMemory(), Math::min);
+        long heap = StoreCapacity.of(executor.reader().local().view())
+                .map(StoreCapacity::heapBytes)
+                .orElseGet(Runtime.getRuntime()::maxMemory);
         return Math.min(ConfigEntry.MAX_TOTAL_BYTES, heap / 3);
     }
 

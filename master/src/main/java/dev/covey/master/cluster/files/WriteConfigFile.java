@@ -72,6 +72,11 @@ record WriteConfigFile(
     }
 
     @Override
+    public boolean isEssential() {
+        return false;
+    }
+
+    @Override
     public CommandPlan plan(CommandContext context) {
         ConfigTree tree = new ConfigTree(context.resources().view());
         ConfigPolicy policy = tree.policy();

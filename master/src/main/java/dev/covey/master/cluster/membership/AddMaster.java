@@ -9,6 +9,7 @@ import dev.covey.model.Kind;
 import dev.covey.model.NodeRole;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
+import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
@@ -63,6 +64,13 @@ public record AddMaster(String node, String operation) implements Command {
         return roles;
     }
 
+    /** Refuses a node that has too little memory for the database. */
+    static void mustFit(Resources resources, Resource<NodeSpec, NodeStatus> node) {
+        ObservedNode.tooSmall(resources.view(), node).ifPresent(problem -> {
+            throw new ProblemException(problem);
+        });
+    }
+
     private static void check(Resources resources, Resource<NodeSpec, NodeStatus> node) {
         if (node.spec().witness()) {
             throw CommandPreconditions.conflict(
@@ -76,6 +84,7 @@ public record AddMaster(String node, String operation) implements Command {
                             + " first; see 'covey nodes'.");
         }
         NodeAddressCheck.mustServeAllNodes(resources, node.name(), node.spec());
+        mustFit(resources, node);
         long masters = resources.list(Type.NODE).stream()
                 .filter(n -> n.spec().master())
                 .count();

@@ -112,6 +112,7 @@ public final class JoinEndpoint {
         JoinNode.ApprovalState state = executor.dryRun(call, request.actor(), context -> {
             JoinNode.ApprovalState found = request.join().waiting(context);
             VersionSkewPolicy.fault(request.version(), context.resources()).ifPresent(JoinEndpoint::refuse);
+            request.memoryFault(context.resources()).ifPresent(JoinEndpoint::refuse);
             return found;
         });
         if (state.required()) {
@@ -164,6 +165,7 @@ public final class JoinEndpoint {
         List<MemberAddress> masters = new ArrayList<>();
         if (!stranger) {
             VersionSkewPolicy.fault(request.version(), context.resources()).ifPresent(faults::add);
+            request.memoryFault(context.resources()).ifPresent(faults::add);
             context.resources().list(Type.NODE).stream()
                     .filter(node -> isDialled(node.spec(), request) && hasStarted(node))
                     .forEach(node -> masters.add(master(node)));

@@ -101,7 +101,8 @@ public final class MemberSessions implements DispatchFeature {
                                         machines.getVersion(),
                                         machines.getCpuModel(),
                                         machines.getUefi(),
-                                        machines.getBridgesList()))))
+                                        machines.getBridgesList())),
+                        Optional.of(said.getHeapBytes()).filter(heap -> heap > 0)))
                 : Optional.empty();
     }
 }

@@ -1,9 +1,12 @@
 package dev.covey.master.cluster.membership;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.covey.master.platform.capacity.StoreCapacity;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.HostAlert;
 import dev.covey.model.MachineSettings;
+import dev.covey.model.Problem;
+import dev.covey.model.Resource;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreRow;
@@ -35,6 +38,7 @@ public record ObservedNode(String version, List<String> warnings, Optional<Capac
      * @param balancer whether it can run load balancers
      * @param tunnelKey WireGuard public key, base64; empty if tunnels are unavailable
      * @param machines absent if it cannot run virtual machines
+     * @param heapBytes the most heap that its JVM uses; absent if the agent does not report it
      */
     public record Capacity(
             int cpuMillis,
@@ -44,7 +48,8 @@ public record ObservedNode(String version, List<String> warnings, Optional<Capac
             boolean watchdog,
             boolean balancer,
             String tunnelKey,
-            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Machines> machines) {
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Machines> machines,
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> heapBytes) {
 
         private static final String KEY = "[A-Za-z0-9+/]{43}=";
 
@@ -82,6 +87,19 @@ public record ObservedNode(String version, List<String> warnings, Optional<Capac
     /** Returns what the node offers to virtual machines; empty if it cannot run any. */
     public Optional<Machines> machines() {
         return capacity.flatMap(Capacity::machines);
+    }
+
+    /** Returns how much data a node could hold as a master, or empty if it has not reported its heap. */
+    public static Optional<StoreCapacity> storeCapacity(StoreView view, Resource<?, ?> node) {
+        return of(view, node.id())
+                .capacity()
+                .flatMap(Capacity::heapBytes)
+                .map(heap -> new StoreCapacity(node.name(), heap));
+    }
+
+    /** Returns why a node has too little memory to become a master, or empty if it has enough. */
+    static Optional<Problem> tooSmall(StoreView view, Resource<?, ?> node) {
+        return storeCapacity(view, node).flatMap(capacity -> capacity.tooSmallFor(view));
     }
 
     private static final int MAX_WARNINGS = 16;

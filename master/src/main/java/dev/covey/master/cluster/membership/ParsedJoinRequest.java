@@ -2,6 +2,7 @@ package dev.covey.master.cluster.membership;
 
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.auth.ForwardedHeaders;
+import dev.covey.master.platform.capacity.StoreCapacity;
 import dev.covey.master.platform.command.CommandActor;
 import dev.covey.model.AccessRole;
 import dev.covey.model.FieldChecks;
@@ -32,7 +33,8 @@ record ParsedJoinRequest(
         JoinNode join,
         String version,
         long clockMillis,
-        Optional<DialProof> proof) {
+        Optional<DialProof> proof,
+        Optional<Long> heapBytes) {
 
     /** Reads a request. */
     static ParsedJoinRequest of(ApiCall call, Resources resources, IdGenerator ids) {
@@ -46,6 +48,7 @@ record ParsedJoinRequest(
         Optional<DialProof> proof = body.nonce().map(DialProof::parse);
         FieldChecks.id("secretId", secretId);
         FieldChecks.text("version", version, 0, 64);
+        body.heapBytes().ifPresent(heap -> FieldChecks.range("heapBytes", heap, 1, Long.MAX_VALUE));
         JoinAttempt attempt =
                 new JoinAttempt(secret, ForwardedHeaders.origin(call.request(), resources), candidate.roles());
         return new ParsedJoinRequest(
@@ -54,10 +57,19 @@ record ParsedJoinRequest(
                 new JoinNode(secretId, attempt, candidate),
                 version,
                 clockMillis,
-                proof);
+                proof,
+                body.heapBytes());
     }
 
     /** Returns the command that queues this join for approval. */
+    /** Returns why a joining master or witness has too little memory, or empty if it has enough. */
+    Optional<Problem> memoryFault(Resources resources) {
+        String name = join.joiner().name().isEmpty() ? join.joiner().publicAddress() : join.joiner().name();
+        return heapBytes
+                .filter(_ -> join.joiner().spec().mayVote())
+                .flatMap(heap -> new StoreCapacity(name, heap).tooSmallFor(resources.view()));
+    }
+
     RequestJoinApproval asking() {
         return new RequestJoinApproval(join.secretId(), join.attempt(), join.joiner());
     }
@@ -99,6 +111,7 @@ record ParsedJoinRequest(
             long clockMillis,
             Optional<String> version,
             Optional<String> nonce,
+            Optional<Long> heapBytes,
             List<String> roles,
             NodePorts ports,
             Optional<String> name,

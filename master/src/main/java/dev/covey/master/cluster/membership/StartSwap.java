@@ -41,6 +41,7 @@ public record StartSwap(String id, String node, String from, StoreSealer seals) 
         Resource<NodeSpec, NodeStatus> old = resources.require(Type.NODE, from);
         check(to);
         NodeAddressCheck.mustServeAllNodes(resources, to.name(), to.spec());
+        AddMaster.mustFit(resources, to);
         return new StartOperation(
                         id,
                         OperationSpec.MASTER_SWAP,

@@ -44,6 +44,12 @@ record AdvanceMigration(String instance, String operation, InstanceMigration.Pha
         return false;
     }
 
+    /** A drain must be able to finish. */
+    @Override
+    public boolean isEssential() {
+        return true;
+    }
+
     @Override
     public CommandPlan plan(CommandContext context) {
         StoreView view = context.resources().view();

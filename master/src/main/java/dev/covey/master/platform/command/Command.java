@@ -1,6 +1,7 @@
 package dev.covey.master.platform.command;
 
 import dev.covey.model.Kind;
+import java.util.EnumSet;
 import java.util.Optional;
 
 /** A requested change to the cluster, with its input. It is pure: it reads only its context and returns a plan. */
@@ -23,6 +24,12 @@ public interface Command {
     /** Returns false for frequent writes by nodes, which would displace the audit log. */
     default boolean isAudited() {
         return true;
+    }
+
+    /** Returns whether it keeps the cluster running or reachable, and so may add data when the store is full. */
+    default boolean isEssential() {
+        return EnumSet.of(Kind.CLUSTER, Kind.NODE, Kind.JOIN_STRING, Kind.ADMIN, Kind.TOKEN, Kind.OPERATION)
+                .contains(kind());
     }
 
     /** Returns the audit action, such as {@code user.create}. */

@@ -1,5 +1,6 @@
 package dev.covey.master.platform.command;
 
+import dev.covey.master.platform.capacity.CapacityGuard;
 import dev.covey.model.AuditSpec;
 import dev.covey.model.ResourceMeta;
 import dev.covey.runtime.ids.IdGenerator;
@@ -26,10 +27,14 @@ public record CommandContext(Resources resources, Instant now, IdGenerator ids, 
         return new CommandContext(other, now, ids, actor);
     }
 
-    /** Plans a command, and refuses it if it takes a name that is in use. */
+    /** Plans a command, and refuses it if it takes a name that is in use or does not fit into the store. */
     public CommandPlan plan(Command command) {
         CommandPlan plan = command.plan(this);
         CommandTransactionFactory.checkNames(resources.view(), plan.builder());
+        // Some deletions first mark what they delete.
+        if (!command.verb().equals("delete")) {
+            CapacityGuard.check(resources.view(), plan.builder().changes(), command.isEssential());
+        }
         return plan;
     }
 

@@ -78,6 +78,12 @@ final class CommandBatch implements Command {
         return !auditsEach;
     }
 
+    /** Each entry has passed the check by itself. */
+    @Override
+    public boolean isEssential() {
+        return true;
+    }
+
     @Override
     public CommandPlan plan(CommandContext context) {
         results.clear();

@@ -99,6 +99,22 @@ final class JoinTest {
     }
 
     @Test
+    void aMachineThatCannotHoldTheDataMayJoinOnlyAsAWorker() {
+        new ResourceSeeder(fixture.store)
+                .commit(new TransactionBuilder(fixture.store.view()).put("x/filler/1", new byte[1 << 20]));
+        ObjectNode master = request(invite("{\"role\":\"master\"}"), key, "192.0.2.9", "master");
+        String small = Json.text(master.put("heapBytes", 1 << 20));
+        assertThat(nobody.post("/v1/join:check", small).json().findValuesAsString("code"))
+                .contains("node_too_small");
+        assertThat(nobody.post("/v1/join", small).code()).isEqualTo("node_too_small");
+
+        ObjectNode worker = request(invite("{\"role\":\"worker\"}"), key, "192.0.2.9", "worker");
+        assertThat(nobody.post("/v1/join", Json.text(worker.put("heapBytes", 1 << 20)))
+                        .status())
+                .isEqualTo(200);
+    }
+
+    @Test
     void aDefaultNameThatIsTakenGetsASuffixAndAChosenOneIsRefused() {
         JoinString string = invite("{\"role\":\"worker\",\"uses\":5}");
         List<String> names = new ArrayList<>();

@@ -93,7 +93,7 @@ final class GuestPlacementTest {
 
     private void offer(String node, ObservedNode.Machines machines) {
         var capacity = new ObservedNode.Capacity(
-                4000, 8 * GIBIBYTE, 100 * GIBIBYTE, true, true, false, "", Optional.of(machines));
+                4000, 8 * GIBIBYTE, 100 * GIBIBYTE, true, true, false, "", Optional.of(machines), Optional.empty());
         put(ObservedNode.row(node), new ObservedNode("1", List.of(), Optional.of(capacity)));
     }
 

@@ -1,0 +1,87 @@
+package dev.covey.master.platform.capacity;
+
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.runtime.keyspace.Bytes;
+import dev.covey.runtime.keyspace.KeyValue;
+import dev.covey.runtime.keyspace.RowCost;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreView;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Refuses commands that would grow the store beyond its {@link StoreCapacity}. Concurrent commands do not see each
+ * other, so they may overshoot; the reserve covers that. Controllers do not pass through here.
+ */
+public final class CapacityGuard {
+
+    /** A longer number or {@code false} for {@code true} is no growth. */
+    private static final int NEGLIGIBLE_BYTES = 32;
+
+    /** An update up to this size may use the reserve, so that what exists can still be operated. */
+    private static final int SMALL_BYTES = 1024;
+
+    /** These rows are pruned, and nobody could log in, delete or save a backup without them. */
+    private static final List<String> UNLIMITED = Stream.of(Kind.AUDIT, Kind.EVENT, Kind.SESSION, Kind.OPERATION)
+            .flatMap(kind -> Stream.of(Key.specPrefix(kind), Key.statusPrefix(kind), Key.nameRow(kind, "")))
+            .toList();
+
+    private CapacityGuard() {}
+
+    /**
+     * Throws {@link ProblemException} if the changes do not fit. The time depends only on the number of changes.
+     *
+     * @param essential whether the changes may use the reserve whatever their size
+     */
+    public static void check(StoreView view, List<RowMutation> changes, boolean essential) {
+        Optional<StoreCapacity> capacity = StoreCapacity.of(view);
+        if (capacity.isEmpty()) {
+            return;
+        }
+        long growth = changes.stream().mapToLong(change -> growth(view, change)).sum();
+        long after = StoreCapacity.usedBytes(view) + growth;
+        if (growth <= NEGLIGIBLE_BYTES || after <= capacity.get().limitBytes()) {
+            return;
+        }
+        boolean small = growth <= SMALL_BYTES && changes.stream().noneMatch(change -> createsResource(view, change));
+        if (!(essential || small) || after > capacity.get().ceilingBytes()) {
+            throw full(capacity.get());
+        }
+    }
+
+    private static long growth(StoreView view, RowMutation change) {
+        if (isUnlimited(change)) {
+            return 0;
+        }
+        Bytes key = Bytes.of(change.key());
+        KeyValue old = view.keys().get(key);
+        long before = old == null ? 0 : RowCost.bytes(key, old.value());
+        return switch (change) {
+            case RowMutation.Put put -> RowCost.bytes(key, Bytes.wrap(put.value())) - before;
+            case RowMutation.Delete _ -> -before;
+        };
+    }
+
+    private static boolean createsResource(StoreView view, RowMutation change) {
+        return change instanceof RowMutation.Put
+                && change.key().startsWith("r/")
+                && !isUnlimited(change)
+                && view.get(change.key()).isEmpty();
+    }
+
+    private static boolean isUnlimited(RowMutation change) {
+        return UNLIMITED.stream().anyMatch(change.key()::startsWith);
+    }
+
+    private static ProblemException full(StoreCapacity capacity) {
+        return new ProblemException(new Problem.LimitReached(
+                "quota",
+                "The database is full: '%s' has memory for %d MiB of data. Nothing was done."
+                                .formatted(capacity.node(), capacity.limitBytes() >> 20)
+                        + " Delete what you do not need, or give that server more memory."));
+    }
+}
