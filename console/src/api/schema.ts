@@ -512,13 +512,13 @@ export interface CreateImageRequest {
 }
 
 export interface CreateInboundRequest {
+  name: string;
   node: string;
-  name?: string | null;
-  port?: number | null;
-  masquerade?: string | null;
-  route?: string | null;
-  blockTorrents?: boolean | null;
-  allowedNetworks?: string[] | null;
+  route?: string;
+  port?: number;
+  masquerade: string;
+  blockTorrents?: boolean;
+  allowedNetworks?: string[];
   labels?: Record<string, string | null>;
 }
 
@@ -958,14 +958,14 @@ export interface Inbound {
   labels: Record<string, string>;
   revision: number;
   node: string;
-  nodeName: string;
   route: string;
-  routeName: string;
-  protocol: "vlessReality";
   port: number;
   masquerade: string;
   blockTorrents: boolean;
   allowedNetworks: string[];
+  nodeName: string;
+  routeName: string;
+  protocol: "vlessReality";
   publicKey: string;
   shortIds: string[];
   status: {
@@ -1911,12 +1911,12 @@ export interface UpdateFlavorRequest {
 }
 
 export interface UpdateInboundRequest {
-  name?: string | null;
-  port?: number | null;
-  masquerade?: string | null;
-  route?: string | null;
-  blockTorrents?: boolean | null;
-  allowedNetworks?: string[] | null;
+  name?: string;
+  route?: string;
+  port?: number;
+  masquerade?: string;
+  blockTorrents?: boolean;
+  allowedNetworks?: string[];
   labels?: Record<string, string | null>;
 }
 
@@ -2144,24 +2144,16 @@ export interface Paths {
   "/v1/clusters": {
     GET: {
       query: {
+        filter?: string;
+        sort?: string;
         limit?: number;
         continue?: string;
         q?: string;
-        filter?: string;
-        sort?: string;
         watch?: boolean;
       };
       answer: ClusterList;
     };
     POST: { query: { plan?: boolean }; body: CreateClusterRequest; answer: Operation };
-  };
-  "/v1/clusters/self": {
-    GET: { answer: Cluster };
-    PATCH: { query: { plan?: boolean }; body: UpdateOwnClusterRequest; answer: Cluster };
-    DELETE: { query: { force?: boolean; plan?: boolean }; answer: Operation };
-  };
-  "watch": {
-    GET: { query: { kinds?: string }; answer: ReadableStream };
   };
   "/v1/clusters/{name}/{id}": {
     GET: { answer: Cluster };
@@ -2174,6 +2166,14 @@ export interface Paths {
       query: { unlink?: boolean; forget?: boolean; force?: boolean; plan?: boolean };
       answer: Operation | undefined;
     };
+  };
+  "/v1/clusters/self": {
+    GET: { answer: Cluster };
+    PATCH: { query: { plan?: boolean }; body: UpdateOwnClusterRequest; answer: Cluster };
+    DELETE: { query: { force?: boolean; plan?: boolean }; answer: Operation };
+  };
+  "watch": {
+    GET: { query: { kinds?: string }; answer: ReadableStream };
   };
   "/v1/clusters/{name}/{id}:simulate": {
     POST: { body: SimulateScalingRequest; answer: Simulation };
@@ -2251,11 +2251,11 @@ export interface Paths {
   "nodes": {
     GET: {
       query: {
+        filter?: string;
+        sort?: string;
         limit?: number;
         continue?: string;
         q?: string;
-        filter?: string;
-        sort?: string;
         watch?: boolean;
       };
       answer: NodeList;
@@ -2295,11 +2295,11 @@ export interface Paths {
   "join-strings": {
     GET: {
       query: {
+        filter?: string;
+        sort?: string;
         limit?: number;
         continue?: string;
         q?: string;
-        filter?: string;
-        sort?: string;
         watch?: boolean;
       };
       answer: JoinStringList;
@@ -2311,6 +2311,7 @@ export interface Paths {
     };
   };
   "join-strings/{joinString}": {
+    GET: { answer: JoinString };
     DELETE: { query: { plan?: boolean }; answer: undefined };
   };
   "join-strings/{joinString}:approve": {
@@ -2319,14 +2320,17 @@ export interface Paths {
   "join-strings/{joinString}:reject": {
     POST: { query: { plan?: boolean }; body: DecideJoinRequest; answer: JoinString };
   };
+  "join-strings:bulk": {
+    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
+  };
   "operations": {
     GET: {
       query: {
+        filter?: string;
+        sort?: string;
         limit?: number;
         continue?: string;
         q?: string;
-        filter?: string;
-        sort?: string;
         watch?: boolean;
       };
       answer: OperationList;
@@ -2335,20 +2339,23 @@ export interface Paths {
   "operations/{operation}": {
     GET: { answer: Operation };
   };
-  "operations/{operation}:retry": {
-    POST: { query: { plan?: boolean }; body: RetryOperationRequest; answer: Operation };
-  };
   "operations/{operation}:cancel": {
     POST: { query: { plan?: boolean }; answer: Operation };
+  };
+  "operations:bulk": {
+    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
+  };
+  "operations/{operation}:retry": {
+    POST: { query: { plan?: boolean }; body: RetryOperationRequest; answer: Operation };
   };
   "events": {
     GET: {
       query: {
+        filter?: string;
+        sort?: string;
         limit?: number;
         continue?: string;
         q?: string;
-        filter?: string;
-        sort?: string;
         watch?: boolean;
       };
       answer: EventList;
@@ -2383,7 +2390,7 @@ export interface Paths {
     GET: { answer: Topology };
   };
   "metrics": {
-    GET: { answer: MetricsList };
+    GET: { query: { filter?: string; sort?: string }; answer: MetricsList };
   };
   "upgrade": {
     GET: { answer: Upgrade };
@@ -2398,11 +2405,11 @@ export interface Paths {
   "inbounds": {
     GET: {
       query: {
+        filter?: string;
+        sort?: string;
         limit?: number;
         continue?: string;
         q?: string;
-        filter?: string;
-        sort?: string;
         watch?: boolean;
       };
       answer: InboundList;
@@ -2432,11 +2439,11 @@ export interface Paths {
   "routes": {
     GET: {
       query: {
+        filter?: string;
+        sort?: string;
         limit?: number;
         continue?: string;
         q?: string;
-        filter?: string;
-        sort?: string;
         watch?: boolean;
       };
       answer: RouteList;
@@ -2454,11 +2461,11 @@ export interface Paths {
   "users": {
     GET: {
       query: {
+        filter?: string;
+        sort?: string;
         limit?: number;
         continue?: string;
         q?: string;
-        filter?: string;
-        sort?: string;
         watch?: boolean;
       };
       answer: UserList;
@@ -2511,11 +2518,11 @@ export interface Paths {
   "images": {
     GET: {
       query: {
+        filter?: string;
+        sort?: string;
         limit?: number;
         continue?: string;
         q?: string;
-        filter?: string;
-        sort?: string;
         watch?: boolean;
       };
       answer: ImageList;
@@ -2541,11 +2548,11 @@ export interface Paths {
   "flavors": {
     GET: {
       query: {
+        filter?: string;
+        sort?: string;
         limit?: number;
         continue?: string;
         q?: string;
-        filter?: string;
-        sort?: string;
         watch?: boolean;
       };
       answer: FlavorList;
@@ -2566,11 +2573,11 @@ export interface Paths {
   "keypairs": {
     GET: {
       query: {
+        filter?: string;
+        sort?: string;
         limit?: number;
         continue?: string;
         q?: string;
-        filter?: string;
-        sort?: string;
         watch?: boolean;
       };
       answer: KeypairList;
@@ -2588,11 +2595,11 @@ export interface Paths {
   "networks": {
     GET: {
       query: {
+        filter?: string;
+        sort?: string;
         limit?: number;
         continue?: string;
         q?: string;
-        filter?: string;
-        sort?: string;
         watch?: boolean;
       };
       answer: NetworkList;
@@ -2608,20 +2615,34 @@ export interface Paths {
     POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
   };
   "/v1/clusters/{name}/{id}/domains": {
-    GET: { answer: DomainList };
+    GET: {
+      query: {
+        filter?: string;
+        sort?: string;
+        limit?: number;
+        continue?: string;
+        q?: string;
+        watch?: boolean;
+      };
+      answer: DomainList;
+    };
     POST: { query: { plan?: boolean }; body: AddDomainRequest; answer: Domain };
   };
   "/v1/clusters/{name}/{id}/domains/{domain}": {
+    GET: { answer: Domain };
     DELETE: { query: { plan?: boolean }; answer: undefined };
+  };
+  "/v1/clusters/{name}/{id}/domains:bulk": {
+    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
   };
   "clouds": {
     GET: {
       query: {
+        filter?: string;
+        sort?: string;
         limit?: number;
         continue?: string;
         q?: string;
-        filter?: string;
-        sort?: string;
         watch?: boolean;
       };
       answer: CloudList;
@@ -2641,11 +2662,11 @@ export interface Paths {
   "loadbalancers": {
     GET: {
       query: {
+        filter?: string;
+        sort?: string;
         limit?: number;
         continue?: string;
         q?: string;
-        filter?: string;
-        sort?: string;
         watch?: boolean;
       };
       answer: LoadBalancerList;
@@ -2657,11 +2678,11 @@ export interface Paths {
   "instances": {
     GET: {
       query: {
+        filter?: string;
+        sort?: string;
         limit?: number;
         continue?: string;
         q?: string;
-        filter?: string;
-        sort?: string;
         watch?: boolean;
       };
       answer: InstanceList;
@@ -2677,7 +2698,7 @@ export interface Paths {
     POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
   };
   "instance-failures": {
-    GET: { answer: InstanceFailureList };
+    GET: { query: { filter?: string; sort?: string }; answer: InstanceFailureList };
   };
   "instances/{instance}/log": {
     GET: {
@@ -2703,11 +2724,11 @@ export interface Paths {
   "volumes": {
     GET: {
       query: {
+        filter?: string;
+        sort?: string;
         limit?: number;
         continue?: string;
         q?: string;
-        filter?: string;
-        sort?: string;
         watch?: boolean;
       };
       answer: VolumeList;
@@ -2747,11 +2768,11 @@ export interface Paths {
   "pools": {
     GET: {
       query: {
+        filter?: string;
+        sort?: string;
         limit?: number;
         continue?: string;
         q?: string;
-        filter?: string;
-        sort?: string;
         watch?: boolean;
       };
       answer: PoolList;
@@ -2786,11 +2807,11 @@ export interface Paths {
   "backup-repositories": {
     GET: {
       query: {
+        filter?: string;
+        sort?: string;
         limit?: number;
         continue?: string;
         q?: string;
-        filter?: string;
-        sort?: string;
         watch?: boolean;
       };
       answer: RepositoryList;
@@ -2810,14 +2831,15 @@ export interface Paths {
     POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
   };
   "backup-repositories/{repository}/backups": {
-    GET: { answer: InstanceBackupList };
+    GET: { query: { filter?: string; sort?: string }; answer: InstanceBackupList };
     POST: { query: { plan?: boolean }; body: SaveInstancesRequest; answer: Operation };
+  };
+  "backup-repositories/{repository}/backups/{backup}": {
+    GET: { answer: InstanceBackup };
+    DELETE: { query: { plan?: boolean }; answer: Operation };
   };
   "backup-repositories/{repository}:verify": {
     POST: { query: { plan?: boolean }; answer: Operation };
-  };
-  "backup-repositories/{repository}/backups/{backup}": {
-    DELETE: { query: { plan?: boolean }; answer: Operation };
   };
   "backup-repositories/{repository}/backups/{backup}:restore": {
     POST: { query: { plan?: boolean }; body: CopyInstanceRequest; answer: Operation };
@@ -2836,11 +2858,11 @@ export interface Paths {
   "/v1/admins": {
     GET: {
       query: {
+        filter?: string;
+        sort?: string;
         limit?: number;
         continue?: string;
         q?: string;
-        filter?: string;
-        sort?: string;
         watch?: boolean;
       };
       answer: AdminList;
@@ -2852,17 +2874,20 @@ export interface Paths {
     PATCH: { query: { plan?: boolean }; body: UpdateAdminRequest; answer: Admin };
     DELETE: { query: { plan?: boolean }; answer: undefined };
   };
+  "/v1/admins:bulk": {
+    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
+  };
   "/v1/admins/{admin}:reset": {
     POST: { query: { plan?: boolean }; answer: AdminWithSecret };
   };
   "/v1/tokens": {
     GET: {
       query: {
+        filter?: string;
+        sort?: string;
         limit?: number;
         continue?: string;
         q?: string;
-        filter?: string;
-        sort?: string;
         watch?: boolean;
       };
       answer: TokenList;
@@ -2870,16 +2895,20 @@ export interface Paths {
     POST: { query: { plan?: boolean }; body: CreateTokenRequest; answer: TokenWithSecret };
   };
   "/v1/tokens/{token}": {
+    GET: { answer: Token };
     DELETE: { query: { plan?: boolean }; answer: undefined };
+  };
+  "/v1/tokens:bulk": {
+    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
   };
   "/v1/audit": {
     GET: {
       query: {
+        filter?: string;
+        sort?: string;
         limit?: number;
         continue?: string;
         q?: string;
-        filter?: string;
-        sort?: string;
         watch?: boolean;
       };
       answer: AuditList;

@@ -115,6 +115,7 @@ public final class MasterApi implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(MasterApi.class);
 
+    private final Function<ApiRequest, ApiResponse> handler;
     private final EmbeddedHttpServer server;
     private final Optional<EmbeddedHttpServer> local;
     private final List<TaskRunner.Cancel> backgroundTasks;
@@ -127,7 +128,7 @@ public final class MasterApi implements AutoCloseable {
     public MasterApi(ApiDependencies dependencies, EmbeddedHttpServer.Listen listen, Optional<Path> socket) {
         Wiring wiring = new Wiring(dependencies);
         ApiRouter router = wiring.router();
-        Function<ApiRequest, ApiResponse> handler = request -> {
+        handler = request -> {
             ApiResponse response = router.apply(request);
             wiring.exporter.answered(response.status());
             return response;
@@ -162,6 +163,11 @@ public final class MasterApi implements AutoCloseable {
         Wiring wiring = new Wiring(dependencies);
         List<ApiEndpoint> _ = wiring.endpoints();
         return wiring.kinds.declared();
+    }
+
+    /** Answers a request that another server has received. Blocks. */
+    public ApiResponse answer(ApiRequest request) {
+        return handler.apply(request);
     }
 
     /** The port that it listens on. */
@@ -248,12 +254,13 @@ public final class MasterApi implements AutoCloseable {
 
         List<ApiEndpoint> endpoints() {
             List<ApiEndpoint> all = new ArrayList<>();
-            all.addAll(new ClusterEndpoints(executor, lists).endpoints());
+            all.addAll(new ClusterEndpoints(executor, kinds, lists).endpoints());
             StackEffectHandler clouds = new StackEffectHandler(
                     new StackReconciler(dependencies.machine().clock()),
                     dependencies.trust().seals()::open);
             ElasticClusterHandler elastic = new ElasticClusterHandler(
                     executor,
+                    kinds,
                     dependencies.trust().seals(),
                     clouds,
                     dependencies.machine().ids());
@@ -377,10 +384,10 @@ public final class MasterApi implements AutoCloseable {
                             machine.clock())
                     .endpoints());
             all.addAll(new MasterRoleEndpoints(executor, live.quorum()).endpoints());
-            all.addAll(new JoinStringEndpoints(executor, lists, formatter).endpoints());
+            all.addAll(new JoinStringEndpoints(executor, kinds, formatter).endpoints());
             DialBackProber dialBack = new DialBackProber(machine.tasks(), machine.ids(), machine.clock());
             all.addAll(new JoinEndpoint(executor, issuer, dialBack, machine.time(), machine.ids()).endpoints());
-            all.addAll(new OperationEndpoints(executor, lists, external.provisioner()).endpoints());
+            all.addAll(new OperationEndpoints(executor, kinds, lists, external.provisioner()).endpoints());
             all.addAll(new ConfirmationEndpoints(executor, dependencies.trust().seals()).endpoints());
             BackupLister files = new BackupLister(
                     new BackupTargetResolver(machine.clock()),
@@ -412,8 +419,7 @@ public final class MasterApi implements AutoCloseable {
                     machine.time(),
                     new RoutingSnapshotCache(live.metrics(), machine.clock(), dependencies.self()));
             List<ApiEndpoint> all = new ArrayList<>();
-            all.addAll(kinds.of(new InboundKind(
-                            trust.seals(), machine.ids(), dependencies.outside().probe())
+            all.addAll(kinds.of(new InboundKind(trust.seals(), dependencies.outside().probe())
                     .declare()));
             all.addAll(kinds.of(RouteKind.declare()));
             all.addAll(kinds.of(UserKind.declare(trust.seals())));
@@ -438,7 +444,8 @@ public final class MasterApi implements AutoCloseable {
             all.addAll(kinds.of(KeypairKind.declare()));
             all.addAll(kinds.of(NetworkKind.declare()));
             all.addAll(new DomainEndpoints(
-                            executor,
+                            reader,
+                            kinds,
                             dependencies.trust().seals(),
                             dependencies.machine().time(),
                             dependencies.machine().ids())
@@ -485,7 +492,7 @@ public final class MasterApi implements AutoCloseable {
                     dependencies.outside().loggedIn());
             List<ApiEndpoint> all = new ArrayList<>();
             all.addAll(new SessionEndpoints(executor, logins, new BearerTokens(machine.ids()::secret)).endpoints());
-            all.addAll(new AccountEndpoints(executor, lists, logins, machine.ids()).endpoints());
+            all.addAll(new AccountEndpoints(executor, kinds, lists, logins, machine.ids()).endpoints());
             return all;
         }
     }

@@ -114,10 +114,13 @@ final class WatchStream {
     }
 
     /** Returns the initial resources to send; only the newest for events and audit entries. */
-    private static Iterator<? extends Resource<?, ?>> present(Resources resources, Kind kind) {
+    private Iterator<? extends Resource<?, ?>> present(Resources resources, Kind kind) {
         boolean grows = kind == Kind.EVENT || kind == Kind.AUDIT;
         long skipped = grows ? Math.max(0, resources.view().ids(kind).size() - MAX_LINES) : 0;
-        return resources.stream(KindLookup.type(kind)).skip(skipped).iterator();
+        return resources.stream(KindLookup.type(kind))
+                .skip(skipped)
+                .filter(options.scope())
+                .iterator();
     }
 
     private void follow(RowChangeQueue changes, AffectedResources affected) throws IOException, InterruptedException {
@@ -140,11 +143,11 @@ final class WatchStream {
         ViewContext views = new ViewContext(current, live);
         for (Key key : affected.by(batch.rows(), current)) {
             Optional<? extends Resource<?, ?>> resource = KindLookup.one(current, key);
-            if (resource.isPresent()) {
-                sse.send(name(key.kind(), "put"), batch.revision(), views.of(resource.get()));
-            } else {
+            if (resource.isEmpty()) {
                 ObjectNode gone = Json.object().put("id", key.id());
                 sse.send(name(key.kind(), "delete"), batch.revision(), gone);
+            } else if (options.scope().test(resource.get())) {
+                sse.send(name(key.kind(), "put"), batch.revision(), views.of(resource.get()));
             }
         }
         sse.flush();

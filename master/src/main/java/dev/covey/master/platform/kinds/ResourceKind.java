@@ -1,11 +1,15 @@
 package dev.covey.master.platform.kinds;
 
+import dev.covey.master.platform.api.AccessLevel;
+import dev.covey.master.platform.api.ApiCall;
+import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.PlanView;
 import dev.covey.master.platform.api.QueryParameter;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.KindDescription;
 import dev.covey.model.KindDescription.Column;
@@ -13,11 +17,14 @@ import dev.covey.model.KindDescription.Flag;
 import dev.covey.model.KindDescription.Note;
 import dev.covey.model.KindDescription.Option;
 import dev.covey.model.KindDescription.Verb;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.ResourceStatus;
 import dev.covey.model.Type;
 import dev.covey.model.ValueFormat;
+import dev.covey.runtime.resource.Resources;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,6 +33,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The declaration of a kind of resource. {@link KindEndpoints} serves it. A kind with {@link #columns} also gets
@@ -41,6 +50,12 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
     private final Map<String, Class<? extends Record>> requests = new LinkedHashMap<>();
     private final List<Option> switches = new ArrayList<>();
     private final List<Note> notes = new ArrayList<>();
+    private final List<Reference<S, T>> references = new ArrayList<>();
+    private KindReferences enforcer = KindReferences.NONE;
+    private String path;
+    private String itemPath;
+    private AccessLevel readers = AccessLevel.VIEWER;
+    private Predicate<S> scope = _ -> true;
     private boolean live;
     private String summary = "";
     private List<Column> columns = List.of();
@@ -54,15 +69,43 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
         CommandPlan plan(Resource<S, T> resource, ResourceChange change);
     }
 
+    private record Reference<S extends ResourceSpec, T extends ResourceStatus>(
+            Kind target, BiFunction<Resource<S, T>, Resources, String> id) {}
+
     private ResourceKind(Type<S, T> type, Class<? extends Record> view) {
         this.type = type;
         this.view = view;
+        path = ApiEndpoint.SELF + "/" + type.kind().plural();
+        itemPath = "{%s}".formatted(type.kind().word().replace("-", ""));
     }
 
     /** Declares a kind that can be listed, watched and read. {@code view} is what the API returns. */
     public static <S extends ResourceSpec, T extends ResourceStatus> ResourceKind<S, T> of(
             Type<S, T> type, Class<? extends Record> view) {
         return new ResourceKind<>(type, view);
+    }
+
+    /**
+     * Serves it at another path than its plural below {@code /v1/clusters/self}.
+     *
+     * @param item what follows for one resource; it ends in the variable that holds the name or id
+     */
+    public ResourceKind<S, T> at(String collection, String item) {
+        path = collection;
+        itemPath = item;
+        return this;
+    }
+
+    /** Hides it from viewers. */
+    public ResourceKind<S, T> adminsOnly() {
+        readers = AccessLevel.ADMIN;
+        return this;
+    }
+
+    /** Treats the resources that do not match as missing; see {@link KindEndpoints#perRequest}. */
+    public ResourceKind<S, T> only(Predicate<S> wanted) {
+        scope = wanted;
+        return this;
     }
 
     /** Has the active master answer reads, because the view holds metrics. */
@@ -78,21 +121,43 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
         return this;
     }
 
+    /**
+     * Declares that it needs a resource of another kind, which then must exist and cannot be deleted.
+     *
+     * @param id returns the empty string for none
+     */
+    public ResourceKind<S, T> refersTo(Kind target, Function<S, String> id) {
+        return refersTo(target, (resource, _) -> id.apply(resource.spec()));
+    }
+
+    /** Like {@link #refersTo(Kind, Function)}, for a reference that depends on more than the specification. */
+    public ResourceKind<S, T> refersTo(Kind target, BiFunction<Resource<S, T>, Resources, String> id) {
+        references.add(new Reference<>(target, id));
+        return this;
+    }
+
     /** Derives {@code create} and {@code update} from a record of settings. */
-    public ResourceKind<S, T> settings(ResourceSettings<S, ?> rules) {
+    public ResourceKind<S, T> settings(ResourceSettings<S, ?> rules, QueryParameter... flags) {
         Kind kind = type.kind();
         settings = Optional.of(rules.record());
-        // Creations take turns, because they may choose the same number or range.
-        Optional<String> lane = Optional.of("create " + kind.word());
+        String noun = (kind.word().matches("[aeio].*") ? "an " : "a ") + kind.word();
         add(
-                new Verb(KindWrite.CREATE, "Creates a %s.".formatted(kind.word()), "created", "", false),
+                new Verb(KindWrite.CREATE, "Creates %s.".formatted(noun), "created", "", false),
                 EndpointDoc.Payload.of(rules.record(), EndpointDoc.Shape.NEW_SETTINGS),
-                write -> new KindCommand(
-                        kind, KindWrite.CREATE, lane, context -> rules.create(kind, write.json(), context)));
+                write -> {
+                    rules.checkRequest(write);
+                    return new KindCommand(
+                            kind, KindWrite.CREATE, context -> rules.create(kind, write.json(), context));
+                },
+                flags);
         return add(
-                new Verb(KindWrite.UPDATE, "Updates a %s.".formatted(kind.word()), "is updated", "", false),
+                new Verb(KindWrite.UPDATE, "Updates %s.".formatted(noun), "is updated", "", false),
                 EndpointDoc.Payload.of(rules.record(), EndpointDoc.Shape.CHANGED_SETTINGS),
-                write -> edit(KindWrite.UPDATE, write, (old, change) -> rules.update(old, write.json(), change)));
+                write -> {
+                    rules.checkRequest(write);
+                    return edit(KindWrite.UPDATE, write, (old, change) -> rules.update(old, write.json(), change));
+                },
+                flags);
     }
 
     /** Declares a write that a command of its own makes: {@code create}, {@code update} or an action. */
@@ -135,7 +200,17 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
 
     /** Declares what deleting a resource does. */
     public ResourceKind<S, T> delete(String sentence, Edit<S, T> edit) {
-        return write(KindWrite.DELETE, sentence, write -> edit(KindWrite.DELETE, write, edit));
+        return delete(new Verb(KindWrite.DELETE, sentence, "deleted", "", true), edit);
+    }
+
+    /** Declares what deleting a resource does, with the words that the command line uses for it. */
+    public ResourceKind<S, T> delete(Verb verb, Edit<S, T> edit) {
+        return write(verb, write -> edit(KindWrite.DELETE, write, edit));
+    }
+
+    /** Declares a deletion that removes only the resource. */
+    public ResourceKind<S, T> delete(String sentence) {
+        return delete(sentence, (resource, change) -> change.delete(resource));
     }
 
     /** Declares an action without a body, at {@code POST …/{name}:verb}. */
@@ -174,7 +249,7 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
 
     /** Returns the command for one of its writes. The verb must be declared. */
     public Command command(String verb, WriteRequest request) {
-        return Objects.requireNonNull(writes.get(verb), verb).command().apply(request);
+        return write(verb).command().apply(request);
     }
 
     /** Returns the kind that it declares. */
@@ -183,8 +258,8 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
     }
 
     private Command edit(String verb, WriteRequest write, Edit<S, T> edit) {
-        return new KindCommand(type.kind(), verb, Optional.empty(), context -> {
-            Resource<S, T> resource = context.resources().find(type, write.target());
+        return new KindCommand(type.kind(), verb, context -> {
+            Resource<S, T> resource = find(context.resources(), write.target());
             return edit.plan(resource, ResourceChange.of(resource.key(), context));
         });
     }
@@ -195,8 +270,75 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
         int status = verb.name().equals(KindWrite.CREATE) ? 201 : deletes ? 204 : 200;
         var response = deletes ? EndpointDoc.Payload.NONE : EndpointDoc.Payload.of(view);
         var doc = new EndpointDoc(type.kind().plural(), verb.summary(), request, status, response).with(flags);
-        writes.put(verb.name(), new KindWrite(verb, doc, command));
+        writes.put(verb.name(), new KindWrite(verb, doc, write -> checked(deletes, write, command.apply(write))));
         return this;
+    }
+
+    private Command checked(boolean deletes, WriteRequest write, Command command) {
+        if (deletes) {
+            return enforcer.unlessInUse(command, resources -> find(resources, write.target()));
+        }
+        return references.isEmpty() ? command : enforcer.requiringTargets(command);
+    }
+
+    /** Makes its writes honour the references of all kinds. This ends its configuration. */
+    void enforce(KindReferences all) {
+        enforcer = all;
+    }
+
+    boolean mayReferTo(Kind target) {
+        return references.stream().anyMatch(reference -> reference.target() == target);
+    }
+
+    Stream<String> namesReferringTo(Key target, Resources resources) {
+        return resources.list(type).stream()
+                .filter(resource -> references(resource, resources).contains(target))
+                .map(Resource::name);
+    }
+
+    /** Returns what the resource with this id refers to; nothing if it does not exist. */
+    List<Key> references(String id, Resources resources) {
+        return resources.get(type, id).map(found -> references(found, resources)).orElse(List.of());
+    }
+
+    private List<Key> references(Resource<S, T> resource, Resources resources) {
+        return references.stream()
+                .map(reference -> new Key(reference.target(), reference.id().apply(resource, resources)))
+                .filter(key -> !key.id().isEmpty())
+                .toList();
+    }
+
+    Resource<S, T> find(Resources resources, String idOrName) {
+        Resource<S, T> found = resources.find(type, idOrName);
+        if (!includes(found)) {
+            throw new ProblemException(new Problem.NotFound(type.kind(), idOrName));
+        }
+        return found;
+    }
+
+    boolean includes(Resource<?, ?> resource) {
+        return scope.test(type.spec().cast(resource.spec()));
+    }
+
+    String path() {
+        return path;
+    }
+
+    String itemPath() {
+        return path + "/" + itemPath;
+    }
+
+    /** Returns the name or id in a call's path. */
+    String target(ApiCall call) {
+        return call.variable(itemPath.substring(itemPath.lastIndexOf('{') + 1, itemPath.length() - 1));
+    }
+
+    AccessLevel readers() {
+        return readers;
+    }
+
+    KindWrite write(String verb) {
+        return Objects.requireNonNull(writes.get(verb), verb);
     }
 
     Type<S, T> type() {
