@@ -64,7 +64,7 @@ record ListPage(List<Resource<?, ?>> resources, Optional<String> next) {
                         : newestFirst(views.resources(), kind, from))
                 .filter(entry -> scope.test(entry.resource()))
                 .filter(entry -> filter.isEmpty() || filter.get().matches(views.of(entry.resource())));
-        List<Entry> found = (sort.isPresent() ? sorted(all, views, sort.get(), after) : all)
+        List<Entry> found = (sort.isPresent() ? sorted(all, views, sort.get(), after, limit + 1) : all)
                 .limit(limit + 1L)
                 .toList();
         return new ListPage(
@@ -110,15 +110,22 @@ record ListPage(List<Resource<?, ?>> resources, Optional<String> next) {
         return KindLookup.one(resources, key).stream().map(resource -> new Entry(resource, position));
     }
 
-    private static Stream<Entry> sorted(Stream<Entry> all, ViewContext views, String sort, Optional<String> after) {
+    private static Stream<Entry> sorted(Stream<Entry> all, ViewContext views, String sort, Optional<String> after, int count) {
         ViewField field = new ViewField(sort.replaceFirst("^-", ""));
         Comparator<SortKey> order = sort.startsWith("-") ? SortKey.ORDER.reversed() : SortKey.ORDER;
         Optional<SortKey> from = after.map(token -> Json.readTree(Json.utf8(token)))
                 .map(token -> new SortKey(token.path("value"), token.path("id").asString("")));
         NavigableMap<SortKey, Resource<?, ?>> sorted = new TreeMap<>(order);
-        all.map(Entry::resource)
-                .forEach(resource -> sorted.put(new SortKey(field.first(views.of(resource)), resource.id()), resource));
-        return from.map(key -> sorted.tailMap(key, false)).orElse(sorted).entrySet().stream()
+        all.map(Entry::resource).forEach(resource -> {
+            SortKey key = new SortKey(field.first(views.of(resource)), resource.id());
+            if (from.isEmpty() || order.compare(key, from.get()) > 0) {
+                sorted.put(key, resource);
+            }
+            if (sorted.size() > count) {
+                sorted.pollLastEntry();
+            }
+        });
+        return sorted.entrySet().stream()
                 .map(each -> new Entry(each.getValue(), Json.text(each.getKey())));
     }
 
