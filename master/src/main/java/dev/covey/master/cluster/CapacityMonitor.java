@@ -35,7 +35,7 @@ final class CapacityMonitor {
 
     /** The text holds no current figure, because each new text is a new event. */
     static Optional<String> warning(StoreCapacity capacity, StoreView view, List<String> known) {
-        long percent = StoreCapacity.usedBytes(view) * 100 / capacity.limitBytes();
+        long percent = view.costBytes() * 100 / capacity.limitBytes();
         String advice = " Delete what you do not need, or give '%s' more memory.".formatted(capacity.node());
         if (percent >= FULL_PERCENT - margin(known, FULL)) {
             return Optional.of(FULL + " and refuses new data." + advice);

@@ -78,7 +78,7 @@ public record ClusterView(
     public record DatabaseView(long usedBytes, long limitBytes, String limitedBy) {
 
         static DatabaseView of(StoreCapacity capacity, StoreView view) {
-            long used = Math.ceilDiv(StoreCapacity.usedBytes(view), 1 << 20) << 20;
+            long used = Math.ceilDiv(view.costBytes(), 1 << 20) << 20;
             return new DatabaseView(used, capacity.limitBytes() >> 20 << 20, capacity.node());
         }
     }

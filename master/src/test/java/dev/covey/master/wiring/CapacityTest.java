@@ -79,11 +79,11 @@ final class CapacityTest {
 
     @Test
     void logsDoNotUseUpTheCapacity() {
-        long before = StoreCapacity.usedBytes(fixture.store.view());
+        long before = fixture.store.view().costBytes();
         root.post(USERS, "{\"name\":\"ben\"}");
-        assertThat(StoreCapacity.usedBytes(fixture.store.view())).isGreaterThan(before + 2000);
+        assertThat(fixture.store.view().costBytes()).isGreaterThan(before + 2000);
         root.delete(USERS + "/ben");
-        assertThat(StoreCapacity.usedBytes(fixture.store.view())).isEqualTo(before);
+        assertThat(fixture.store.view().costBytes()).isEqualTo(before);
     }
 
     @Test
@@ -119,7 +119,7 @@ final class CapacityTest {
         for (int part = 2; part > 0; part--) {
             String row = "x/filler/" + fixture.store.view().revision();
             commit(new RowMutation.Put(row, new byte[0]));
-            long missing = bytes - StoreCapacity.usedBytes(fixture.store.view());
+            long missing = bytes - fixture.store.view().costBytes();
             commit(new RowMutation.Put(row, new byte[Math.toIntExact(missing / part)]));
         }
     }

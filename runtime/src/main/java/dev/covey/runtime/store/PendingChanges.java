@@ -24,6 +24,7 @@ public final class PendingChanges implements StoreView {
     private final StoreView base;
     private final Set<CommitCondition> conditions = new LinkedHashSet<>();
     private final Map<String, RowMutation> changes = new LinkedHashMap<>();
+    private long grownBytes;
 
     /** Starts without changes. */
     public PendingChanges(StoreView base) {
@@ -46,7 +47,10 @@ public final class PendingChanges implements StoreView {
                 conditions.add(condition);
             }
         }
-        moreChanges.forEach(change -> changes.put(change.key(), change));
+        for (RowMutation change : moreChanges) {
+            grownBytes += growth(change);
+            changes.put(change.key(), change);
+        }
     }
 
     /** Returns whether a row is put or deleted. */
@@ -68,6 +72,11 @@ public final class PendingChanges implements StoreView {
     @Override
     public long revision() {
         return base.revision();
+    }
+
+    @Override
+    public long costBytes() {
+        return base.costBytes() + grownBytes;
     }
 
     @Override
@@ -102,7 +111,7 @@ public final class PendingChanges implements StoreView {
         return List.copyOf(rows.values());
     }
 
-    /** Returns the keys as if the changes were the next revision. */
+    /** Returns the keys as if the changes were the next revision. Each call applies them all again. */
     @Override
     public KeySpace keys() {
         return base.keys().apply(PreparedTransaction.writes(List.copyOf(changes.values())));

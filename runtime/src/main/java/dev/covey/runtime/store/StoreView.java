@@ -5,6 +5,7 @@ import dev.covey.model.Kind;
 import dev.covey.runtime.keyspace.Bytes;
 import dev.covey.runtime.keyspace.KeyRange;
 import dev.covey.runtime.keyspace.KeySpace;
+import dev.covey.runtime.keyspace.RowCost;
 import java.util.List;
 import java.util.Optional;
 
@@ -42,6 +43,20 @@ public interface StoreView {
     /** Returns the outcome of an earlier request with this id; empty if the id is new. */
     default Optional<CommitOutcome> outcomeOf(RequestId id) {
         return RequestLog.outcome(keys(), id);
+    }
+
+    /** Estimates the heap that all rows need, in constant time. */
+    default long costBytes() {
+        return keys().costBytes();
+    }
+
+    /** Returns by how much a change would raise {@link #costBytes}; negative if it frees memory. */
+    default long growth(RowMutation change) {
+        Bytes key = Bytes.of(change.key());
+        long before = get(change.key())
+                .map(row -> RowCost.bytes(key, Bytes.wrap(row.value())))
+                .orElse(0L);
+        return (change instanceof RowMutation.Put put ? RowCost.bytes(key, Bytes.wrap(put.value())) : 0) - before;
     }
 
     /** Evaluates a condition as a transaction at this revision would. */

@@ -4,9 +4,6 @@ import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
-import dev.covey.runtime.keyspace.Bytes;
-import dev.covey.runtime.keyspace.KeyValue;
-import dev.covey.runtime.keyspace.RowCost;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreView;
 import java.util.List;
@@ -14,8 +11,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Refuses commands that would grow the store beyond its {@link StoreCapacity}. Concurrent commands do not see each
- * other, so they may overshoot; the reserve covers that. Controllers do not pass through here.
+ * Refuses commands that would grow the store beyond its {@link StoreCapacity}. Controllers do not pass through
+ * here; the reserve covers them.
  */
 public final class CapacityGuard {
 
@@ -42,8 +39,11 @@ public final class CapacityGuard {
         if (capacity.isEmpty()) {
             return;
         }
-        long growth = changes.stream().mapToLong(change -> growth(view, change)).sum();
-        long after = StoreCapacity.usedBytes(view) + growth;
+        long growth = changes.stream()
+                .filter(change -> !isUnlimited(change))
+                .mapToLong(view::growth)
+                .sum();
+        long after = view.costBytes() + growth;
         if (growth <= NEGLIGIBLE_BYTES || after <= capacity.get().limitBytes()) {
             return;
         }
@@ -51,19 +51,6 @@ public final class CapacityGuard {
         if (!(essential || small) || after > capacity.get().ceilingBytes()) {
             throw full(capacity.get());
         }
-    }
-
-    private static long growth(StoreView view, RowMutation change) {
-        if (isUnlimited(change)) {
-            return 0;
-        }
-        Bytes key = Bytes.of(change.key());
-        KeyValue old = view.keys().get(key);
-        long before = old == null ? 0 : RowCost.bytes(key, old.value());
-        return switch (change) {
-            case RowMutation.Put put -> RowCost.bytes(key, Bytes.wrap(put.value())) - before;
-            case RowMutation.Delete _ -> -before;
-        };
     }
 
     private static boolean createsResource(StoreView view, RowMutation change) {

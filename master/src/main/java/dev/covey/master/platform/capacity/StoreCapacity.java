@@ -45,11 +45,6 @@ public record StoreCapacity(String node, long heapBytes) {
         return new RowMutation.Put(ROW, Json.bytes(this));
     }
 
-    /** Estimates the heap that all rows need, in constant time. */
-    public static long usedBytes(StoreView view) {
-        return view.keys().costBytes();
-    }
-
     /** Returns the size at which ordinary growth is refused. */
     public long limitBytes() {
         return share(LIMIT_PERCENT);
@@ -66,7 +61,7 @@ public record StoreCapacity(String node, long heapBytes) {
 
     /** Returns why this node cannot take a copy of the rows, or empty if it can. */
     public Optional<Problem> tooSmallFor(StoreView view) {
-        long used = usedBytes(view);
+        long used = view.costBytes();
         boolean sameSize = of(view).filter(now -> heapBytes >= now.heapBytes * SAME_SIZE_PERCENT / 100)
                 .isPresent();
         if (used <= limitBytes() || sameSize) {
