@@ -1,7 +1,9 @@
 import { PHONE, WIDE } from "../playwright.browser";
 import { check, checkThemes } from "./axe";
 import { sideways } from "./page";
-import { choose, dialogOf, expect, expectToast, test } from "./test";
+import { choose, dialogOf, expect, expectToast, test } from "./app";
+
+test.use({ seed: "busy" });
 
 const PAGES = [
   "/",
@@ -18,18 +20,16 @@ const PAGES = [
   "/settings/administrators",
   "/settings/tokens",
   "/settings/join-strings",
-  "/settings/instances",
   "/settings/audit",
-  "/?dialog=new-elastic",
   "/clusters/self?dialog=connect",
   "/clusters/self?dialog=join",
   "/clusters/self/users?dialog=new-user",
   "/clusters/self/inbounds?dialog=new-inbound",
 ];
 
-test("every page passes axe in both themes and fits a phone", async ({ page, enter, bend }) => {
+test("every page passes axe in both themes and fits a phone", async ({ page, enter, cluster }) => {
   test.setTimeout(900_000);
-  await bend({ frozen: true });
+  await cluster.pace(false);
   await page.goto("/");
   await expect(page.getByLabel("Password")).toBeVisible();
   await checkThemes(page, "log in");

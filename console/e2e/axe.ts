@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import type Axe from "axe-core";
-import { type Page, expect } from "./test";
+import { type Page, expect } from "./app";
 
 declare const axe: typeof Axe;
 

@@ -1,6 +1,6 @@
-import { expect, row, test } from "./test";
+import { expect, row, test } from "./app";
 
-test("the event stream resumes after a disconnect", async ({ page, enter, bend }) => {
+test("the event stream resumes after a disconnect", async ({ page, enter, cluster }) => {
   await enter("/");
   // The count appears after the first sync. Before that, the stream has no position to resume from.
   await expect(page.getByText(/^\d+ clusters$/)).toBeVisible();
@@ -8,8 +8,8 @@ test("the event stream resumes after a disconnect", async ({ page, enter, bend }
   const resumed = page.waitForRequest(
     (r) => r.url().includes("/watch") && r.headers()["last-event-id"] !== undefined,
   );
-  await bend({ cut: true });
+  await cluster.cutStreams();
   await resumed;
-  await bend({ rename: ["routes", "Europe", "Old World"] });
+  await cluster.api("PATCH", "routes/Europe", { name: "Old World" });
   await expect(row(page, "Old World")).toBeVisible();
 });

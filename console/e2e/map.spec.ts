@@ -1,5 +1,5 @@
 import { drag } from "./page";
-import { type Page, expect, expectToast, test } from "./test";
+import { type Page, expect, expectToast, test } from "./app";
 
 const route = (page: Page, name: string) =>
   page.locator(".react-flow__node-route").filter({ hasText: name });
@@ -7,14 +7,14 @@ const route = (page: Page, name: string) =>
 test("shows masters, workers with inbounds, and routes, and updates them live", async ({
   page,
   enter,
-  bend,
+  cluster,
 }) => {
   await enter("/clusters/self");
   await expect(page.locator(".react-flow__node-master")).toHaveCount(3);
   await expect(page.locator(".react-flow__node-worker")).toHaveCount(6);
   await expect(page.locator(".react-flow__node-route")).toHaveCount(3);
   await expect(page.getByText("6 ready")).toBeVisible();
-  await bend({ lose: "lon-1" });
+  await cluster.lose("lon-1");
   await expect(page.getByText("5 of 6 ready")).toBeVisible();
   const london = page.locator(".react-flow__node-worker").filter({ hasText: "lon-1" });
   await expect(london).toContainText("Lost");
@@ -42,17 +42,14 @@ test("an inbound can be moved with the keyboard", async ({ page, enter }) => {
   await expectToast(page, "Paris now serves Streaming");
 });
 
-test("a refused move is reverted and shows the reason", async ({ page, enter, bend }) => {
+test("a refused move is reverted and shows the reason", async ({ page, enter }) => {
   await enter("/clusters/self");
-  await bend({
-    fault: {
-      method: "PATCH",
-      path: "/v1/clusters/self/inbounds/",
-      status: 423,
-      problem: { code: "locked", detail: "A swap is running. Wait for it." },
-      times: 1,
-    },
-  });
+  const problem = { status: 423, code: "locked", detail: "A swap is running. Wait for it." };
+  await page.route(
+    "**/v1/clusters/self/inbounds/*",
+    (request) => request.fulfill({ status: 423, json: problem }),
+    { times: 1 },
+  );
   await drag(page, "London", ".react-flow__node-route:has-text('Streaming')");
   await expectToast(page, "London was not moved");
   await expectToast(page, "A swap is running");
@@ -86,11 +83,11 @@ test("an unavailable action is disabled with a reason", async ({ page, enter }) 
 });
 
 test.describe("a hundred workers", () => {
-  test.use({ world: "large" });
+  test.use({ seed: "manyNodes" });
 
-  test("are all on the map after zooming in and out", async ({ page, enter, bend }) => {
+  test("are all on the map after zooming in and out", async ({ page, enter, cluster }) => {
     // A slow machine cannot render the metrics as fast as they arrive.
-    await bend({ frozen: true });
+    await cluster.pace(false);
     await enter("/clusters/self");
     await expect(page.getByText("106 ready")).toBeVisible();
     await page.getByRole("button", { name: "Zoom in" }).click();

@@ -1,7 +1,7 @@
-import { choose, expect, row, test } from "./test";
+import { choose, expect, row, test } from "./app";
 
-test("an inbound is created and turns active", async ({ page, enter, bend }) => {
-  await bend({ paused: true });
+test("an inbound is created and turns active", async ({ page, enter, cluster }) => {
+  await cluster.pace(false);
   await enter("/clusters/self/inbounds");
   await page.getByRole("button", { name: "New inbound" }).click();
   await page.getByLabel("Name").fill("Frankfurt 3");
@@ -12,6 +12,6 @@ test("an inbound is created and turns active", async ({ page, enter, bend }) => 
   await expect(page.getByText("does not support TLS 1.3")).toBeVisible();
   await page.getByRole("button", { name: "Use it anyway" }).click();
   await expect(row(page, "Frankfurt 3")).toContainText("Pending");
-  await bend({ paused: false });
+  await cluster.pace(true);
   await expect(row(page, "Frankfurt 3")).toContainText("Active");
 });

@@ -1,6 +1,6 @@
 // Takes pictures of every page: node scripts/shots.mjs [--base URL] [--out DIR] [--only A,B]
 // [--size wide,phone] [--theme light,dark] [--node NAME] [--inbound NAME] [--as FILE]
-// Against the mock by default (npm run preview serves it). For people to look at, and for the docs.
+// By default against `SEED=busy npm run preview`. For people to look at, and for the docs.
 import { mkdir } from "node:fs/promises";
 import { parseArgs } from "node:util";
 import { chromium } from "@playwright/test";
@@ -10,7 +10,6 @@ const { values: options } = parseArgs({
     base: { type: "string", default: "http://localhost:4173" },
     out: { type: "string", default: "target/shots" },
     only: { type: "string" },
-    world: { type: "string", default: "usual" },
     user: { type: "string", default: "admin" },
     password: { type: "string", default: "partridge-42" },
     theme: { type: "string" },
@@ -31,10 +30,10 @@ const PAGES = [
   ["routes", "/clusters/self/routes"],
   ["users", "/clusters/self/users"],
   ["instances", "/clusters/self/instances"],
-  ["instance", "/clusters/self/instances/database"], // with --world guests
+  ["instance", "/clusters/self/instances/database"], // with SEED=guests
   ["volumes", "/clusters/self/volumes"],
-  ["volume", "/clusters/self/volumes/database-root"], // with --world guests
-  ["backups", "/clusters/self/backups"], // with --world guests
+  ["volume", "/clusters/self/volumes/database-root"], // with SEED=guests
+  ["backups", "/clusters/self/backups"], // with SEED=guests
   ["operations", "/clusters/self/operations"],
   ["notifications", "/clusters/self/notifications"],
   ["settings", "/settings"],
@@ -86,9 +85,6 @@ async function shoot(size, viewport, colorScheme) {
       console.error("console:", m.text(), m.location().url);
     }
   });
-  await context.addCookies([
-    { name: "covey_mock", value: `${options.world}-shots`, url: options.base },
-  ]);
   await page.goto("/");
   await page.getByLabel("Password").waitFor();
   await save(page, "login", size, colorScheme);

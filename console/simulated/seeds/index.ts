@@ -1,10 +1,13 @@
 import type { Seed } from "../cluster.ts";
+import { busy, manyNodes } from "./nodes.ts";
 import { ADMINS, empty, usual } from "./usual.ts";
 import { addManyUsers } from "./users.ts";
 
 /** The clusters that a test can start from. */
 export const SEEDS = {
   usual,
+  busy,
+  manyNodes,
   empty,
   first: { ...usual, admins: [{ name: "admin", role: "admin", mustChangePassword: true }] },
   viewer: {

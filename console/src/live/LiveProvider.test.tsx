@@ -1,18 +1,23 @@
 import { describe } from "vitest";
-import { dialogOf, expect, row, test } from "~/test/harness";
+import { dialogOf, expect, row, test } from "~/test/app";
+import type { Network } from "~/test/network";
+
+function refuseStreams(network: Network): void {
+  network.answer = (path, init) =>
+    path.includes("/watch")
+      ? Promise.reject(new TypeError("No connection"))
+      : network.api(path, init);
+}
 
 test("a lost connection is shown and recovers automatically", async ({
   page,
   network,
   enter,
-  bend,
+  cluster,
 }) => {
   await enter("/clusters/self");
-  network.answer = (path, init) =>
-    path.includes("/watch")
-      ? Promise.reject(new TypeError("No connection"))
-      : network.api(path, init);
-  await bend({ cut: true });
+  refuseStreams(network);
+  await cluster.cutStreams();
   await expect(page.getByText("No connection to this master.")).toBeVisible();
   await expect(page.getByText("Not live")).toBeVisible();
   await expect(page.getByRole("link", { name: "ams-1" })).toHaveAttribute(
@@ -28,10 +33,12 @@ test("a lost connection is shown and recovers automatically", async ({
 test("without quorum the page warns, shows stale data, and disables writes", async ({
   page,
   enter,
-  bend,
+  cluster,
 }) => {
   await enter("/clusters/self/users");
-  await bend({ stale: 42 });
+  await cluster.loseQuorum();
+  await cluster.advance(40_000);
+  await cluster.cutStreams();
   await expect(page.getByText("This master has no quorum.")).toBeVisible();
   await expect(page.getByText("covey doctor")).toBeVisible();
   await expect(page.getByText("covey quorum recover")).toBeHidden();
@@ -39,18 +46,20 @@ test("without quorum the page warns, shows stale data, and disables writes", asy
   await expect(row(page, "chen.wei")).toBeVisible();
   const create = page.getByRole("button", { name: "New user" });
   await expect(create).toHaveAttribute("aria-disabled", "true");
-  await bend({ stale: null });
+  await cluster.regainQuorum();
   await expect(page.getByText("This master has no quorum.")).toBeHidden();
   await expect(create).not.toHaveAttribute("aria-disabled", "true");
 });
 
 test("unreachable masters disable the buttons, and no recovery is advised", async ({
   page,
+  network,
   enter,
-  bend,
+  cluster,
 }) => {
   await enter("/clusters/self/users");
-  await bend({ noStreams: true });
+  refuseStreams(network);
+  await cluster.cutStreams();
   await expect(page.getByText("No connection to this master.")).toBeVisible();
   await expect(page.getByRole("button", { name: "New user" })).toHaveAccessibleDescription(
     /unreachable/,
@@ -58,9 +67,9 @@ test("unreachable masters disable the buttons, and no recovery is advised", asyn
   await expect(page.getByText("covey quorum recover")).toBeHidden();
 });
 
-test("a short loss of the quorum advises no recovery", async ({ page, enter, bend }) => {
+test("a short loss of the quorum advises no recovery", async ({ page, enter, cluster }) => {
   await enter("/clusters/self/users");
-  await bend({ stale: 1 });
+  await cluster.loseQuorum();
   await expect(page.getByText("This master has no quorum.")).toBeVisible();
   await expect(page.getByText("covey quorum recover")).toBeHidden();
 });
@@ -92,19 +101,19 @@ test("a write with an unknown outcome is retried with the same id and applied on
   expect(ids).toEqual([expect.any(String), ids[0]]);
 });
 
-test("new events are counted on the notifications button", async ({ page, enter, bend }) => {
+test("new events are counted on the notifications button", async ({ page, enter, cluster }) => {
   await enter("/");
   await page.getByRole("button", { name: /^Notifications/ }).click();
-  await expect(dialogOf(page)).toContainText("Inbound Warsaw does not answer");
+  await expect(dialogOf(page)).toContainText("Inbound 'Warsaw' is not serving");
   await page.keyboard.press("Escape");
   await expect(page.getByRole("button", { name: "Notifications", exact: true })).toBeVisible();
-  await bend({ lose: "lon-1" });
+  await cluster.lose("lon-1");
   await expect(page.getByRole("button", { name: "Notifications, 1 new" })).toBeVisible();
   await expect(page.getByText("lon-1 is lost")).toBeVisible();
 });
 
 describe("a viewer", () => {
-  test.override({ world: "viewer" });
+  test.override({ seed: "viewer" });
 
   test("sees everything, and write actions are disabled with a reason", async ({ page, enter }) => {
     await enter("/clusters/self/users");

@@ -1,4 +1,4 @@
-import { dialogOf, expect, row, test } from "~/test/harness";
+import { dialogOf, expect, row, test } from "~/test/app";
 
 test("a taken port is refused beside its field", async ({ page, enter }) => {
   await enter("/clusters/self/inbounds");
@@ -9,9 +9,11 @@ test("a taken port is refused beside its field", async ({ page, enter }) => {
   await expect(page.getByLabel("Port")).toHaveAccessibleDescription(/Choose another port/);
 });
 
-test("an inbound that fails its probes is shown as unreachable", async ({ page, enter }) => {
+test("an inbound that fails its probes is shown as unreachable", async ({ page, enter, cluster }) => {
+  const london = await cluster.api("GET", "inbounds/London");
+  await cluster.control("unreachable", { inbound: london.id });
   await enter("/clusters/self/inbounds");
-  await expect(row(page, "Warsaw")).toContainText("Unreachable from your servers");
+  await expect(row(page, "London")).toContainText("Unreachable from your servers");
 });
 
 test("deleting a route's last inbound warns that the route becomes empty", async ({
@@ -21,7 +23,7 @@ test("deleting a route's last inbound warns that the route becomes empty", async
   await enter("/clusters/self/inbounds");
   await page.getByRole("button", { name: "Actions for London" }).click();
   await page.getByRole("menuitem", { name: "Delete…" }).click();
-  await expect(dialogOf(page)).toContainText("Route United Kingdom becomes empty");
+  await expect(dialogOf(page)).toContainText("Route 'United Kingdom' becomes empty");
   await page.getByRole("button", { name: "Delete inbound" }).click();
   await expect(row(page, "London")).toHaveCount(0);
 });

@@ -1,5 +1,5 @@
 import { describe } from "vitest";
-import { expect, test } from "~/test/harness";
+import { expect, test } from "~/test/app";
 
 test("the page asked for opens after logging in", async ({ page }) => {
   await page.goto("/clusters/self/users?q=chen");
@@ -9,7 +9,7 @@ test("the page asked for opens after logging in", async ({ page }) => {
 });
 
 describe("an initial password", () => {
-  test.override({ world: "first" });
+  test.override({ seed: "first" });
 
   test("must be changed before the console opens", async ({ page }) => {
     await page.goto("/");
@@ -23,7 +23,7 @@ describe("an initial password", () => {
     await expect(page.getByText("The passwords do not match.")).toBeVisible();
     await page.getByLabel("New password again").fill("short");
     await page.getByRole("button", { name: "Change password" }).click();
-    await expect(page.getByText("must have at least 10 characters")).toBeVisible();
+    await expect(page.getByText("must have 10-256 characters")).toBeVisible();
     await page.getByLabel("New password", { exact: true }).fill("longer-than-ten");
     await page.getByLabel("New password again").fill("longer-than-ten");
     await page.getByRole("button", { name: "Change password" }).click();

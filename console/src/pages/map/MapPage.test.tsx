@@ -1,5 +1,5 @@
 import { describe } from "vitest";
-import { type Page, dialogOf, expect, test } from "~/test/harness";
+import { type Page, dialogOf, expect, test } from "~/test/app";
 
 const route = (page: Page, name: string) =>
   page.locator(".react-flow__node-route").filter({ hasText: name });
@@ -19,7 +19,7 @@ test("removing a server first shows its effects", async ({ page, enter }) => {
   await page.getByRole("button", { name: "lon-1", exact: true }).click();
   await page.getByRole("button", { name: "Remove…" }).click();
   const dialog = dialogOf(page);
-  await expect(dialog).toContainText("Route United Kingdom becomes empty");
+  await expect(dialog).toContainText("Route 'United Kingdom' becomes empty");
   await expect(dialog.getByRole("button", { name: "Keep it" })).toBeFocused();
   await dialog.getByRole("button", { name: "Remove server" }).click();
   await expect(page.locator(".react-flow__node-worker")).toHaveCount(5);
@@ -46,7 +46,7 @@ test("server details are edited, and only what was changed is sent", async ({
 });
 
 describe("an empty cluster", () => {
-  test.override({ world: "empty" });
+  test.override({ seed: "empty" });
 
   test("says what to do first", async ({ page, enter }) => {
     await enter("/clusters/self");

@@ -1,9 +1,10 @@
-import { type Page, dialogOf, expect, test } from "~/test/harness";
+import { type Page, dialogOf, expect, test } from "~/test/app";
+import { idOf } from "../../../simulated/cluster";
 
 const open = (page: Page, name: string) =>
   page.getByRole("button", { name, exact: true }).first().click();
 
-test("a master swap to a worker runs once the code is entered", async ({ page, enter }) => {
+test("a master swap to a worker runs once the code is entered", async ({ page, enter, cluster }) => {
   await enter("/clusters/self?view=list");
   await open(page, "par-1");
   await page.getByRole("button", { name: "Make this the master…" }).click();
@@ -14,13 +15,16 @@ test("a master swap to a worker runs once the code is entered", async ({ page, e
   await code.fill("00000000");
   await page.getByRole("button", { name: "Begin" }).click();
   await expect(dialogOf(page)).toContainText("4 more times");
-  await code.fill("12345678");
+  const operation = new URLSearchParams(location.search).get("dialog")?.split(":")[1];
+  const right = await cluster.api<{ code: string }>("GET", `operations/${operation}/code`);
+  await code.fill(right.code);
   await page.getByRole("button", { name: "Begin" }).click();
   await expect(dialogOf(page)).toContainText("the code was given");
   await expect(code).toBeHidden();
 });
 
-test("a worker is added to the masters and made a worker again", async ({ page, enter }) => {
+test("a worker is added to the masters and made a worker again", async ({ page, enter, cluster }) => {
+  await cluster.control("prepare-master", { node: idOf("par-1") });
   await enter("/clusters/self?view=list");
   await open(page, "par-1");
   await page.getByRole("button", { name: "Add it to the masters" }).click();

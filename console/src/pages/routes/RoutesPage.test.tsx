@@ -1,4 +1,4 @@
-import { choose, expect, row, test } from "~/test/harness";
+import { choose, expect, row, test } from "~/test/app";
 
 test("a route is created, renamed and deleted", async ({ page, enter }) => {
   await enter("/clusters/self/routes");
@@ -20,12 +20,13 @@ test("a route is created, renamed and deleted", async ({ page, enter }) => {
 test("a conflicting edit can be saved without losing the other change", async ({
   page,
   enter,
-  bend,
+  cluster,
 }) => {
   await enter("/clusters/self/routes");
   await page.getByRole("button", { name: "Europe", exact: true }).click();
   await choose(page, "Balancing", "Round-robin");
-  await bend({ rename: ["routes", "Europe", "Old World"] });
+  await cluster.api("PATCH", "routes/Europe", { name: "Old World" });
+  await expect(page.getByText("Edit Old World")).toBeVisible();
   await page.getByRole("button", { name: "Save" }).click();
   await expect(page.getByText("Somebody changed it meanwhile.")).toBeVisible();
   await page.getByRole("button", { name: "Save mine anyway" }).click();

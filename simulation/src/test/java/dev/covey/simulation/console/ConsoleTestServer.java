@@ -56,6 +56,9 @@ public final class ConsoleTestServer {
         switch (action) {
             case "create" -> clusters.put(name, new ServedCluster(Json.read(body, ServedCluster.Setup.class)));
             case "advance" -> cluster(name).advance(Duration.ofMillis(body.path("millis").asLong()));
+            case "load" -> cluster(name).load(Json.read(body, ServedCluster.NodeLoad.class));
+            case "unreachable" -> cluster(name).markUnreachable(body.path("inbound").asString());
+            case "prepare-master" -> cluster(name).prepareMaster(body.path("node").asString());
             case "pace" -> cluster(name).pace(body.path("on").asBoolean());
             case "play" -> body.path("lines").forEach(line -> cluster(name).play(line.asString()));
             case "cut-streams" -> cluster(name).streams().cutAll();

@@ -1,13 +1,16 @@
 package dev.covey.simulation.console;
 
+import dev.covey.agent.platform.host.HostMetrics;
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.version.FeatureLevel;
+import dev.covey.master.vpn.ProbeVerdict;
 import dev.covey.master.wiring.MasterApi;
 import dev.covey.model.AccessRole;
 import dev.covey.model.AdminSpec;
 import dev.covey.model.ResourceMeta;
 import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.simulation.ClusterSimulation;
@@ -76,6 +79,30 @@ final class ServedCluster implements AutoCloseable {
         synchronized (simulation) {
             simulation.runUntil(time.plusNanos(simulation.network().agenda().now()));
             store.wakeWatchers();
+        }
+    }
+
+    /** What a worker reports: its host's metrics, and the users online at each of its inbounds. */
+    record NodeLoad(String node, HostMetrics host, int online) {}
+
+    void load(NodeLoad load) {
+        synchronized (simulation) {
+            simulation.machine(load.node()).core().load(load.host(), load.online());
+        }
+    }
+
+    /** Records that an inbound fails its probes. Simulated agents do not probe, so the verdict stays. */
+    void markUnreachable(String inbound) {
+        synchronized (simulation) {
+            RowMutation verdict = ProbeVerdict.UNREACHABLE.change(inbound);
+            simulation.seed().commit(simulation.draft().addAll(List.of(), List.of(verdict)));
+        }
+    }
+
+    /** Gives a worker the empty database that it needs to become a master. */
+    void prepareMaster(String node) {
+        synchronized (simulation) {
+            simulation.votingRole(node);
         }
     }
 

@@ -35,8 +35,10 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /** Wires the real API to a simulated master, and stands in for what lies outside the cluster. */
 final class SimulatedApi {
@@ -70,7 +72,7 @@ final class SimulatedApi {
                 new ApiDependencies.External(
                         new AnyServer(),
                         new NoPackages(),
-                        _ -> SiteProbe.Finding.GOOD,
+                        site -> site.host().startsWith("old.") ? SiteProbe.Finding.NO_TLS_1_3 : SiteProbe.Finding.GOOD,
                         _ -> ActiveMasterForwarder.NONE,
                         _ -> {},
                         HostAddresses.FIXED,
@@ -94,7 +96,12 @@ final class SimulatedApi {
         InvocationHandler locked = (_, method, arguments) -> {
             synchronized (simulation) {
                 try {
-                    return method.invoke(quorum, arguments);
+                    Object result = method.invoke(quorum, arguments);
+                    // A change takes virtual time, which a test does not advance while its request waits.
+                    while (result instanceof CompletableFuture<?> change && !change.isDone()) {
+                        simulation.runUntil(Duration.ofMillis(10).plusNanos(simulation.network().agenda().now()));
+                    }
+                    return result;
                 } catch (InvocationTargetException e) {
                     throw Objects.requireNonNullElse(e.getCause(), e);
                 }

@@ -13,7 +13,6 @@ import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.desired.DesiredStateLog;
 import dev.covey.agent.platform.disk.AppendOnlyLog;
 import dev.covey.agent.platform.host.ControlGroups;
-import dev.covey.agent.platform.host.HostMetrics;
 import dev.covey.agent.platform.host.OomKillLog;
 import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.agent.platform.session.MasterAddressBook;
@@ -116,7 +115,7 @@ public final class SimulatedAgent {
                     process.start("balancers", new LoadBalancerReconciler(desired, body.balancers(), report));
             desired.onChange(leading::wake);
             body.core().onChange(working::wake);
-            TrafficMeter reading = new TrafficMeter(body.core(), journal, metrics, _ -> HostMetrics.NONE, report);
+            TrafficMeter reading = new TrafficMeter(body.core(), journal, metrics, _ -> body.core().hostMetrics(), report);
             reading.onChange(talking::wake);
             process.start("meter", reading);
             meter = Optional.of(reading);

@@ -1,5 +1,6 @@
 package dev.covey.simulation.worker;
 
+import dev.covey.agent.platform.host.HostMetrics;
 import dev.covey.agent.vpn.driver.DriverException;
 import dev.covey.agent.vpn.driver.InboundConfig;
 import dev.covey.agent.vpn.driver.TrafficReading;
@@ -36,6 +37,8 @@ public final class SimulatedCore implements VpnDriver {
     private final Map<Long, Long> carried = new TreeMap<>();
     private final Map<Long, Long> lost = new TreeMap<>();
     private Runnable listener = () -> {};
+    private HostMetrics hostMetrics = HostMetrics.NONE;
+    private int onlinePerInbound;
     private int starts;
     private boolean running;
     private boolean missing;
@@ -63,6 +66,16 @@ public final class SimulatedCore implements VpnDriver {
         return users.isEmpty()
                 ? "nobody"
                 : users.stream().map(names::user).sorted().collect(Collectors.joining(", "));
+    }
+
+    /** Sets what the machine reports about itself, and how many users each inbound has online. */
+    public void load(HostMetrics host, int online) {
+        hostMetrics = host;
+        onlinePerInbound = online;
+    }
+
+    HostMetrics hostMetrics() {
+        return hostMetrics;
     }
 
     /** The core dies, and what it had not told of what it carried is lost. */
@@ -205,8 +218,15 @@ public final class SimulatedCore implements VpnDriver {
         }
         unread.clear();
         Map<String, TrafficReading.Load> loads = new HashMap<>();
-        gates.keySet().forEach(id -> loads.put(id, new TrafficReading.Load(0, Set.of())));
+        gates.forEach((id, gate) -> loads.put(id, new TrafficReading.Load(0, online(gate))));
         return Optional.of(new TrafficReading(identity(), Map.copyOf(counters), loads));
+    }
+
+    private Set<Long> online(Gate gate) {
+        return gate.users().keySet().stream()
+                .filter(user -> user != PROBE_USER)
+                .limit(onlinePerInbound)
+                .collect(Collectors.toSet());
     }
 
     @Override
