@@ -66,7 +66,10 @@ function fieldOf(body: Record<string, unknown>): string | undefined {
   if (typeof body["field"] === "string") {
     return body["field"];
   }
-  // The API names no field here, because only a name can be taken.
+  // The API names no field for these conflicts, because their code implies it.
+  if (body["code"] === "port_taken") {
+    return "port";
+  }
   return body["code"] === "already_exists" ? "name" : undefined;
 }
 
