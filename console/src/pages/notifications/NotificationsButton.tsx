@@ -56,9 +56,10 @@ export function NotificationsButton() {
                 See all
               </Link>
             </div>
-            <div className={styles["list"]}>
+            {/* Focusable, so that the keyboard can scroll it. */}
+            <section className={styles["list"]} aria-label="Newest events" tabIndex={0}>
               <EventList events={events.slice(0, 30)} newerThan={before} />
-            </div>
+            </section>
           </Popover.Popup>
         </Popover.Positioner>
       </Popover.Portal>
