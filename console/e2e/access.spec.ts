@@ -1,4 +1,5 @@
 import { PHONE, WIDE } from "../playwright.browser";
+import { joinCommand } from "../simulated/joins";
 import { check, checkThemes } from "./axe";
 import { sideways } from "./page";
 import { choose, dialogOf, expect, expectToast, test } from "./app";
@@ -53,11 +54,14 @@ test("every page passes axe in both themes and fits a phone", async ({ page, ent
   }
 });
 
-test("machines that ask to join pass axe in both themes", async ({ page, enter }) => {
+test("machines that ask to join pass axe in both themes", async ({ page, enter, cluster }) => {
   await enter("/clusters/self?dialog=join");
   await choose(page, "Uses", "Up to 5 machines");
   await page.getByRole("switch", { name: "Require approval for each machine" }).click();
   await page.getByRole("button", { name: "Create command" }).click();
+  const command = await page.getByText(/echo covey1-/).textContent();
+  await joinCommand(cluster, command, "node-9", "192.0.2.210")();
+  await joinCommand(cluster, command, "", "192.0.2.211")();
   await page.getByRole("button", { name: "Reject Machine at 192.0.2.211" }).click();
   await expect(page.getByText("Rejected by admin.")).toBeVisible();
   await checkThemes(page, "dialog");

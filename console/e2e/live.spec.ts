@@ -3,7 +3,7 @@ import { expect, row, test } from "./app";
 test("the event stream resumes after a disconnect", async ({ page, enter, cluster }) => {
   await enter("/");
   // The count appears after the first sync. Before that, the stream has no position to resume from.
-  await expect(page.getByText(/^\d+ clusters$/)).toBeVisible();
+  await expect(page.getByText("1 cluster", { exact: true })).toBeVisible();
   await page.getByRole("link", { name: /^Routes/ }).click();
   const resumed = page.waitForRequest(
     (r) => r.url().includes("/watch") && r.headers()["last-event-id"] !== undefined,

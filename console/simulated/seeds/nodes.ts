@@ -3,7 +3,7 @@ import { usual } from "./usual.ts";
 
 const GIB = 2 ** 30;
 
-/** The usual cluster, whose workers report load and online users. fra-2 is nearly overloaded. */
+/** The usual cluster with metrics, online users and a failed operation. */
 export const busy: Seed = {
   ...usual,
   async populate(cluster) {
@@ -22,6 +22,9 @@ export const busy: Seed = {
       };
       await cluster.control("load", { node: idOf(name), host, online: Math.floor(cpu * 30) });
     }
+    const hostKey = `SHA256:${"a".repeat(43)}`;
+    const server = { host: "192.0.2.88", user: "root", password: "wrong", hostKey };
+    await cluster.api("POST", "nodes", { name: "mad-1", server });
   },
 };
 

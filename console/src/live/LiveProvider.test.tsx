@@ -108,7 +108,8 @@ test("new events are counted on the notifications button", async ({ page, enter,
   await page.keyboard.press("Escape");
   await expect(page.getByRole("button", { name: "Notifications", exact: true })).toBeVisible();
   await cluster.lose("lon-1");
-  await expect(page.getByRole("button", { name: "Notifications, 1 new" })).toBeVisible();
+  // The node is lost, and the cluster is degraded.
+  await expect(page.getByRole("button", { name: "Notifications, 2 new" })).toBeVisible();
   await expect(page.getByText("lon-1 is lost")).toBeVisible();
 });
 

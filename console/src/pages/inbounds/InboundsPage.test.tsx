@@ -6,10 +6,16 @@ test("a taken port is refused beside its field", async ({ page, enter }) => {
   await page.getByLabel("Port").fill("443");
   await expect(page.getByText("lose this server until their app")).toBeVisible();
   await page.getByRole("button", { name: "Save" }).click();
-  await expect(page.getByLabel("Port")).toHaveAccessibleDescription(/in use by inbound 'Frankfurt 2'/);
+  await expect(page.getByLabel("Port")).toHaveAccessibleDescription(
+    /in use by inbound 'Frankfurt 2'/,
+  );
 });
 
-test("an inbound that fails its probes is shown as unreachable", async ({ page, enter, cluster }) => {
+test("an inbound that fails its probes is shown as unreachable", async ({
+  page,
+  enter,
+  cluster,
+}) => {
   const london = await cluster.api("GET", "inbounds/London");
   await cluster.control("unreachable", { inbound: london.id });
   await enter("/clusters/self/inbounds");

@@ -14,7 +14,7 @@ test("a standby becomes the active master", async ({ page, enter }) => {
   await expect(card).toContainText("Active master");
 });
 
-test("removing a server first shows its effects", async ({ page, enter }) => {
+test("removing a server first shows its effects", async ({ page, enter, cluster }) => {
   await enter("/clusters/self");
   await page.getByRole("button", { name: "lon-1", exact: true }).click();
   await page.getByRole("button", { name: "Remove…" }).click();
@@ -24,6 +24,8 @@ test("removing a server first shows its effects", async ({ page, enter }) => {
   await dialog.getByRole("button", { name: "Remove server" }).click();
   await expect(page.locator(".react-flow__node-worker")).toHaveCount(5);
   await expect(route(page, "United Kingdom")).toContainText("Empty");
+  // The removed node's agent logs this as an error.
+  expect(await cluster.control("take-errors")).toEqual([expect.stringContaining("was removed")]);
 });
 
 test("server details are edited, and only what was changed is sent", async ({

@@ -4,7 +4,11 @@ import { idOf } from "../../../simulated/cluster";
 const open = (page: Page, name: string) =>
   page.getByRole("button", { name, exact: true }).first().click();
 
-test("a master swap to a worker runs once the code is entered", async ({ page, enter, cluster }) => {
+test("a master swap to a worker runs once the code is entered", async ({
+  page,
+  enter,
+  cluster,
+}) => {
   await enter("/clusters/self?view=list");
   await open(page, "par-1");
   await page.getByRole("button", { name: "Make this the master…" }).click();
@@ -23,7 +27,11 @@ test("a master swap to a worker runs once the code is entered", async ({ page, e
   await expect(code).toBeHidden();
 });
 
-test("a worker is added to the masters and made a worker again", async ({ page, enter, cluster }) => {
+test("a worker is added to the masters and made a worker again", async ({
+  page,
+  enter,
+  cluster,
+}) => {
   await cluster.control("prepare-master", { node: idOf("par-1") });
   await enter("/clusters/self?view=list");
   await open(page, "par-1");

@@ -59,6 +59,9 @@ public final class ConsoleTestServer {
             case "load" -> cluster(name).load(Json.read(body, ServedCluster.NodeLoad.class));
             case "unreachable" -> cluster(name).markUnreachable(body.path("inbound").asString());
             case "prepare-master" -> cluster(name).prepareMaster(body.path("node").asString());
+            case "take-errors" -> {
+                return cluster(name).broken();
+            }
             case "pace" -> cluster(name).pace(body.path("on").asBoolean());
             case "play" -> body.path("lines").forEach(line -> cluster(name).play(line.asString()));
             case "cut-streams" -> cluster(name).streams().cutAll();

@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
 
-/** Stands in for the jobs that the console's settings start. They run under the simulation's lock. */
+/** Stands in for the master swap and the jobs of the console's settings. They run under the simulation's lock. */
 final class MaintenanceJobs {
 
     private MaintenanceJobs() {}
@@ -23,6 +23,7 @@ final class MaintenanceJobs {
     static List<OperationJob> all() {
         return List.of(
                 new Job(BackupSchedule.OPERATION, MaintenanceJobs::backUp),
+                new Job(OperationSpec.MASTER_SWAP, MaintenanceJobs::runUntilCancelled),
                 new Job("upgrade", MaintenanceJobs::runUntilCancelled),
                 new Job(AcmeSettings.OPERATION, MaintenanceJobs::runUntilCancelled),
                 new Job(OperationSpec.CLUSTER_DELETE, MaintenanceJobs::runUntilCancelled));
