@@ -1,5 +1,5 @@
 import { describe } from "vitest";
-import { type Page, dialogOf, expect, test } from "~/test/harness";
+import { type Page, dialogOf, expect, test } from "~/test/app";
 
 const route = (page: Page, name: string) =>
   page.locator(".react-flow__node-route").filter({ hasText: name });
@@ -14,16 +14,18 @@ test("a standby becomes the active master", async ({ page, enter }) => {
   await expect(card).toContainText("Active master");
 });
 
-test("removing a server first shows its effects", async ({ page, enter }) => {
+test("removing a server first shows its effects", async ({ page, enter, cluster }) => {
   await enter("/clusters/self");
   await page.getByRole("button", { name: "lon-1", exact: true }).click();
   await page.getByRole("button", { name: "Remove…" }).click();
   const dialog = dialogOf(page);
-  await expect(dialog).toContainText("Route United Kingdom becomes empty");
+  await expect(dialog).toContainText("Route 'United Kingdom' becomes empty");
   await expect(dialog.getByRole("button", { name: "Keep it" })).toBeFocused();
   await dialog.getByRole("button", { name: "Remove server" }).click();
   await expect(page.locator(".react-flow__node-worker")).toHaveCount(5);
   await expect(route(page, "United Kingdom")).toContainText("Empty");
+  // The removed node's agent logs this as an error.
+  expect(await cluster.control("take-errors")).toEqual([expect.stringContaining("was removed")]);
 });
 
 test("server details are edited, and only what was changed is sent", async ({
@@ -46,7 +48,7 @@ test("server details are edited, and only what was changed is sent", async ({
 });
 
 describe("an empty cluster", () => {
-  test.override({ world: "empty" });
+  test.override({ seed: "empty" });
 
   test("says what to do first", async ({ page, enter }) => {
     await enter("/clusters/self");
