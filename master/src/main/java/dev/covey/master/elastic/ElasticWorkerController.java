@@ -4,6 +4,7 @@ import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.guests.groups.ElasticWorkerSetup;
 import dev.covey.master.platform.operations.DueOperation;
 import dev.covey.master.platform.operations.OperationHistory;
+import dev.covey.master.platform.operations.OperationParameters;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
@@ -23,7 +24,6 @@ import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -116,7 +116,7 @@ public final class ElasticWorkerController implements Controller {
         OperationHistory history = OperationHistory.of(
                 resources,
                 each -> each.spec().type().equals(type)
-                        && instance.equals(each.spec().parameters().get(ElasticWorkerSetup.INSTANCE)));
+                        && instance.equals(OperationParameters.of(each.spec(), ElasticWorkerSetup.Parameters.class).instance()));
         Optional<Instant> next = history.next(Instant.EPOCH, context.time(), AGAIN);
         if (next.isEmpty()) {
             return ReconcilePlan.NOTHING;
@@ -124,7 +124,7 @@ public final class ElasticWorkerController implements Controller {
         if (next.get().isAfter(context.time())) {
             return ReconcilePlan.later(Duration.between(context.time(), next.get()));
         }
-        DueOperation due = new DueOperation(type, subject, Map.of(ElasticWorkerSetup.INSTANCE, instance));
+        DueOperation due = new DueOperation(type, subject, new ElasticWorkerSetup.Parameters(instance));
         return ReconcilePlan.of(
                 due.begin(context, instance + " after " + history.before()), subject + " joins or leaves");
     }

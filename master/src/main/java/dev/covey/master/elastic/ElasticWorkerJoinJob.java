@@ -26,7 +26,6 @@ import dev.covey.runtime.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -68,7 +67,7 @@ public record ElasticWorkerJoinJob(
 
     @Override
     public String run(JobContext context) throws InterruptedException {
-        String id = Objects.requireNonNull(context.spec().parameters().get(ElasticWorkerSetup.INSTANCE));
+        String id = context.parameters(ElasticWorkerSetup.Parameters.class).instance();
         context.stage(INVITE);
         steps.run(context, "invite", new StartElasticWorker(id, writer, seals));
         context.stage(JOIN);

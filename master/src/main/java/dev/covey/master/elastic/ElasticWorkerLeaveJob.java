@@ -12,7 +12,6 @@ import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -39,7 +38,7 @@ public record ElasticWorkerLeaveJob(JobCommandRunner steps) implements Operation
     @Override
     public String run(JobContext context) throws InterruptedException {
         context.stage(LEAVE);
-        String id = Objects.requireNonNull(context.spec().parameters().get(ElasticWorkerSetup.INSTANCE));
+        String id = context.parameters(ElasticWorkerSetup.Parameters.class).instance();
         Optional<Resource<NodeSpec, NodeStatus>> node = ElasticWorkerSetup.node(context.resources(), id);
         if (node.isEmpty()) {
             return "the worker was already removed";

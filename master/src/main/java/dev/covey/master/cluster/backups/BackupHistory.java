@@ -1,5 +1,6 @@
 package dev.covey.master.cluster.backups;
 
+import dev.covey.master.platform.operations.OperationParameters;
 import dev.covey.model.BackupSchedule;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.OperationStatus;
@@ -11,7 +12,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -23,8 +23,8 @@ import java.util.Optional;
 public record BackupHistory(
         Optional<BackupSchedule> schedule, List<Resource<OperationSpec, OperationStatus>> operations) {
 
-    /** The operation parameter that overrides the configured destination. */
-    public static final String ELSEWHERE = "to";
+    /** The parameters of a backup; {@code to} overrides the configured destination. */
+    record Parameters(Optional<String> to) {}
 
     private static final Duration AGAIN = Duration.ofHours(1);
 
@@ -46,8 +46,7 @@ public record BackupHistory(
     }
 
     private static boolean isUsual(OperationSpec operation) {
-        Map<String, String> parameters = operation.parameters();
-        return operation.type().equals(BackupSchedule.OPERATION) && !parameters.containsKey(ELSEWHERE);
+        return operation.type().equals(BackupSchedule.OPERATION) && OperationParameters.of(operation, Parameters.class).to().isEmpty();
     }
 
     private static Instant begun(Resource<OperationSpec, OperationStatus> operation) {

@@ -85,7 +85,7 @@ public final class BackupJob implements OperationJob {
 
     private String save(JobContext context) throws InterruptedException {
         Optional<String> elsewhere =
-                Optional.ofNullable(context.spec().parameters().get(BackupHistory.ELSEWHERE));
+                context.parameters(BackupHistory.Parameters.class).to();
         Destination destination = destination(context.resources(), elsewhere);
         context.stage(WRITE);
         Path file = dependencies.disk().resolve("backup.new");

@@ -7,7 +7,6 @@ import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.operations.StartOperation;
 import dev.covey.model.BackupSchedule;
 import dev.covey.model.Kind;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -39,8 +38,7 @@ public record StartBackup(String id, Optional<String> elsewhere) implements Comm
                 .orElseThrow(() -> CommandPreconditions.conflict(
                         "no_backup_place",
                         "No backup destination and passphrase are set. Run 'covey backup schedule --to" + " ...'."));
-        Map<String, String> parameters =
-                elsewhere.map(to -> Map.of(BackupHistory.ELSEWHERE, to)).orElse(Map.of());
+        var parameters = new BackupHistory.Parameters(elsewhere);
         return new StartOperation(id, BackupSchedule.OPERATION, elsewhere.orElse(schedule.to()), parameters)
                 .plan(context);
     }

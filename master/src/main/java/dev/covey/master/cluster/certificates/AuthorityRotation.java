@@ -52,7 +52,7 @@ public final class AuthorityRotation implements OperationJob {
     public String run(JobContext context) throws InterruptedException {
         context.stage(CaRotationStage.MAKE.title());
         ClusterTrust now = trust(context).orElseGet(factory::initialTrust);
-        String from = context.spec().parameters().get(StartRotation.FROM);
+        String from = context.parameters(StartRotation.Parameters.class).from();
         if (now.isSettled() && digest(now.issuing()).equals(from)) {
             now = change(context, now.with(Optional.of(factory.after(now.issuing()))), "next CA");
         }

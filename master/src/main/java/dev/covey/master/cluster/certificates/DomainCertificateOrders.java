@@ -10,7 +10,6 @@ import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.StoreView;
 import java.util.Collection;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -37,7 +36,7 @@ public final class DomainCertificateOrders implements RecurringOperation {
         Resources resources = new Resources(context.untrackedView());
         return resources.get(Type.DOMAIN, key).flatMap(domain -> {
             DomainOrderHistory orders = DomainOrderHistory.of(resources, domain);
-            var order = new DueOperation(DomainSpec.OPERATION, domain.name(), Map.of(DomainOrderHistory.DOMAIN, key));
+            var order = new DueOperation(DomainSpec.OPERATION, domain.name(), new DomainOrderHistory.Parameters(key));
             return orders.next()
                     .map(due -> new Run(
                             due, order, key + " after " + orders.attempts().before()));

@@ -1,6 +1,7 @@
 package dev.covey.master.cluster.certificates;
 
 import dev.covey.master.platform.operations.OperationHistory;
+import dev.covey.master.platform.operations.OperationParameters;
 import dev.covey.model.DomainSpec;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
@@ -15,8 +16,8 @@ import java.util.Optional;
 /** A domain's certificate and its past orders. */
 public record DomainOrderHistory(Resource<DomainSpec, NoStatus> domain, OperationHistory attempts) {
 
-    /** The parameter of an operation that holds the domain's id. */
-    public static final String DOMAIN = "domain";
+    /** The domain's id. */
+    record Parameters(String domain) {}
 
     /** Retry delay. It can be short because the self-check stops most failing attempts. */
     private static final Duration AGAIN = Duration.ofMinutes(5);
@@ -28,7 +29,7 @@ public record DomainOrderHistory(Resource<DomainSpec, NoStatus> domain, Operatio
                 OperationHistory.of(
                         resources,
                         each -> each.spec().type().equals(DomainSpec.OPERATION)
-                                && domain.id().equals(each.spec().parameters().get(DOMAIN))));
+                                && domain.id().equals(OperationParameters.of(each.spec(), Parameters.class).domain())));
     }
 
     /** Returns the domain's current certificate. */

@@ -7,6 +7,7 @@ import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -43,10 +44,10 @@ public final class KeyRotation implements OperationJob {
 
     @Override
     public String run(JobContext context) throws InterruptedException {
-        String only = context.spec().parameters().get(StartRotation.NODE);
+        Optional<String> only = context.parameters(StartRotation.Parameters.class).node();
         context.stage(ASK);
         List<Resource<NodeSpec, NodeStatus>> asked = RotationDependencies.ready(context).stream()
-                .filter(node -> only == null || node.id().equals(only))
+                .filter(node -> only.map(node.id()::equals).orElse(true))
                 .filter(node -> dependencies.allMastersOnline() || mayRotateWithMasterOffline(context, node))
                 .toList();
         for (Resource<NodeSpec, NodeStatus> node : asked) {

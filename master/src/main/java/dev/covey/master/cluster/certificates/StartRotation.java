@@ -13,7 +13,6 @@ import dev.covey.model.OperationSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -32,11 +31,8 @@ public record StartRotation(String id, String type, Optional<String> node, Strin
     /** The type of operation that replaces the cluster's authority. */
     public static final String AUTHORITY = "authority-rotation";
 
-    /** The parameter that names the only node. */
-    public static final String NODE = "node";
-
-    /** The parameter that names the authority which is to be replaced. */
-    public static final String FROM = "from";
+    /** The digest of the authority that is to be replaced, and the id of the only node to rotate. */
+    record Parameters(String from, Optional<String> node) {}
 
     @Override
     public Kind kind() {
@@ -67,7 +63,7 @@ public record StartRotation(String id, String type, Optional<String> node, Strin
                         id,
                         type,
                         subject(only),
-                        only.map(each -> Map.of(FROM, from, NODE, each.id())).orElse(Map.of(FROM, from)))
+                        new Parameters(from, only.map(Resource::id)))
                 .plan(context);
         started.builder().expectUnchanged(Key.specPrefix(Kind.OPERATION));
         return started;

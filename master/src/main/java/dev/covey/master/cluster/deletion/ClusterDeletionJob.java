@@ -61,7 +61,7 @@ public record ClusterDeletionJob(
 
     @Override
     public String run(JobContext context) throws InterruptedException {
-        boolean force = Boolean.parseBoolean(context.spec().parameters().get(StartClusterDeletion.FORCE));
+        boolean force = context.parameters(StartClusterDeletion.Parameters.class).force();
         Optional<DeletionRecord> progress = DeletionRecord.of(
                         context.resources().view())
                 .filter(record -> record.operation().equals(context.operation()));

@@ -15,7 +15,6 @@ import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -26,7 +25,7 @@ import java.util.Optional;
  */
 record StartClusterDeletion(String id, boolean force, StoreSealer seals) implements Command {
 
-    static final String FORCE = "force";
+    record Parameters(boolean force) {}
 
     @Override
     public Kind kind() {
@@ -42,7 +41,7 @@ record StartClusterDeletion(String id, boolean force, StoreSealer seals) impleme
     public CommandPlan plan(CommandContext context) {
         check(context.resources(), force);
         String name = context.resources().needOwnCluster().name();
-        return new StartOperation(id, OperationSpec.CLUSTER_DELETE, name, Map.of(FORCE, String.valueOf(force)))
+        return new StartOperation(id, OperationSpec.CLUSTER_DELETE, name, new Parameters(force))
                 .planWithCode(context, seals, "cluster_delete", "The deletion of this cluster was requested.");
     }
 

@@ -10,7 +10,6 @@ import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.json.EnumNames;
 import java.util.List;
-import java.util.Objects;
 
 /** Checks a newly linked cluster and reports its status. */
 public final class LinkCheckJob implements OperationJob {
@@ -44,7 +43,7 @@ public final class LinkCheckJob implements OperationJob {
     @Override
     public String run(JobContext context) throws InterruptedException {
         context.stage(CHECK_STAGE);
-        String id = Objects.requireNonNull(context.spec().parameters().get(LinkCluster.CLUSTER));
+        String id = context.parameters(LinkCluster.Parameters.class).cluster();
         Resource<ClusterSpec, ClusterStatus> cluster = context.resources().require(Type.CLUSTER, id);
         LinkedClusterSnapshot snapshot = client.fetchStatus(RemoteClusterAccess.of(cluster, seals));
         context.log("'%s' is %s: %s, %s, %s"

@@ -21,7 +21,6 @@ import dev.covey.model.ResourceMeta;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -37,8 +36,8 @@ public record LinkCluster(String operation, String cluster, String name, RemoteC
     /** The type of the operation. */
     public static final String TYPE = "cluster-link";
 
-    /** The operation's parameter with the cluster's id. */
-    public static final String CLUSTER = "cluster";
+    /** The linked cluster's id. */
+    record Parameters(String cluster) {}
 
     private static final int MOST = 100;
 
@@ -71,7 +70,7 @@ public record LinkCluster(String operation, String cluster, String name, RemoteC
         Optional<Resource<ClusterSpec, ClusterStatus>> old =
                 all.stream().filter(each -> each.id().equals(cluster)).findFirst();
         old.ifPresent(LinkCluster::checkArchived);
-        TransactionBuilder builder = new StartOperation(operation, TYPE, name, Map.of(CLUSTER, cluster))
+        TransactionBuilder builder = new StartOperation(operation, TYPE, name, new Parameters(cluster))
                 .plan(context)
                 .builder();
         String row = new Key(Kind.CLUSTER, cluster).specRow();

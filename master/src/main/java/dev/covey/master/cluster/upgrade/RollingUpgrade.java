@@ -48,7 +48,7 @@ final class RollingUpgrade {
     RollingUpgrade(UpgradeJob job, JobContext context) {
         this.job = job;
         this.context = context;
-        this.target = UpgradeTarget.of(context.spec());
+        this.target = context.parameters(UpgradeTarget.Parameters.class).target();
         this.restartTimeout = Duration.ofSeconds(target.timeoutSeconds()).plusMinutes(3);
     }
 

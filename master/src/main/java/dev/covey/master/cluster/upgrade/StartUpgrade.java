@@ -29,7 +29,7 @@ record StartUpgrade(String id, UpgradeTarget target, Optional<String> source) im
     public CommandPlan plan(CommandContext context) {
         new UpgradeState(context.resources()).requireIdle(id);
         CommandPlan plan =
-                new StartOperation(id, UpgradeJob.TYPE, "to " + target.version(), target.parameters()).plan(context);
+                new StartOperation(id, UpgradeJob.TYPE, "to " + target.version(), new UpgradeTarget.Parameters(target)).plan(context);
         plan.builder().expectUnchanged(Key.specPrefix(Kind.OPERATION));
         source.ifPresent(text -> plan.builder().put(UpgradeState.SOURCE_ROW, Json.utf8(text)));
         return plan;

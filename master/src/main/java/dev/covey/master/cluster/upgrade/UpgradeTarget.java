@@ -1,7 +1,5 @@
 package dev.covey.master.cluster.upgrade;
 
-import dev.covey.model.OperationSpec;
-import dev.covey.model.json.Json;
 import java.util.List;
 import java.util.Map;
 
@@ -14,13 +12,5 @@ import java.util.Map;
  */
 record UpgradeTarget(
         String version, Map<String, ReleaseRepository.Artifact> packages, List<String> nodes, int timeoutSeconds) {
-    private static final String PARAMETER = "target";
-
-    static UpgradeTarget of(OperationSpec operation) {
-        return Json.read(Json.utf8(operation.parameters().getOrDefault(PARAMETER, "")), UpgradeTarget.class);
-    }
-
-    Map<String, String> parameters() {
-        return Map.of(PARAMETER, Json.text(this));
-    }
+    record Parameters(UpgradeTarget target) {}
 }

@@ -26,7 +26,6 @@ import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.task.TaskRunner;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** The REST endpoints that clone, export and import instances. */
@@ -113,21 +112,10 @@ public record ArchiveEndpoints(CommandExecutor executor, NodeRequestBroker broke
 
     private ApiResponse duplicate(ApiCall call) {
         var source = InstanceManifest.find(executor.reader().local(), call.variable("instance"));
-        return executor.accept(
-                call,
-                call.body(CopyInstanceRequest.class)
-                        .start(
-                                ids.id(),
-                                InstanceCopyJob.CLONE,
-                                "clone",
-                                Map.of(
-                                        InstanceCopyJob.INSTANCE,
-                                        source.id(),
-                                        InstanceCopyJob.MACHINE,
-                                        String.valueOf(source.spec()
-                                                .options()
-                                                .machine()
-                                                .isPresent()))));
+        CopyInstanceRequest target = call.body(CopyInstanceRequest.class);
+        boolean machine = source.spec().options().machine().isPresent();
+        var parameters = new InstanceCopyJob.CloneParameters(target, machine, source.id());
+        return executor.accept(call, target.start(ids.id(), InstanceCopyJob.CLONE, "clone", parameters));
     }
 
     private ApiResponse export(ApiCall call) {
@@ -140,14 +128,8 @@ public record ArchiveEndpoints(CommandExecutor executor, NodeRequestBroker broke
     private ApiResponse begin(ApiCall call) {
         var body = call.body(ImportInstanceRequest.class);
         FieldChecks.range("bytes", body.bytes(), 1, VolumeSpec.MAX_BYTES);
-        return executor.accept(
-                call,
-                body.target()
-                        .start(
-                                ids.id(),
-                                InstanceCopyJob.IMPORT,
-                                "import",
-                                Map.of(InstanceCopyJob.BYTES, String.valueOf(body.bytes()))));
+        var parameters = new InstanceCopyJob.ImportParameters(body.target(), body.bytes());
+        return executor.accept(call, body.target().start(ids.id(), InstanceCopyJob.IMPORT, "import", parameters));
     }
 
     private ApiResponse upload(ApiCall call) {

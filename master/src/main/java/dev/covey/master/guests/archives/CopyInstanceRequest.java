@@ -4,7 +4,6 @@ import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.guests.scheduler.WorkerInventory;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.StartOperation;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Kind;
@@ -12,12 +11,9 @@ import dev.covey.model.PoolSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Type;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -33,15 +29,10 @@ import java.util.function.Predicate;
 public record CopyInstanceRequest(
         String name, Optional<String> node, Optional<String> pool, Optional<Boolean> running) {
 
-    /** Reads the target from the parameters of an operation. */
-    static CopyInstanceRequest of(JobContext job) {
-        return Json.read(Json.utf8(job.parameter("target")), CopyInstanceRequest.class);
-    }
+    
 
-    /** Returns the command that checks this target and starts an operation that creates it. */
-    public Command start(String id, String type, String verb, Map<String, String> source) {
-        Map<String, String> parameters = new HashMap<>(source);
-        parameters.put("target", Json.text(this));
+    /** Returns the command that checks this target and starts an operation, whose parameters include it. */
+    public Command start(String id, String type, String verb, Record parameters) {
         return new CheckedOperation(
                 verb, new StartOperation(id, type, name, parameters), (resources, _) -> check(resources));
     }

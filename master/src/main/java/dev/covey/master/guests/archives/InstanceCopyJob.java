@@ -23,17 +23,21 @@ import java.util.stream.IntStream;
 public record InstanceCopyJob(
         String type, ArchiveOrigin origin, ImageReceiver images, StoreSealer seals, Executor threads)
         implements OperationJob {
-    /** The parameter that is "true" if the instance is known to be a virtual machine. */
-    public static final String MACHINE = "machine";
-
     static final String CLONE = "instance-clone";
     static final String IMPORT = "instance-import";
-    static final String INSTANCE = "instance";
-    static final String BYTES = "bytes";
     static final int MAX_DISKS = 16;
 
     private static final String COPY = "Copy its disks";
     private static final String CREATE = "Create the instance";
+
+    /** What the parameters of every copy include: the new instance, and whether it is a virtual machine, if known. */
+    record Parameters(CopyInstanceRequest target, Optional<Boolean> machine) {}
+
+    /** A clone also names the id of its source. */
+    record CloneParameters(CopyInstanceRequest target, boolean machine, String instance) {}
+
+    /** An import also names the size of the archive. */
+    record ImportParameters(CopyInstanceRequest target, long bytes) {}
 
     /** Finds where an operation's archive comes from. */
     @FunctionalInterface
@@ -47,7 +51,7 @@ public record InstanceCopyJob(
         return List.of(
                 new InstanceCopyJob(
                         CLONE,
-                        job -> Optional.of(InstanceManifest.source(job.resources(), job.parameter(INSTANCE), seals)),
+                        job -> Optional.of(InstanceManifest.source(job.resources(), job.parameters(CloneParameters.class).instance(), seals)),
                         images,
                         seals,
                         threads),
@@ -60,8 +64,8 @@ public record InstanceCopyJob(
      * @param near id of the worker that has the data; empty for none
      */
     public static String worker(JobContext job, String near) {
-        return CopyInstanceRequest.of(job)
-                .worker(job.resources(), near, job.parameter(MACHINE).equals("true"));
+        Parameters asked = job.parameters(Parameters.class);
+        return asked.target().worker(job.resources(), near, asked.machine().orElse(false));
     }
 
     @Override
@@ -77,7 +81,7 @@ public record InstanceCopyJob(
     @Override
     public String run(JobContext job) throws InterruptedException, IOException {
         job.stage(COPY);
-        CopyInstanceRequest target = CopyInstanceRequest.of(job);
+        CopyInstanceRequest target = job.parameters(Parameters.class).target();
 
         List<String> volumes = IntStream.range(0, MAX_DISKS)
                 .mapToObj(i -> Json.utf8(
@@ -106,7 +110,7 @@ public record InstanceCopyJob(
         boolean created = false;
         try (ArchiveTransfer transfer = source.isPresent()
                 ? ArchiveTransfer.between(job, "copy", source.get(), sink, images.broker(), threads)
-                : ArchiveTransfer.uploaded(job, Long.parseLong(job.parameter(BYTES)), sink, images.broker(), threads)) {
+                : ArchiveTransfer.uploaded(job, job.parameters(ImportParameters.class).bytes(), sink, images.broker(), threads)) {
             create(job, planner, receive(job, planner, transfer));
             created = true;
         } finally {

@@ -5,6 +5,7 @@ import dev.covey.master.guests.instances.NodeRequestBroker;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.operations.OperationHistory;
+import dev.covey.master.platform.operations.OperationParameters;
 import dev.covey.model.BackupSchedule;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Key;
@@ -155,7 +156,7 @@ record BackupRepository(Key key, String name, RepositorySpec spec) {
         return history(
                 resources,
                 each -> each.spec().type().equals(action.type)
-                        && each.spec().parameters().containsKey(ScheduledRepositoryJobs.SCHEDULED));
+                        && OperationParameters.of(each.spec(), RepositoryJob.Parameters.class).scheduled());
     }
 
     /** Returns why the latest backup or check failed; empty if it did not. */

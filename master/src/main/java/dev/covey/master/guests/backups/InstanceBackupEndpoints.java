@@ -4,7 +4,6 @@ import dev.covey.master.guests.archives.ArchiveEndpoints;
 import dev.covey.master.guests.archives.ArchiveTransfer;
 import dev.covey.master.guests.archives.CheckedOperation;
 import dev.covey.master.guests.archives.CopyInstanceRequest;
-import dev.covey.master.guests.archives.InstanceCopyJob;
 import dev.covey.master.guests.archives.InstanceManifest;
 import dev.covey.master.guests.archives.RecordDownload;
 import dev.covey.master.guests.instances.NodeRequestBroker;
@@ -30,19 +29,15 @@ import dev.covey.model.InstanceSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.RepositorySchedule;
-import dev.covey.model.RepositorySpec;
 import dev.covey.model.Type;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.ArchiveRequest;
 import dev.covey.wire.v1.StoredBackup;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /** The REST endpoints that save, list, verify, restore and delete backups of instances. */
 public record InstanceBackupEndpoints(
@@ -96,7 +91,7 @@ public record InstanceBackupEndpoints(
                         RequestMethod.POST,
                         RepositoryEndpoints.ONE + ":verify",
                         "Reads and checks all data in a repository.",
-                        call -> start(call, RepositoryJob.Action.VERIFY, Map.of())),
+                        call -> start(call, RepositoryJob.Action.VERIFY, List.of(), Optional.empty())),
                 bodiless(RequestMethod.DELETE, ONE, "Deletes a backup, by its id.", this::delete),
                 ArchiveEndpoints.starts(
                         ONE + ":restore",
@@ -159,27 +154,19 @@ public record InstanceBackupEndpoints(
         List<String> names = call.body(SaveInstancesRequest.class).instances().orElse(List.of());
         FieldChecks.maxCount("instances", names.size(), RepositorySchedule.MAX_INSTANCES);
         Resources resources = executor.reader().local();
-        return start(
-                call,
-                RepositoryJob.Action.SAVE,
-                Map.of(
-                        RepositoryJob.INSTANCES,
-                        names.stream()
-                                .map(name ->
-                                        InstanceManifest.find(resources, name).id())
-                                .collect(Collectors.joining(","))));
+        List<String> instances = names.stream().map(name -> InstanceManifest.find(resources, name).id()).toList();
+        return start(call, RepositoryJob.Action.SAVE, instances, Optional.empty());
     }
 
     private ApiResponse delete(ApiCall call) {
         String id = backup(call).getId();
         FieldChecks.that(id.equals(call.variable("backup")), "backup", "the id of a backup", call.variable("backup"));
-        return start(call, RepositoryJob.Action.DELETE, Map.of(RepositoryJob.BACKUP, id));
+        return start(call, RepositoryJob.Action.DELETE, List.of(), Optional.of(id));
     }
 
-    private ApiResponse start(ApiCall call, RepositoryJob.Action action, Map<String, String> more) {
+    private ApiResponse start(ApiCall call, RepositoryJob.Action action, List<String> instances, Optional<String> backup) {
         String name = repository(call).name();
-        Map<String, String> parameters = new HashMap<>(more);
-        parameters.put(RepositorySpec.PARAMETER, name);
+        var parameters = new RepositoryJob.Parameters(name, instances, backup, false);
         return executor.accept(
                 call,
                 new CheckedOperation(
@@ -209,19 +196,9 @@ public record InstanceBackupEndpoints(
     private ApiResponse restore(ApiCall call) {
         CopyInstanceRequest target = call.body(CopyInstanceRequest.class);
         StoredBackup backup = backup(call);
-        return executor.accept(
-                call,
-                target.start(
-                        ids.id(),
-                        RepositoryJob.RESTORE,
-                        "restore",
-                        Map.of(
-                                RepositorySpec.PARAMETER,
-                                repository(call).name(),
-                                RepositoryJob.BACKUP,
-                                backup.getId(),
-                                InstanceCopyJob.MACHINE,
-                                String.valueOf(backup.getMachine()))));
+        var parameters = new RepositoryJob.RestoreParameters(
+                target, backup.getMachine(), repository(call).name(), backup.getId());
+        return executor.accept(call, target.start(ids.id(), RepositoryJob.RESTORE, "restore", parameters));
     }
 
     private ApiResponse read(ApiCall call) {

@@ -1,6 +1,7 @@
 package dev.covey.master.guests.backups;
 
 import dev.covey.master.guests.archives.ArchiveTransfer;
+import dev.covey.master.guests.archives.CopyInstanceRequest;
 import dev.covey.master.guests.archives.InstanceCopyJob;
 import dev.covey.master.guests.archives.InstanceManifest;
 import dev.covey.master.guests.instances.ImageReceiver;
@@ -34,13 +35,19 @@ import java.util.stream.Stream;
 public final class RepositoryJob implements OperationJob {
     static final String RESTORE = "instance-restore";
 
-    /** The parameter with the id of a backup. */
-    static final String BACKUP = "backup";
-
-    /** The parameter with the ids of instances; without it, the schedule chooses them. */
-    static final String INSTANCES = "instances";
-
     private static final String RETAIN = "Delete old backups";
+
+    /**
+     * The parameters of an {@link Action}.
+     *
+     * @param repository its name, under {@link RepositorySpec#PARAMETER}
+     * @param instances ids of the instances to save; if there are none, the schedule chooses them
+     * @param backup id of the backup to delete
+     */
+    record Parameters(String repository, List<String> instances, Optional<String> backup, boolean scheduled) {}
+
+    /** The parameters of a restore, which is an {@link InstanceCopyJob}. */
+    record RestoreParameters(CopyInstanceRequest target, boolean machine, String repository, String backup) {}
 
     enum Action {
         SAVE("instance-backup", "Back up the instances"),
@@ -79,7 +86,8 @@ public final class RepositoryJob implements OperationJob {
         all.add(new InstanceCopyJob(
                 RESTORE,
                 job -> {
-                    BackupRepository repository = repository(job);
+                    RestoreParameters asked = job.parameters(RestoreParameters.class);
+                    BackupRepository repository = repository(job, asked.repository());
                     String worker = images.steps()
                             .once(
                                     job,
@@ -87,7 +95,7 @@ public final class RepositoryJob implements OperationJob {
                                     () -> repository.spec().node().isEmpty()
                                             ? InstanceCopyJob.worker(job, "")
                                             : repository.worker(job.resources()));
-                    return Optional.of(repository.source(worker, job.parameter(BACKUP), seals));
+                    return Optional.of(repository.source(worker, asked.backup(), seals));
                 },
                 images,
                 seals,
@@ -95,8 +103,8 @@ public final class RepositoryJob implements OperationJob {
         return all;
     }
 
-    private static BackupRepository repository(JobContext job) {
-        return BackupRepository.of(job.resources().find(Type.REPOSITORY, job.parameter(RepositorySpec.PARAMETER)));
+    private static BackupRepository repository(JobContext job, String name) {
+        return BackupRepository.of(job.resources().find(Type.REPOSITORY, name));
     }
 
     @Override
@@ -117,7 +125,8 @@ public final class RepositoryJob implements OperationJob {
     @Override
     public String run(JobContext job) throws InterruptedException {
         job.stage(action.stage);
-        BackupRepository repository = repository(job);
+        Parameters asked = job.parameters(Parameters.class);
+        BackupRepository repository = repository(job, asked.repository());
         return switch (action) {
             case SAVE -> saveAll(job, repository);
             case VERIFY -> {
@@ -125,8 +134,9 @@ public final class RepositoryJob implements OperationJob {
                 yield "repository '%s'".formatted(repository.name());
             }
             case DELETE -> {
-                ask(job, repository, RepositoryRequest.newBuilder().setDelete(job.parameter(BACKUP)));
-                yield "backup " + job.parameter(BACKUP);
+                String backup = asked.backup().orElseThrow();
+                ask(job, repository, RepositoryRequest.newBuilder().setDelete(backup));
+                yield "backup " + backup;
             }
         };
     }
@@ -185,8 +195,8 @@ public final class RepositoryJob implements OperationJob {
         Resources resources = job.resources();
         Stream<Resource<WorkerInstanceSpec, InstanceStatus>> all =
                 resources.list(Type.WORKER_INSTANCE).stream().sorted(Comparator.comparing(Resource::name));
-        if (!job.parameter(INSTANCES).isEmpty()) {
-            List<String> ids = List.of(job.parameter(INSTANCES).split(",", -1));
+        List<String> ids = job.parameters(Parameters.class).instances();
+        if (!ids.isEmpty()) {
             return all.filter(instance -> ids.contains(instance.id())).toList();
         }
         if (repository.spec().schedule().instances().isEmpty()) {

@@ -4,23 +4,19 @@ import dev.covey.master.platform.operations.DueOperation;
 import dev.covey.master.platform.operations.RecurringOperation;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.RepositorySpec;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
 import java.util.Collection;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /** Schedules backups of instances, and checks of their repositories. Keyed by the repository's name. */
 public final class ScheduledRepositoryJobs implements RecurringOperation {
-
-    /** The parameter that marks an operation as scheduled. */
-    static final String SCHEDULED = "scheduled";
 
     @Override
     public String name() {
@@ -55,7 +51,7 @@ public final class ScheduledRepositoryJobs implements RecurringOperation {
 
     private static Optional<Run> run(BackupRepository repository, RepositoryJob.Action action, Resources resources) {
         String name = repository.name();
-        var operation = new DueOperation(action.type, name, Map.of(RepositorySpec.PARAMETER, name, SCHEDULED, "true"));
+        var operation = new DueOperation(action.type, name, new RepositoryJob.Parameters(name, List.of(), Optional.empty(), true));
         return repository.next(resources, action).map(at -> {
             String cause = "%s %s %s"
                     .formatted(name, at, repository.scheduled(resources, action).before());

@@ -20,8 +20,8 @@ public final class ElasticWorkerSetup {
     /** The operation type that drains an elastic worker, or removes it once its instance is gone. */
     public static final String LEAVES = "elastic-worker-leaves";
 
-    /** The parameter of both with the instance's id. */
-    public static final String INSTANCE = "instance";
+    /** The parameters of both operations: the instance's id. */
+    public record Parameters(String instance) {}
 
     /** The inbound port on cloud servers, each of which has its own address. */
     public static final int PORT = 443;

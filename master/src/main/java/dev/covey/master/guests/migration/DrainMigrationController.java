@@ -2,6 +2,7 @@ package dev.covey.master.guests.migration;
 
 import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.platform.operations.DueOperation;
+import dev.covey.master.platform.operations.OperationParameters;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Key;
@@ -25,7 +26,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -107,7 +108,7 @@ public final class DrainMigrationController implements Controller {
                         new DueOperation(
                                         MigrationJob.TYPE,
                                         instance.name(),
-                                        Map.of(MigrationJob.INSTANCE, instance.id()))
+                                        new MigrationJob.Parameters(instance.id(), Optional.empty(), Optional.empty(), Optional.empty()))
                                 .begin(context, context.id(instance.id())),
                         "its worker is drained"))
                 .orElse(ReconcilePlan.NOTHING)
@@ -126,12 +127,16 @@ public final class DrainMigrationController implements Controller {
             List<Resource<OperationSpec, OperationStatus>> operations, Resource<?, ?> instance) {
         return operations.stream()
                 .filter(operation ->
-                        instance.id().equals(operation.spec().parameters().get(MigrationJob.INSTANCE)));
+                        instance.id().equals(parameters(operation).instance()));
+    }
+
+    private static MigrationJob.Parameters parameters(Resource<OperationSpec, OperationStatus> operation) {
+        return OperationParameters.of(operation.spec(), MigrationJob.Parameters.class);
     }
 
     /** Only the drain's own operations count; they name no target. */
     private static boolean failedRecently(Resource<OperationSpec, OperationStatus> operation, Instant now) {
-        return !operation.spec().parameters().containsKey(MigrationJob.TARGET)
+        return parameters(operation).node().isEmpty()
                 && operation
                         .status()
                         .filter(status -> status.state() != OperationStatus.State.SUCCEEDED)

@@ -19,7 +19,6 @@ import dev.covey.model.Type;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** The REST endpoint that migrates an instance. */
@@ -83,15 +82,7 @@ public record MigrationEndpoints(CommandExecutor executor, IdGenerator ids) {
                             id,
                             MigrationJob.TYPE,
                             found.name(),
-                            Map.of(
-                                    MigrationJob.INSTANCE,
-                                    found.id(),
-                                    MigrationJob.TARGET,
-                                    target,
-                                    MigrationJob.RATE,
-                                    String.valueOf(request.maxBytesPerSecond().orElse(0L)),
-                                    MigrationJob.MAX_PAUSE,
-                                    String.valueOf(request.maxPauseSeconds().orElse(0))))
+                            new MigrationJob.Parameters(found.id(), Optional.of(target), request.maxBytesPerSecond(), request.maxPauseSeconds()))
                     .plan(context);
         }
     }

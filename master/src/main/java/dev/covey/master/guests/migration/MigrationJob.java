@@ -31,10 +31,13 @@ public record MigrationJob(NodeRequestBroker broker, JobCommandRunner commands, 
         implements OperationJob {
 
     static final String TYPE = "instance-migrate";
-    static final String INSTANCE = "instance";
-    static final String TARGET = "node";
-    static final String RATE = "maxBytesPerSecond";
-    static final String MAX_PAUSE = "maxPauseSeconds";
+    
+    /** The ids of the instance and of the target, and the limits. A drain names only the instance. */
+    record Parameters(
+            String instance,
+            Optional<String> node,
+            Optional<Long> maxBytesPerSecond,
+            Optional<Integer> maxPauseSeconds) {}
 
     /** In the order of {@link MigrationProgress.Stage}. */
     private static final List<String> STAGES =
@@ -78,7 +81,7 @@ public record MigrationJob(NodeRequestBroker broker, JobCommandRunner commands, 
             throw e;
         }
         boolean running = context.resources()
-                .require(Type.INSTANCE, context.parameter(INSTANCE))
+                .require(Type.INSTANCE, asked(context).instance())
                 .spec()
                 .running();
         String result = awaitEnd(context);
@@ -110,11 +113,11 @@ public record MigrationJob(NodeRequestBroker broker, JobCommandRunner commands, 
                 step(migration),
                 migration.source(),
                 NodeRequest.newBuilder()
-                        .setInstance(context.parameter(INSTANCE))
+                        .setInstance(asked(context).instance())
                         .setMigration(MigrationRequest.newBuilder()
                                 .setNumber(migration.number())
-                                .setMaxBytesPerSecond(number(context, RATE))
-                                .setMaxPauseSeconds((int) number(context, MAX_PAUSE))));
+                                .setMaxBytesPerSecond(asked(context).maxBytesPerSecond().orElse(0L))
+                                .setMaxPauseSeconds(asked(context).maxPauseSeconds().orElse(0))));
     }
 
     private static String step(InstanceMigration migration) {
@@ -143,8 +146,8 @@ public record MigrationJob(NodeRequestBroker broker, JobCommandRunner commands, 
                 .contains(migration.phase());
     }
 
-    private static long number(JobContext context, String parameter) {
-        return context.parameter(parameter).isEmpty() ? 0 : Long.parseLong(context.parameter(parameter));
+    private static Parameters asked(JobContext context) {
+        return context.parameters(Parameters.class);
     }
 
     /** A committed migration cannot be cancelled, so this ignores a cancellation. */
@@ -153,7 +156,7 @@ public record MigrationJob(NodeRequestBroker broker, JobCommandRunner commands, 
         while (true) {
             InstanceMigration migration =
                     own(context).orElseThrow(() -> failed("The instance was deleted or migrated again."));
-            var instance = context.resources().require(Type.INSTANCE, context.parameter(INSTANCE));
+            var instance = context.resources().require(Type.INSTANCE, asked(context).instance());
             if (!migration.isActive() && migration.phase() != InstanceMigration.Phase.SUCCEEDED) {
                 throw failed("The migration was aborted. " + migration.why());
             }
@@ -185,13 +188,13 @@ public record MigrationJob(NodeRequestBroker broker, JobCommandRunner commands, 
     }
 
     private static Optional<InstanceMigration> own(JobContext context) {
-        return InstanceMigration.of(context.resources().view(), context.parameter(INSTANCE))
+        return InstanceMigration.of(context.resources().view(), asked(context).instance())
                 .filter(migration -> migration.operation().equals(context.operation()));
     }
 
     /** The row's revision keeps a step from being taken for a repetition of an earlier one. */
     private void advance(JobContext context, InstanceMigration.Phase phase) throws InterruptedException {
-        String instance = context.parameter(INSTANCE);
+        String instance = asked(context).instance();
         long revision = context.resources()
                 .view()
                 .get(InstanceMigration.PREFIX + instance)
@@ -200,6 +203,6 @@ public record MigrationJob(NodeRequestBroker broker, JobCommandRunner commands, 
         commands.run(
                 context,
                 phase + " " + revision,
-                new AdvanceMigration(instance, context.operation(), phase, context.parameter(TARGET)));
+                new AdvanceMigration(instance, context.operation(), phase, asked(context).node().orElse("")));
     }
 }

@@ -20,7 +20,6 @@ import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.Type;
 import dev.covey.model.json.EnumNames;
-import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.wire.v1.InspectPool;
@@ -29,7 +28,6 @@ import dev.covey.wire.v1.PoolItem;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /** Tries a storage pool on workers, and records those that can use it. */
@@ -38,9 +36,12 @@ public record PoolJob(NodeRequestBroker broker, JobCommandRunner commands) imple
     private static final String TYPE = "pool-setup";
     private static final String CHECK = "Check the pool on the workers";
 
+    /** The pool's id, and the spec that it is to have. */
+    record Parameters(String pool, PoolSpec spec) {}
+
     /** Returns the command that starts the job. Without nodes in {@code wanted}, it tries all. */
     static Command start(String operation, String pool, String name, PoolSpec wanted) {
-        return new StartOperation(operation, TYPE, name, Map.of("pool", pool, "spec", Json.text(wanted)));
+        return new StartOperation(operation, TYPE, name, new Parameters(pool, wanted));
     }
 
     @Override
@@ -61,8 +62,9 @@ public record PoolJob(NodeRequestBroker broker, JobCommandRunner commands) imple
     @Override
     public String run(JobContext context) throws InterruptedException {
         context.stage(CHECK);
-        String id = context.parameter("pool");
-        PoolSpec wanted = Json.read(Json.utf8(context.parameter("spec")), PoolSpec.class);
+        Parameters asked = context.parameters(Parameters.class);
+        String id = asked.pool();
+        PoolSpec wanted = asked.spec();
         List<String> usable = new ArrayList<>(context.resources()
                 .get(Type.POOL, id)
                 .map(pool -> pool.spec().nodes())

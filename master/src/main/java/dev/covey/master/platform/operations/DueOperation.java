@@ -21,6 +21,11 @@ public record DueOperation(String type, String subject, Map<String, String> para
         parameters = Map.copyOf(parameters);
     }
 
+    /** Takes the parameters from a record, which the job reads with {@link JobContext#parameters}. */
+    public DueOperation(String type, String subject, Record parameters) {
+        this(type, subject, OperationParameters.write(parameters));
+    }
+
     /**
      * Plans the operation's creation. Its id is deterministic, so it starts only once without conditions on other
      * operations.

@@ -86,13 +86,10 @@ public final class JobContext {
 
     /** Returns the record that the operation was started with. */
     public <R extends Record> R parameters(Class<R> type) {
-        return OperationParameters.read(spec.parameters(), type);
+        return OperationParameters.of(spec, type);
     }
 
-    /** Returns a parameter of the operation; empty if it was not given. */
-    public String parameter(String name) {
-        return spec.parameters().getOrDefault(name, "");
-    }
+    
 
     /**
      * Throws if the job was cancelled or this master lost leadership. Call before each externally visible step. Safe

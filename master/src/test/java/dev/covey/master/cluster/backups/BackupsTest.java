@@ -189,7 +189,7 @@ class BackupsTest {
         schedule(0, 1);
         Path elsewhere = disk.resolve("usb");
         for (int i = 0; i < 2; i++) {
-            Map<String, String> to = Map.of(BackupHistory.ELSEWHERE, elsewhere.toString());
+            Map<String, String> to = Map.of("to", elsewhere.toString());
             bench.seed.create("o" + i, OperationSpec.of(BackupSchedule.OPERATION, "", "anna", to));
             bench.settle();
             carryOut();

@@ -41,7 +41,7 @@ final class RotationTest {
         jobs[1] = new AuthorityRotation(
                 dependencies, new SuccessorCaFactory(nodes::issuing, seals(), bench.clock, nodes.ids::secret));
         Map<String, String> parameters = new TreeMap<>(more);
-        parameters.put(StartRotation.FROM, X509Fingerprint.of(nodes.issuing().certificate()));
+        parameters.put("from", X509Fingerprint.of(nodes.issuing().certificate()));
         bench.seed.create("o", OperationSpec.of(type, "all", "admin:anna", parameters));
         bench.settle();
     }
@@ -94,7 +94,7 @@ final class RotationTest {
     @Test
     void aKeyRotationCanTargetOneNodeAndDoesNotWaitForALostOne() {
         String before = pin("w2");
-        begin(StartRotation.KEYS, Map.of(StartRotation.NODE, "w1"));
+        begin(StartRotation.KEYS, Map.of("node", "w1"));
         meanwhile = _ -> nodes.is("w1", NodeStatus.State.LOST);
         assertThat(run()).isEqualTo("'w1' has a new key");
         assertThat(pin("w2")).isEqualTo(before);
