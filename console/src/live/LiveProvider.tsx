@@ -20,9 +20,6 @@ const GROUP: readonly KindName[] = [
   "events",
 ];
 
-/** The kinds that a linked cluster of an earlier release supports. */
-const GROUP_BEFORE_GUESTS = GROUP.filter((kind) => kind !== "volumes" && kind !== "pools");
-
 /** Opens the event stream that all pages share. Users have a separate stream. */
 export function LiveProvider(props: { children: ReactNode; onSignedOut(): void }) {
   const { onSignedOut } = props;
@@ -30,15 +27,11 @@ export function LiveProvider(props: { children: ReactNode; onSignedOut(): void }
   const [state, setState] = useState<StreamState>({ phase: "connecting" });
   const [stale, setStale] = useState<number | undefined>(undefined);
   const [opened, setOpened] = useState(0);
-  const [kinds, setKinds] = useState(GROUP);
   const stream = useRef<Stream | null>(null);
-  if (state.phase === "lost" && state.problem.code === "unknown_kind" && kinds === GROUP) {
-    setKinds(GROUP_BEFORE_GUESTS);
-  }
 
   useEffect(() => {
     observe({ stale: setStale, unauthenticated: onSignedOut });
-    const followed = follow(store, kinds, ["metrics"], setState, onSignedOut, () =>
+    const followed = follow(store, GROUP, ["metrics"], setState, onSignedOut, () =>
       setOpened((times) => times + 1),
     );
     stream.current = followed;
@@ -46,7 +39,7 @@ export function LiveProvider(props: { children: ReactNode; onSignedOut(): void }
       followed.stop();
       observe(null);
     };
-  }, [store, kinds, onSignedOut]);
+  }, [store, onSignedOut]);
 
   const retry = useCallback(() => stream.current?.retry(), []);
   const streamStale = state.phase === "live" ? state.staleSeconds : undefined;

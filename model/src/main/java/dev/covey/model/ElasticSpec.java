@@ -1,6 +1,5 @@
 package dev.covey.model;
 
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -157,8 +156,6 @@ public record ElasticSpec(
                     "cannot be " + tlsPort + ", which is the cluster's plain port.");
             FieldChecks.require(!onlyTls || protocol == Protocol.HTTP, "onlyTls", "cannot be used with protocol tcp.");
             FieldChecks.range("drainSeconds", drainSeconds, 0, 3600);
-            // Missing in rows that earlier versions wrote.
-            clients = Objects.requireNonNullElse(clients, ClientPolicy.DEFAULT);
         }
     }
 
@@ -171,7 +168,7 @@ public record ElasticSpec(
      * @param unavailable how many fewer than wanted may serve during a rolling update
      * @param rebalance whether healthy instances are replaced to restore an even spread
      */
-    public record Rollout(Mode mode, int surge, int readySeconds, int canary, Integer unavailable, Boolean rebalance) {
+    public record Rollout(Mode mode, int surge, int readySeconds, int canary, int unavailable, boolean rebalance) {
 
         /** Creates settings that keep full capacity and rebalance. */
         public Rollout(Mode mode, int surge, int readySeconds, int canary) {
@@ -195,9 +192,6 @@ public record ElasticSpec(
         public static final Rollout LAZY = new Rollout(Mode.LAZY, 1, 10, 0);
 
         public Rollout {
-            // Rows of earlier releases lack these two fields.
-            unavailable = unavailable == null ? Integer.valueOf(0) : unavailable;
-            rebalance = rebalance == null || rebalance;
             FieldChecks.range("rollout.maxSurge", surge, 0, ScalingPolicy.MAX_MEMBERS);
             FieldChecks.range("rollout.maxUnavailable", unavailable, 0, ScalingPolicy.MAX_MEMBERS);
             FieldChecks.require(

@@ -37,7 +37,7 @@ public record InboundSpec(
         if (!route.isEmpty()) {
             FieldChecks.id("route", route);
         }
-        allowedNetworks = allowedNetworks == null ? List.of() : List.copyOf(allowedNetworks);
+        allowedNetworks = List.copyOf(allowedNetworks);
         FieldChecks.maxCount("allowedNetworks", allowedNetworks.size(), 32);
         FieldChecks.port("port", port);
         HostPort.parse("masquerade", masquerade, 443);

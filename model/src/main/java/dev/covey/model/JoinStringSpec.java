@@ -26,8 +26,6 @@ public record JoinStringSpec(
         roles = Set.copyOf(roles);
         FieldChecks.range("uses", uses, 1, 1000);
         FieldChecks.text("cidr", cidr, 0, 64);
-        // Rows written before this field existed need no approval.
-        admission = admission == null ? Admission.AT_ONCE : admission;
     }
 
     /** Creates a join string that needs no approval. */

@@ -20,8 +20,7 @@ public record JoinStringStatus(List<String> usedBy, List<JoinRequest> requests) 
 
     public JoinStringStatus {
         usedBy = List.copyOf(usedBy);
-        // Rows that were written before there were requests have none.
-        requests = requests == null ? List.of() : List.copyOf(requests);
+        requests = List.copyOf(requests);
         FieldChecks.maxCount("requests", requests.size(), MAX_REQUESTS);
     }
 

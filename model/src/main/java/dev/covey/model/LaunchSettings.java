@@ -43,9 +43,6 @@ public record LaunchSettings(
     }
 
     public LaunchSettings {
-        // Absent from rows that the previous version wrote.
-        privileges = privileges == null ? ContainerPrivileges.DEFAULT : privileges;
-        cpuReporting = cpuReporting == null ? CpuReporting.NONE : cpuReporting;
         FieldChecks.text("cloud", cloud, 0, FieldChecks.MAX_ID);
         FieldChecks.text("backendNetwork", network, cloud.isEmpty() ? 0 : 1, MAX_LENGTH);
         FieldChecks.text("keypair", keypair, 0, MAX_LENGTH);

@@ -3,18 +3,10 @@ package dev.covey.model;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.covey.model.json.Json;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class ContainerPrivilegesTest {
-    @Test
-    void aSettingOfThePreviousVersionEqualsTheDefaultSoNothingIsRolledOut() {
-        String old = "{'cloud':'','network':'','address':'','keypair':'','userData':null}";
-        assertThat(Json.read(Json.utf8(old.replace("'", "\"")), LaunchSettings.class))
-                .isEqualTo(LaunchSettings.NONE);
-    }
-
     @Test
     void spellingAndOrderOfCapabilitiesDoNotMatter() {
         assertThat(new ContainerPrivileges(List.of("cap_net_raw", "MKNOD", "NET_RAW"), 9).capabilities())

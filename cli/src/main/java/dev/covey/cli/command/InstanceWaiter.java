@@ -92,7 +92,7 @@ record InstanceWaiter(GlobalOptions options, WaitOptions waitOptions, InstantSou
         return CellFormatter.text(instance.at(STATE)).toLowerCase(Locale.ROOT);
     }
 
-    /** A master of an earlier release does not say which generation a status is about. */
+    /** A status that names no generation counts as current. */
     private static boolean isCurrent(JsonNode item, JsonNode changed) {
         return item.at("/status/applied/generation").asLong(Long.MAX_VALUE)
                 >= changed.path("generation").asLong(0);

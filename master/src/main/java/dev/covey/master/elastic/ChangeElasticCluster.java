@@ -111,7 +111,7 @@ public record ChangeElasticCluster(
                 .isPresent();
         return !finished
                 && (was.rollout().surge() != spec.rollout().surge()
-                        || !was.rollout().unavailable().equals(spec.rollout().unavailable()));
+                        || was.rollout().unavailable() != spec.rollout().unavailable());
     }
 
     private static String cloud(ElasticSpec spec) {

@@ -200,18 +200,16 @@ final class ElasticReconciler {
                         .map(balancer -> balancer.spec().node());
     }
 
-    /** Returns the version to roll back, or 0. Rollback needs an earlier version that was healthy. */
+    /** Returns whether the current version must be rolled back. That needs an earlier version that was healthy. */
     private boolean hasFailed(ElasticState before, List<ElasticMember> members) {
         if (before.proven().filter(p -> p.number() != spec.version()).isEmpty()) {
             return false;
         }
         List<ElasticMember> fresh =
                 members.stream().filter(m -> m.version() == spec.version()).toList();
-        boolean dead = fresh.stream().noneMatch(ElasticMember::isHealthy)
+        return fresh.stream().noneMatch(ElasticMember::isHealthy)
                 && fresh.stream()
                         .anyMatch(m -> m.hasBeen(ElasticState.Presence.SILENT, unhealthyTimeout(), context.time()));
-        // Earlier releases recorded the refusal and left the specification as it was.
-        return dead || before.refused() == spec.version();
     }
 
     private Duration unhealthyTimeout() {

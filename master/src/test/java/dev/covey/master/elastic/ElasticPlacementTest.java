@@ -2,12 +2,10 @@ package dev.covey.master.elastic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.model.ElasticSpec.Rollout;
 import dev.covey.model.ElasticSpec.Rollout.Mode;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.Type;
-import dev.covey.model.json.Json;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -180,13 +178,5 @@ final class ElasticPlacementTest {
             assertThat(web.pass(20).placement()).isEqualTo(before);
             assertThat(web.pass(20).placement().values()).containsOnly("w3");
         }
-    }
-
-    @Test
-    void rowsOfThePreviousReleaseLoad() {
-        var rollout = Json.tree(Rollout.LAZY).remove(List.of("unavailable", "rebalance"));
-        assertThat(Json.read(rollout, Rollout.class)).isEqualTo(Rollout.LAZY);
-        var state = Json.tree(ElasticState.first(2)).remove(List.of("refusal", "spread"));
-        assertThat(Json.read(state, ElasticState.class)).isEqualTo(ElasticState.first(2));
     }
 }

@@ -96,14 +96,6 @@ final class WorkerDrainTest {
         checkRemovable(node);
     }
 
-    @Test
-    void rowsOfThePreviousVersionLoad() {
-        ObjectNode old = Json.tree(on("w1"));
-        old.remove("drain");
-        old.withObject("/listener").remove("clients");
-        assertThat(Json.read(Json.bytes(old), LoadBalancerSpec.class)).isEqualTo(on("w1"));
-    }
-
     private static ClusterSpec withBastion(ClusterSpec cluster) {
         ObjectNode spec = Json.tree(cluster.elastic().orElseThrow());
         spec.withObject("/member/setting").put("network", "back").put("keypair", "ops");

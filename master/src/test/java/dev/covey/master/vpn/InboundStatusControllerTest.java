@@ -73,12 +73,6 @@ class InboundStatusControllerTest {
     }
 
     @Test
-    void aStatusOfThePreviousVersionLoads() {
-        byte[] stored = Json.utf8("{\"state\":\"Active\",\"why\":\"\",\"observedGeneration\":1}");
-        assertThat(Json.read(stored, InboundStatus.class)).isEqualTo(new InboundStatus(State.ACTIVE, "", 1));
-    }
-
-    @Test
     void anInboundIsPendingUntilItsWorkerReports() {
         assertThat(status().state()).isEqualTo(State.PENDING);
 

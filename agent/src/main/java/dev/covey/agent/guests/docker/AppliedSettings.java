@@ -48,7 +48,7 @@ record AppliedSettings(Path directory) {
                 .toList();
     }
 
-    /** Returns what a container was created from. One from an earlier release counts as current. */
+    /** Returns what a container was created from. One whose record is lost counts as current. */
     InstanceItem of(InstanceItem instance) throws InstanceException {
         Optional<InstanceItem> applied = find(instance.getId());
         if (applied.isEmpty()) {

@@ -91,7 +91,7 @@ public record ObservedNode(String version, List<String> warnings, Optional<Capac
     public ObservedNode {
         version = cut(version);
         warnings = warnings.stream().limit(MAX_WARNINGS).map(ObservedNode::cut).toList();
-        alerts = alerts == null ? List.of() : List.copyOf(alerts);
+        alerts = List.copyOf(alerts);
     }
 
     /** A report without alerts. */

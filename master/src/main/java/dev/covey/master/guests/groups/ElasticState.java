@@ -77,8 +77,6 @@ public record ElasticState(
         decisions = List.copyOf(decisions);
         leaving = Map.copyOf(leaving);
         seen = Map.copyOf(seen);
-        // Rows of earlier releases lack this field.
-        spread = spread == null ? SpreadState.NONE : spread;
     }
 
     /** Returns the state before the first reconciliation. */

@@ -32,10 +32,9 @@ public record NodeMetrics(
     /** Copies the lists. */
     public NodeMetrics {
         inbounds = List.copyOf(inbounds);
-        // Masters running the previous version omit these fields.
-        links = links == null ? List.of() : List.copyOf(links);
-        instances = instances == null ? List.of() : List.copyOf(instances);
-        members = members == null ? List.of() : List.copyOf(members);
+        links = List.copyOf(links);
+        instances = List.copyOf(instances);
+        members = List.copyOf(members);
     }
 
     /** Returns this node's load balancer metrics for an instance, if reported. */
@@ -53,12 +52,7 @@ public record NodeMetrics(
      *
      * @param cpu share of its flavor's processors, 0-1
      */
-    public record InstanceMetrics(String id, double cpu, long memoryUsedBytes, ContentionFigures contention) {
-        /** A master of the previous version reports no contention. */
-        public InstanceMetrics {
-            contention = contention == null ? new ContentionFigures(cpu, 0, 0) : contention;
-        }
-    }
+    public record InstanceMetrics(String id, double cpu, long memoryUsedBytes, ContentionFigures contention) {}
 
     /**
      * How much an instance's work has to wait.

@@ -56,11 +56,8 @@ final class ClientRules {
         return lines.stream().map(line -> "    " + line).toList();
     }
 
-    /** Items that an earlier version wrote have no policy. */
     private static ClientPolicy policy(BalancerItem balancer) {
-        return balancer.getRequestTimeoutSeconds() == 0
-                ? ClientPolicy.DEFAULT
-                : new ClientPolicy(
+        return new ClientPolicy(
                         balancer.getRequestTimeoutSeconds(),
                         balancer.getMaxConnectionsPerClient(),
                         balancer.getTrustedProxiesList());
