@@ -26,6 +26,9 @@ import tools.jackson.databind.JsonNode;
  * Asks one master for its status. The time-out counts only waiting for the master, so the slow start of this process
  * does not make a master look dead. Safe from any thread.
  *
+ * <p>It opens its own sockets instead of using {@code NodeHttpsClient}: the JDK's HTTP client cannot use a Unix socket,
+ * and does not distinguish a host that is down from a frozen master whose kernel still accepts connections.
+ *
  * @param probe whether the master also tests the ports of the other members
  */
 record StatusClient(InstantSource clock, Duration timeout, boolean probe) {

@@ -5,7 +5,8 @@ import dev.covey.cli.client.ApiTarget;
 import java.util.Optional;
 
 /**
- * Calls this node's own API on behalf of an operation.
+ * Calls this node's own REST API on behalf of an operation, with a token, as the command line does. It is no call
+ * between nodes.
  *
  * @param token as root on this machine has it
  */
@@ -21,6 +22,6 @@ record LocalApiClient(NodeContext context, String token) {
     /** Omits the token. */
     @Override
     public String toString() {
-        return "OwnApi";
+        return "LocalApiClient";
     }
 }
