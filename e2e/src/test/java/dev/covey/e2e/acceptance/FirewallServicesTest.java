@@ -10,48 +10,74 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.covey.model.json.Json;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The firewall with a standby, Docker, an elastic cluster and a VPN inbound. */
 @Tag("acceptance")
 @Tag("long")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class FirewallServicesTest {
-    @Test
-    void theClustersServicesWorkBehindTheFirewall() {
+    @RegisterExtension
+    static final ClassCluster<FirewallLab> CLUSTER = new ClassCluster<>(machines -> {
         String docker = TestMachines.program("dockerd", "COVEY_DOCKERD");
-        TestMachines.play(machines -> {
-            FirewallLab lab = new FirewallLab(machines);
-            PodmanSetup.prepare(lab.two);
-            lab.two.start(
-                    "docker",
-                    docker
-                            + " --storage-driver vfs --exec-opt"
-                            + " native.cgroupdriver=cgroupfs --default-ulimit"
-                            + " nofile=4096:4096 --default-ulimit nproc=4096:4096");
-            until("Docker listens", () -> lab.two.exitOf(BOUND, "test -S /run/docker.sock") == 0);
-            lab.enforce(BASE + "[OPTIONS]\npolicy_out: DROP", lab.one);
-            TestMachines.ready(
-                    lab.two,
-                    machines.start(
-                            lab.two, "join", "join " + machines.value(lab.one, "join-info --role master,worker")));
-            aStandbyForwardsTheAgeOfTheConnection(lab);
-            lab.covey("join-info --ttl 1m");
-            lab.expect("ACCEPT", STRANGER, lab.one, 8443);
-            lab.instancesAreFiltered();
-            dockersRulesAreUntouched(lab);
-            anElasticClusterIsFilteredAtItsBalancer(lab);
-            // The join string expires.
-            lab.expect("DROP", STRANGER, lab.one, 8443);
-            inboundsAndSubscriptionsOpenAutomatically(lab);
-            List.of("cluster delete shop", "instance delete db", "instance delete app")
-                    .forEach(command -> lab.covey(command + " --yes"));
-            until(
-                    "no instance is left",
-                    () -> TestMachines.asked(lab.one, "instances").path("items").isEmpty());
-            machines.covey(lab.two, "leave --yes --force");
-            assertThat(FirewallLab.hasTable(lab.two)).isFalse();
-        });
+        FirewallLab lab = new FirewallLab(machines);
+        PodmanSetup.prepare(lab.two);
+        lab.two.start(
+                "docker",
+                docker
+                        + " --storage-driver vfs --exec-opt"
+                        + " native.cgroupdriver=cgroupfs --default-ulimit"
+                        + " nofile=4096:4096 --default-ulimit nproc=4096:4096");
+        until("Docker listens", () -> lab.two.exitOf(BOUND, "test -S /run/docker.sock") == 0);
+        lab.enforce(BASE + "[OPTIONS]\npolicy_out: DROP", lab.one);
+        TestMachines.ready(
+                lab.two,
+                machines.start(
+                        lab.two, "join", "join " + machines.value(lab.one, "join-info --role master,worker")));
+        return lab;
+    });
+
+    @Test
+    @Order(1)
+    void standbysForwardRequestsThroughTheFirewall() {
+        aStandbyForwardsTheAgeOfTheConnection(CLUSTER.get());
+    }
+
+    @Test
+    @Order(2)
+    void guestsAreFilteredWhileAJoinStringOpensThePortUntilItExpires() {
+        FirewallLab lab = CLUSTER.get();
+        lab.covey("join-info --ttl 1m");
+        lab.expect("ACCEPT", STRANGER, lab.one, 8443);
+        lab.instancesAreFiltered();
+        dockersRulesAreUntouched(lab);
+        anElasticClusterIsFilteredAtItsBalancer(lab);
+        // The join string expires.
+        lab.expect("DROP", STRANGER, lab.one, 8443);
+    }
+
+    @Test
+    @Order(3)
+    void inboundsAndSubscriptionsNeedNoRule() {
+        inboundsAndSubscriptionsOpenAutomatically(CLUSTER.get());
+    }
+
+    @Test
+    @Order(4)
+    void aNodeThatLeavesRemovesItsRules() {
+        FirewallLab lab = CLUSTER.get();
+        List.of("cluster delete shop", "instance delete db", "instance delete app")
+                .forEach(command -> lab.covey(command + " --yes"));
+        until(
+                "no instance is left",
+                () -> TestMachines.asked(lab.one, "instances").path("items").isEmpty());
+        lab.machines.covey(lab.two, "leave --yes --force");
+        assertThat(FirewallLab.hasTable(lab.two)).isFalse();
     }
 
     private static void aStandbyForwardsTheAgeOfTheConnection(FirewallLab lab) {

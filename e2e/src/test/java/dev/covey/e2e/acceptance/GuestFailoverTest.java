@@ -7,12 +7,18 @@ import dev.covey.e2e.lab.LabHost;
 import dev.covey.e2e.lab.RunningProcess;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A singleton virtual machine continues from its replica when its worker is lost, never twice. */
 @Tag("acceptance")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class GuestFailoverTest {
 
     /** Writes down the time ten times a second while QEMU runs; all hosts share that clock. */
@@ -20,22 +26,21 @@ final class GuestFailoverTest {
             "bash -c 'while :; do pgrep -r R,S,D qemu-system >/dev/null && cut -d\" \" -f1"
                     + " /proc/uptime; sleep 0.1; done'";
 
-    @Test
-    void aGuestFailsOverToItsReplicaAndTheLostWorkersDataIsKept() {
-        TestMachines.play(machines -> {
-            GuestLab lab = new GuestLab(machines, true);
-            LabHost one = lab.workers("one").getFirst();
-            lab.covey("instance create db %s --class singleton --prefer one --port 8080:80".formatted(GuestLab.TINY));
-            lab.awaitBoot("db");
-            replicates(lab);
-            survivesAPowerFailure(lab, one);
-            migratesBack(lab);
-            isFencedWhenCutOff(lab, one);
-            scalesAsAnElasticCluster(lab);
-        });
-    }
+    private static List<LabHost> workers = List.of();
 
-    private static void replicates(GuestLab lab) {
+    @RegisterExtension
+    static final ClassCluster<GuestLab> CLUSTER = new ClassCluster<>(machines -> {
+        GuestLab lab = new GuestLab(machines, true);
+        workers = lab.workers("one");
+        lab.covey("instance create db %s --class singleton --prefer one --port 8080:80".formatted(GuestLab.TINY));
+        lab.awaitBoot("db");
+        return lab;
+    });
+
+    @Test
+    @Order(1)
+    void aVolumeIsReplicatedToAnotherWorker() {
+        GuestLab lab = CLUSTER.get();
         lab.exec("db", "echo first >/data/file");
         assertThat(lab.refused("volume update db-root --replicate-to one")).contains("other than the volume's own");
         lab.covey("volume update db-root --replicate-to master --every 1h");
@@ -59,7 +64,11 @@ final class GuestFailoverTest {
         assertThat(lab.covey("volume list")).containsPattern("master, [0-9]+ s old");
     }
 
-    private static void survivesAPowerFailure(GuestLab lab, LabHost one) {
+    @Test
+    @Order(2)
+    void aGuestFailsOverToItsReplicaAndTheLostWorkersDataIsKept() {
+        GuestLab lab = CLUSTER.get();
+        LabHost one = workers.getFirst();
         double lost = HeartbeatInstance.now(lab.master);
         one.powerOff();
         await().atMost(Duration.ofMinutes(2))
@@ -97,7 +106,10 @@ final class GuestFailoverTest {
         lab.covey("volume delete %s --yes".formatted(kept));
     }
 
-    private static void migratesBack(GuestLab lab) {
+    @Test
+    @Order(3)
+    void theGuestMigratesBack() {
+        GuestLab lab = CLUSTER.get();
         String boot = lab.exec("db", "echo back >/data/file; cat /proc/sys/kernel/random/boot_id");
         lab.covey("instance migrate db one");
         VpnTestCluster.until(
@@ -108,7 +120,11 @@ final class GuestFailoverTest {
     }
 
     /** With its agent dead as well, only the watchdog can stop it. */
-    private static void isFencedWhenCutOff(GuestLab lab, LabHost one) {
+    @Test
+    @Order(4)
+    void aGuestIsFencedWhenItsWorkerIsCutOff() {
+        GuestLab lab = CLUSTER.get();
+        LabHost one = workers.getFirst();
         try (RunningProcess old = one.start("observer", OBSERVER);
                 RunningProcess fresh = lab.master.start("observer", OBSERVER)) {
             VpnTestCluster.until("it is seen", () -> !old.output().isBlank());
@@ -124,7 +140,10 @@ final class GuestFailoverTest {
         lab.covey("instance delete db --yes");
     }
 
-    private static void scalesAsAnElasticCluster(GuestLab lab) {
+    @Test
+    @Order(5)
+    void virtualMachinesScaleAsAnElasticCluster() {
+        GuestLab lab = CLUSTER.get();
         lab.covey("flavor create small --memory 128M");
         lab.covey(
                 "cluster create shop --image tiny --flavor small --min 2 --max 2 --port 8000" + " --instance-port 80");

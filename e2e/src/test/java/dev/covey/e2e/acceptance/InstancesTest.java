@@ -7,11 +7,18 @@ import dev.covey.e2e.lab.LabHost;
 import dev.covey.e2e.lab.RunningProcess;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Guests run on workers, whatever becomes of agents and masters, and go when they are deleted. */
 @Tag("acceptance")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class InstancesTest {
 
     private static final Duration BOUND = Duration.ofMinutes(2);
@@ -29,21 +36,81 @@ final class InstancesTest {
             "-- /bin/sh -c 'echo one; echo two; hostname >/www/index.html; [ -e /www/since ] || cat"
                     + " /proc/sys/kernel/random/uuid >/www/since; exec httpd -f -p 80 -h /www'";
 
-    @Test
-    void guestsArePlacedOnWorkersWithCapacityAndStayThere() {
+    @RegisterExtension
+    static final ClassCluster<Scenario> CLUSTER = new ClassCluster<>(machines -> {
         TestMachines.needPodman();
-        TestMachines.play(machines -> {
-            new Town(machines).tell();
-        });
+        return new Scenario(machines);
+    });
+
+    @Test
+    @Order(1)
+    void guestsArePlacedOnWorkersWithCapacity() {
+        CLUSTER.get().place();
     }
 
-    private static final class Town {
+    @Test
+    @Order(2)
+    void anInstanceWritesMoreThanItsFlavorAllows() {
+        CLUSTER.get().oneWritesTooMuch();
+    }
+
+    @Test
+    @Order(3)
+    void aCrashIsListedAsAFailure() {
+        CLUSTER.get().oneCrashesAndIsDeleted();
+    }
+
+    @Test
+    @Order(4)
+    void logsAndExecWork() {
+        CLUSTER.get().peopleLookIntoIt();
+    }
+
+    @Test
+    @Order(5)
+    void oneWorkerPullsAnImageForAll() {
+        CLUSTER.get().oneWorkerAsksARegistryForAll();
+    }
+
+    @Test
+    @Order(6)
+    void instancesReachEachOtherOnlyInTheirNetwork() {
+        CLUSTER.get().useNetworks();
+    }
+
+    @Test
+    @Order(7)
+    void theInstanceThatWroteTooMuchIsStopped() {
+        CLUSTER.get().itWasStopped();
+    }
+
+    @Test
+    @Order(8)
+    void instancesRunWithoutAgentAndMaster() {
+        CLUSTER.get().loseAgentAndMaster();
+    }
+
+    @Test
+    @Order(9)
+    void anInstanceStopsStartsAndIsDeleted() {
+        CLUSTER.get().itStopsStartsAndGoes();
+    }
+
+    @Test
+    @Order(10)
+    void theLogOfACrashOutlivesItsContainer() {
+        CLUSTER.get().readOldLog();
+    }
+
+    static final class Scenario {
         private final TestMachines machines;
         private final LabHost master;
         private final LabHost one;
         private final LabHost two;
+        private @Nullable RunningProcess first;
+        private @Nullable RunningProcess agent;
 
-        Town(TestMachines machines) {
+        Scenario(TestMachines machines) {
             this.machines = machines;
             master = machines.host("master", 1);
             one = machines.host("one", 2);
@@ -52,9 +119,8 @@ final class InstancesTest {
             PodmanSetup.prepare(two);
         }
 
-        void tell() {
-            RunningProcess first =
-                    TestMachines.ready(master, machines.start(master, "first", "create lab --no-worker"));
+        void place() {
+            first = TestMachines.ready(master, machines.start(master, "first", "create lab --no-worker"));
             PodmanSetup.image(master, "/root/web.tar");
             assertThat(machines.covey(master, "image import web /root/web.tar")).contains("is ready");
             assertThat(machines.covey(master, "image import web /root/web.tar"))
@@ -65,7 +131,7 @@ final class InstancesTest {
             assertThat(machines.tried(master, create("early", ""))).contains("There is no worker");
             machines.covey(master, "instance delete early --yes");
 
-            RunningProcess agent = joined(one);
+            agent = joined(one);
             joined(two);
             until(
                     "the workers say what they have",
@@ -81,14 +147,17 @@ final class InstancesTest {
 
             assertPrivileges("a", 0, 2048);
             assertPrivileges("b", MKNOD_AND_NET_RAW, 77);
-            oneWritesTooMuch();
-            oneCrashesAndIsDeleted();
-            peopleLookIntoIt();
-            oneWorkerAsksARegistryForAll();
-            agent = theyReachEachOtherInTheirNetworkOnly(agent);
-            itWasStopped();
-            itGoesOnWithoutAgentAndMaster(first, agent);
-            itStopsStartsAndGoes();
+        }
+
+        void useNetworks() {
+            agent = theyReachEachOtherInTheirNetworkOnly(Objects.requireNonNull(agent));
+        }
+
+        void loseAgentAndMaster() {
+            itGoesOnWithoutAgentAndMaster(Objects.requireNonNull(first), Objects.requireNonNull(agent));
+        }
+
+        void readOldLog() {
             assertThat(machines.tried(master, "instance logs crash"))
                     .as("long after its container was deleted")
                     .contains("last words", "code 3");
@@ -126,7 +195,7 @@ final class InstancesTest {
                     .isEqualTo(processes + "\n");
         }
 
-        private void oneWritesTooMuch() {
+        void oneWritesTooMuch() {
             machines.covey(master, "flavor create cramped --memory 64MiB --disk 10MB");
             machines.covey(
                     master,
@@ -135,7 +204,7 @@ final class InstancesTest {
             machines.covey(master, "instance exec greedy -- busybox dd if=/dev/zero of=/www/big bs=1M count=20");
         }
 
-        private void oneCrashesAndIsDeleted() {
+        void oneCrashesAndIsDeleted() {
             machines.covey(
                     master,
                     "instance create crash --image web --flavor small --no-wait -- /bin/sh -c 'echo"
@@ -146,14 +215,14 @@ final class InstancesTest {
             machines.covey(master, "instance delete crash --yes");
         }
 
-        private void itWasStopped() {
+        void itWasStopped() {
             until(
                     "who wrote too much is stopped",
                     () -> machines.covey(master, "events").contains("its flavor allows 10 MB"));
             machines.covey(master, "instance delete greedy --yes");
         }
 
-        private void peopleLookIntoIt() {
+        void peopleLookIntoIt() {
             assertThat(machines.covey(master, "instance logs a --lines 1")).isEqualTo("two\n");
             assertThat(machines.covey(master, "instance exec a -- env")).contains("GREETING=hello");
             assertThat(machines.exit(master, "instance exec a -- sh -c 'exit 7'"))
@@ -187,7 +256,7 @@ final class InstancesTest {
         }
 
         /** Only one of them can reach it. */
-        private void oneWorkerAsksARegistryForAll() {
+        void oneWorkerAsksARegistryForAll() {
             PodmanSetup.image(one, "/root/web.tar");
             String reference = PodmanSetup.registry(one, "/root/web.tar", "its-secret");
             String pull = "image pull pulled %s --node one".formatted(reference);
@@ -319,7 +388,7 @@ final class InstancesTest {
                     .strip();
         }
 
-        private void itStopsStartsAndGoes() {
+        void itStopsStartsAndGoes() {
             LabHost place = placeOf("a");
             String since = asked(place, "since");
             assertThat(since).hasSize(36);

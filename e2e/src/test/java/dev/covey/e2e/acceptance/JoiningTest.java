@@ -3,7 +3,6 @@ package dev.covey.e2e.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.e2e.lab.LabHost;
-import dev.covey.e2e.lab.NamespaceLab;
 import dev.covey.e2e.lab.RunningProcess;
 import dev.covey.model.json.Json;
 import java.time.Duration;
@@ -11,19 +10,36 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.databind.JsonNode;
 
 /** Joining between real machines: what is in the way, who decides, and who dies meanwhile. */
 @Tag("acceptance")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class JoiningTest {
 
     private static final Duration SOON = Duration.ofMinutes(2);
     private static final String SITE = "10.77.0.20:443";
     private static final Pattern KEY = Pattern.compile("([0-9a-f]{4} ){4}[0-9a-f]{4}");
 
-    @SuppressWarnings("NullAway.Init") // the test's first step
+    record Hosts(TestMachines machines, LabHost one, LabHost two) {}
+
+    @RegisterExtension
+    static final ClassCluster<Hosts> CLUSTER = new ClassCluster<>(machines -> {
+        LabHost one = machines.host("one", 1);
+        LabHost two = machines.host("two", 2);
+        machines.startSite(machines.host("site", 20), 443);
+        RunningProcess up = machines.start(one, "up", "up --masquerade " + SITE);
+        VpnTestCluster.until("one is up", () -> up.output().contains("Ports to open"));
+        return new Hosts(machines, one, two);
+    });
+
+    @SuppressWarnings("NullAway.Init") // each test's first step
     private TestMachines machines;
 
     @SuppressWarnings("NullAway.Init")
@@ -32,24 +48,12 @@ final class JoiningTest {
     @SuppressWarnings("NullAway.Init")
     private LabHost two;
 
-    @Test
-    void aJoinSucceedsOrFailsWithAReasonAndLeavesNothingBehind() {
-        try (NamespaceLab lab = NamespaceLab.open()) {
-            machines = new TestMachines(lab);
-            one = machines.host("one", 1);
-            two = machines.host("two", 2);
-            machines.startSite(machines.host("site", 20), 443);
-            RunningProcess up = machines.start(one, "up", "up --masquerade " + SITE);
-            VpnTestCluster.until("one is up", () -> up.output().contains("Ports to open"));
-            try {
-                closedPortsAreNamedInBothDirectionsAtOnce();
-                aRejectedMachineReportsItAndKeepsNoFiles();
-                aJoinKilledAtAnyStageSucceedsWithTheSameString();
-                anApprovedMachineJoins();
-            } catch (RuntimeException | AssertionError e) {
-                throw new AssertionError(e.getMessage() + "\n" + machines.outputs(), e);
-            }
-        }
+    /** Each test calls it first, so that a failure of the start includes the nodes' outputs. */
+    private void useCluster() {
+        Hosts hosts = CLUSTER.get();
+        machines = hosts.machines();
+        one = hosts.one();
+        two = hosts.two();
     }
 
     private static void close(LabHost host, int port) {
@@ -58,7 +62,10 @@ final class JoiningTest {
         host.run("nft add rule inet t in iif != lo tcp dport %d drop".formatted(port));
     }
 
-    private void closedPortsAreNamedInBothDirectionsAtOnce() {
+    @Test
+    @Order(1)
+    void closedPortsAreNamedInBothDirectionsAtOnce() {
+        useCluster();
         String string = machines.value(one, "join-info --role master");
         close(one, 8444);
         close(two, 8445);
@@ -100,7 +107,10 @@ final class JoiningTest {
         return matcher.group();
     }
 
-    private void aRejectedMachineReportsItAndKeepsNoFiles() {
+    @Test
+    @Order(2)
+    void aRejectedMachineReportsItAndKeepsNoFiles() {
+        useCluster();
         String string = machines.value(one, "join-info --approval");
         RunningProcess join = machines.start(two, "rejected", "join " + string);
         VpnTestCluster.until("it waits", () -> join.output().contains("node approve two"));
@@ -115,7 +125,10 @@ final class JoiningTest {
     }
 
     /** The line works once; every attempt but the last is killed as soon as a file is there. */
-    private void aJoinKilledAtAnyStageSucceedsWithTheSameString() {
+    @Test
+    @Order(3)
+    void aJoinKilledAtAnyStageSucceedsWithTheSameString() {
+        useCluster();
         String string = machines.value(one, "join-info");
         int died = 0;
         for (String file : List.of("lock", "joining", "pki/node.key", "pki/node.crt", "masters.json")) {
@@ -152,7 +165,10 @@ final class JoiningTest {
     }
 
     /** It dies while it waits, and is approved as the one that it was. */
-    private void anApprovedMachineJoins() {
+    @Test
+    @Order(4)
+    void anApprovedMachineJoins() {
+        useCluster();
         String string = machines.value(one, "join-info --role master --approval");
         RunningProcess first = machines.start(two, "first", "join " + string);
         VpnTestCluster.until("it waits", () -> first.output().contains("node approve two"));

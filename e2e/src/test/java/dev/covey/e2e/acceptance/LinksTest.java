@@ -6,35 +6,56 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.covey.e2e.lab.LabHost;
 import dev.covey.e2e.lab.RunningProcess;
 import java.util.List;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.databind.JsonNode;
 
 /** Three masters on two networks lose one of them, again and again; nobody is to notice. */
 @Tag("acceptance")
 @Tag("long")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class LinksTest {
 
     /** A busy machine may elect by itself, but not each time. */
     private static final int TRIES = 5;
 
+    @RegisterExtension
+    static final ClassCluster<Scenario> CLUSTER = new ClassCluster<>(Scenario::new);
+
     @Test
-    void aLinkFailureCausesNoElectionAndDropsNoSession() {
-        TestMachines.play(machines -> {
-            Tale tale = new Tale(machines);
-            tale.allLinksAnswer();
-            tale.theBestLinkDies();
-            tale.itComesBack();
-            tale.aLinkIsTakenAwayWhileItIsUsed();
-        });
+    @Order(1)
+    void allLinksAreUp() {
+        CLUSTER.get().allLinksAreUp();
     }
 
-    private static final class Tale {
+    @Test
+    @Order(2)
+    void losingThePreferredLinkCausesNoElectionAndDropsNoSession() {
+        CLUSTER.get().losingThePreferredLinkCausesNoElectionAndDropsNoSession();
+    }
+
+    @Test
+    @Order(3)
+    void aRepairedLinkIsUsedAgain() {
+        CLUSTER.get().aRepairedLinkIsUsedAgain();
+    }
+
+    @Test
+    @Order(4)
+    void aLinkCanBeRemovedWhileItIsUsed() {
+        CLUSTER.get().aLinkCanBeRemovedWhileItIsUsed();
+    }
+
+    static final class Scenario {
         private final TestMachines machines;
         private final LabHost one;
         private final RunningProcess work;
 
-        Tale(TestMachines machines) {
+        Scenario(TestMachines machines) {
             this.machines = machines;
             one = host("one", 1);
             RunningProcess _ =
@@ -101,7 +122,7 @@ final class LinksTest {
                     .count();
         }
 
-        void allLinksAnswer() {
+        void allLinksAreUp() {
             until("all use the best link", () -> of(0, "inUse") == 3);
             until("the other answers, too", () -> of(1, "reachable") == 3);
             System.out.println(machines.covey(one, "links"));
@@ -115,7 +136,7 @@ final class LinksTest {
                     + " saddr 10.77.0.1 drop'");
         }
 
-        void theBestLinkDies() {
+        void losingThePreferredLinkCausesNoElectionAndDropsNoSession() {
             for (int i = 0; i < TRIES; i++) {
                 long term = term();
                 long sessions = sessions();
@@ -135,7 +156,7 @@ final class LinksTest {
             one.run("nft delete table ip dead");
         }
 
-        void itComesBack() {
+        void aRepairedLinkIsUsedAgain() {
             assertThat(of(0, "reachable")).isZero();
             String down = "link0 is down, link1 is in use to reach 'one'";
             until("the link is reported", () -> machines.covey(one, "status").contains(down));
@@ -149,7 +170,7 @@ final class LinksTest {
             assertThat(machines.covey(one, "events --last 200")).contains("link0 is up again");
         }
 
-        void aLinkIsTakenAwayWhileItIsUsed() {
+        void aLinkCanBeRemovedWhileItIsUsed() {
             machines.covey(one, "node readdress one --link0 10.78.0.1");
             one.run("ip addr del 10.77.0.1/24 dev eth0");
             until("it is followed there", () -> machines.writes(one, "after"));

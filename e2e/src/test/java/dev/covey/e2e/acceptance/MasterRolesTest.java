@@ -6,8 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.covey.e2e.lab.LabHost;
 import dev.covey.e2e.lab.RunningProcess;
 import java.time.Duration;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Workers become masters and masters workers while they run: with k3s and kubeadm that is a new installation, with
@@ -15,6 +19,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("acceptance")
 @Tag("long")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class MasterRolesTest {
 
     private static final Duration SHORT = Duration.ofSeconds(20);
@@ -25,28 +30,42 @@ final class MasterRolesTest {
 
     private static final String PROBE = "curl -fsk -m 5 https://127.0.0.1:8443/readyz";
 
+    @RegisterExtension
+    static final ClassCluster<Scenario> CLUSTER = new ClassCluster<>(Scenario::new);
+
     @Test
+    @Order(1)
     void nodesBecomeMastersAndWorkersAgainWhileTheyRun() {
-        TestMachines.play(machines -> {
-            new Told(machines).tell();
-        });
+        CLUSTER.get().changeRoles();
+    }
+
+    @Test
+    @Order(2)
+    void aChangeOfRoleSurvivesAKill() {
+        CLUSTER.get().returnsThoughKilled();
+    }
+
+    @Test
+    @Order(3)
+    void aWorkerReplacesALostMaster() {
+        CLUSTER.get().aWorkerStandsIn();
     }
 
     /** What happens to three machines. */
-    private static final class Told {
+    static final class Scenario {
         private final TestMachines machines;
         private final LabHost one;
         private final LabHost two;
         private final LabHost three;
 
-        Told(TestMachines machines) {
+        Scenario(TestMachines machines) {
             this.machines = machines;
             one = machines.host("one", 1);
             two = machines.host("two", 2);
             three = machines.host("three", 3);
         }
 
-        void tell() {
+        void changeRoles() {
             RunningProcess first = TestMachines.ready(one, machines.start(one, "first", "create lab"));
             RunningProcess second = joinAsWorker(two);
             joinAsWorker(three);
@@ -87,13 +106,10 @@ final class MasterRolesTest {
             until("and is there as one", () -> nodes(two) == 3);
             until("of the two others one votes", () -> masters().contains("learner") && voters(two) == 1);
             assertThat(masters()).doesNotContain("one ");
-
-            returnsThoughKilled();
-            aWorkerStandsIn();
         }
 
         /** It was marked for that; the lost master is a worker when it returns. */
-        private void aWorkerStandsIn() {
+        void aWorkerStandsIn() {
             LabHost four = machines.host("four", 4);
             joinAsWorker(four);
             machines.covey(two, "node update four --stand-in 10s");
@@ -118,7 +134,7 @@ final class MasterRolesTest {
         }
 
         /** The founder of old joins like any other, and finds its way whenever it is killed. */
-        private void returnsThoughKilled() {
+        void returnsThoughKilled() {
             machines.covey(two, "master add one --no-wait");
             until("it has begun", () -> one.exitOf(SHORT, "ls %s/pki/ca.key".formatted(DATA)) == 0);
             one.run("kill -9 $(cat %s/run/ready)".formatted(DATA));

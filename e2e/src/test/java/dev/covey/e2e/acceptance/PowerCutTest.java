@@ -9,26 +9,42 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A master and a worker lose power and all unsynced data, and boot with a wrong clock. */
 @Tag("acceptance")
 @Tag("long")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class PowerCutTest {
     private static final Duration YEAR = Duration.ofDays(365);
 
+    @RegisterExtension
+    static final ClassCluster<Scenario> CLUSTER = new ClassCluster<>(Scenario::new);
+
     @Test
-    void nodesSurviveAPowerCutAndAWrongClockExpiresNoUserPermanently() {
-        TestMachines.play(machines -> {
-            Scenario scenario = new Scenario(machines);
-            scenario.thePowerFailsRightAfterCreateAndJoin();
-            scenario.aYearAheadAtStartIsHeld();
-            scenario.aWrongTimeThatWasAcceptedIsSetBack();
-        });
+    @Order(1)
+    void nodesSurviveAPowerCutRightAfterCreateAndJoin() {
+        CLUSTER.get().nodesSurviveAPowerCutRightAfterCreateAndJoin();
     }
 
-    private static final class Scenario {
+    @Test
+    @Order(2)
+    void aClockThatStartsAYearAheadIsNotAccepted() {
+        CLUSTER.get().aClockThatStartsAYearAheadIsNotAccepted();
+    }
+
+    @Test
+    @Order(3)
+    void aWrongTimeThatWasAcceptedCanBeSetBack() {
+        CLUSTER.get().aWrongTimeThatWasAcceptedCanBeSetBack();
+    }
+
+    static final class Scenario {
         private final TestMachines machines;
         private final LabHost master;
         private final LabHost worker;
@@ -79,7 +95,7 @@ final class PowerCutTest {
             return Objects.requireNonNull(anna).downloads(1000);
         }
 
-        void thePowerFailsRightAfterCreateAndJoin() {
+        void nodesSurviveAPowerCutRightAfterCreateAndJoin() {
             start(master, "create lab --no-worker");
             cutPower(master, Duration.ZERO);
             start(worker, "join --node-name work " + machines.value(master, "join-info --role worker"));
@@ -100,7 +116,7 @@ final class PowerCutTest {
             token = machines.value(master, "token create ci --role admin --expires 30d");
         }
 
-        void aYearAheadAtStartIsHeld() {
+        void aClockThatStartsAYearAheadIsNotAccepted() {
             cutPower(master, YEAR);
             until(
                     "the warning names the command",
@@ -115,7 +131,7 @@ final class PowerCutTest {
             assertThat(statusWithToken(worker)).isEqualTo("200");
         }
 
-        void aWrongTimeThatWasAcceptedIsSetBack() {
+        void aWrongTimeThatWasAcceptedCanBeSetBack() {
             assertThat(machines.covey(master, "time set --yes")).contains("expires 1 user");
             until("anna has expired", () -> state("anna").equals("expired"));
             // The master renews its certificate now, which the right clock finds not yet valid.

@@ -8,34 +8,70 @@ import dev.covey.e2e.lab.RunningProcess;
 import dev.covey.model.json.Json;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.databind.JsonNode;
 
 /** Two of three masters die, and have something that the third has not; it goes on alone, and they come back. */
 @Tag("acceptance")
 @Tag("long")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class QuorumRecoveryTest {
 
     private static final Duration BOUND = Duration.ofMinutes(2);
     private static final Duration SHORT = Duration.ofSeconds(20);
 
+    @RegisterExtension
+    static final ClassCluster<Scenario> CLUSTER = new ClassCluster<>(Scenario::new);
+
     @Test
-    void oneOfThreeMastersRecoversAloneAndTheOthersAreRefusedAndListTheirLostWrites() {
-        TestMachines.play(machines -> {
-            Tale tale = new Tale(machines);
-            tale.twoDieWithAWriteOfTheirOwn();
-            tale.theFounderWaitsForTheOthers();
-            tale.nothingIsWrittenAndThePlanIsShown();
-            tale.theSurvivorGoesOnAlone();
-            tale.theWorkerAndTheSubscriptionGoOn();
-            tale.theLostAreRefusedAndTellWhatOnlyTheyHave();
-            tale.theyComeBackAnew();
-        });
+    @Order(1)
+    void twoMastersDieWithAWriteThatTheThirdLacks() {
+        CLUSTER.get().twoMastersDieWithAWriteThatTheThirdLacks();
+    }
+
+    @Test
+    @Order(2)
+    void aRestartedMasterWithoutQuorumSaysWhatToDo() {
+        CLUSTER.get().aRestartedMasterWithoutQuorumSaysWhatToDo();
+    }
+
+    @Test
+    @Order(3)
+    void writesAreRefusedAndTheRecoveryPlanIsShown() {
+        CLUSTER.get().writesAreRefusedAndTheRecoveryPlanIsShown();
+    }
+
+    @Test
+    @Order(4)
+    void theSurvivorRecoversAlone() {
+        CLUSTER.get().theSurvivorRecoversAlone();
+    }
+
+    @Test
+    @Order(5)
+    void theWorkerAndTheSubscriptionKeepWorking() {
+        CLUSTER.get().theWorkerAndTheSubscriptionKeepWorking();
+    }
+
+    @Test
+    @Order(6)
+    void theLostMastersAreRefusedAndListTheirLostWrites() {
+        CLUSTER.get().theLostMastersAreRefusedAndListTheirLostWrites();
+    }
+
+    @Test
+    @Order(7)
+    void theLostMastersJoinAgain() {
+        CLUSTER.get().theLostMastersJoinAgain();
     }
 
     /** The steps, in their order. */
-    private static final class Tale {
+    static final class Scenario {
         private final TestMachines machines;
         private final LabHost one;
         private final LabHost two;
@@ -46,7 +82,7 @@ final class QuorumRecoveryTest {
         private final String oldString;
         private RunningProcess third;
 
-        Tale(TestMachines machines) {
+        Scenario(TestMachines machines) {
             this.machines = machines;
             one = machines.host("one", 1);
             two = machines.host("two", 2);
@@ -89,7 +125,7 @@ final class QuorumRecoveryTest {
             return three.run("curl -fsk -m 10 https://127.0.0.1:8443/v1/epoch");
         }
 
-        void twoDieWithAWriteOfTheirOwn() {
+        void twoMastersDieWithAWriteThatTheThirdLacks() {
             three.unplug();
             until("two of three write", () -> machines.writes(one, "theirs"));
             // Killed processes would not do: what they had sent would still arrive.
@@ -99,7 +135,7 @@ final class QuorumRecoveryTest {
         }
 
         /** The founder finds nobody: it says so to whoever asks, and waits. */
-        void theFounderWaitsForTheOthers() {
+        void aRestartedMasterWithoutQuorumSaysWhatToDo() {
             three.unplug();
             one.boot();
             RunningProcess _ = machines.start(one, "alone", "server");
@@ -108,7 +144,7 @@ final class QuorumRecoveryTest {
             three.plug();
         }
 
-        void nothingIsWrittenAndThePlanIsShown() {
+        void writesAreRefusedAndTheRecoveryPlanIsShown() {
             until("nothing is written", () -> machines.exit(three, "route create not") == 6);
             assertThat(subscribed()).isZero();
             assertThat(machines.tried(three, "status")).contains("covey quorum recover");
@@ -129,7 +165,7 @@ final class QuorumRecoveryTest {
             assertThat(machines.exit(worker, "quorum recover --yes")).isEqualTo(4);
         }
 
-        void theSurvivorGoesOnAlone() {
+        void theSurvivorRecoversAlone() {
             third.signal("TERM");
             assertThat(third.await(BOUND)).isNotNegative();
             String plan = machines.covey(three, "quorum recover");
@@ -150,7 +186,7 @@ final class QuorumRecoveryTest {
             assertThat(machines.tried(three, "quorum recover")).contains("a majority of them");
         }
 
-        void theWorkerAndTheSubscriptionGoOn() {
+        void theWorkerAndTheSubscriptionKeepWorking() {
             until("the worker is heard", () -> isHeard());
             assertThat(work.alive()).isTrue();
             assertThat(subscribed()).isZero();
@@ -169,7 +205,7 @@ final class QuorumRecoveryTest {
         }
 
         /** Both at once: together they have a majority of the masters that they know. */
-        void theLostAreRefusedAndTellWhatOnlyTheyHave() {
+        void theLostMastersAreRefusedAndListTheirLostWrites() {
             List<LabHost> lost = List.of(one, two);
             lost.forEach(LabHost::boot);
             List<RunningProcess> back = lost.stream()
@@ -194,7 +230,7 @@ final class QuorumRecoveryTest {
             assertThat(machines.exit(three, "quorum diverged")).isEqualTo(4);
         }
 
-        void theyComeBackAnew() {
+        void theLostMastersJoinAgain() {
             for (LabHost host : List.of(one, two)) {
                 assertThat(machines.covey(host, "leave --yes")).contains("has left");
                 assertThat(host.exitOf(SHORT, "test -e /var/lib/covey/node.json"))

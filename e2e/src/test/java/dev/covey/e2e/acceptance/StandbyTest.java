@@ -7,37 +7,63 @@ import dev.covey.e2e.lab.LabHost;
 import dev.covey.e2e.lab.RunningProcess;
 import dev.covey.model.json.Json;
 import java.time.Duration;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.databind.JsonNode;
 
 /** A copy of the cluster elsewhere follows, takes the place of all masters, and gives it back. */
 @Tag("acceptance")
 @Tag("long")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class StandbyTest {
 
     private static final Duration BOUND = Duration.ofMinutes(2);
 
+    @RegisterExtension
+    static final ClassCluster<Scenario> CLUSTER = new ClassCluster<>(Scenario::new);
+
     @Test
-    void anObserverTakesOverTheClusterAndFailsBack() {
-        TestMachines.play(machines -> {
-            Tale tale = new Tale(machines);
-            tale.itFollowsAndNeverVotes();
-            tale.itCatchesUpAfterACut();
-            tale.itGoesOnWhenTheMasterIsLost();
-            tale.theOldMasterIsRefusedAndFollows();
-            tale.itGetsItsPlaceBack();
-        });
+    @Order(1)
+    void anObserverFollowsAndNeverVotes() {
+        CLUSTER.get().anObserverFollowsAndNeverVotes();
     }
 
-    private static final class Tale {
+    @Test
+    @Order(2)
+    void theObserverCatchesUpAfterAPartition() {
+        CLUSTER.get().theObserverCatchesUpAfterAPartition();
+    }
+
+    @Test
+    @Order(3)
+    void theObserverTakesOverWhenTheMasterIsLost() {
+        CLUSTER.get().theObserverTakesOverWhenTheMasterIsLost();
+    }
+
+    @Test
+    @Order(4)
+    void theOldMasterIsRefusedAndFollows() {
+        CLUSTER.get().theOldMasterIsRefusedAndFollows();
+    }
+
+    @Test
+    @Order(5)
+    void theClusterFailsBackToTheOldMaster() {
+        CLUSTER.get().theClusterFailsBackToTheOldMaster();
+    }
+
+    static final class Scenario {
         private final TestMachines machines;
         private final LabHost one;
         private final LabHost far;
         private final RunningProcess work;
         private RunningProcess observer;
 
-        Tale(TestMachines machines) {
+        Scenario(TestMachines machines) {
             this.machines = machines;
             one = machines.host("one", 1);
             far = machines.host("far", 2);
@@ -73,7 +99,7 @@ final class StandbyTest {
                     && all.get(0).path("lagEntries").asInt() == 0;
         }
 
-        void itFollowsAndNeverVotes() {
+        void anObserverFollowsAndNeverVotes() {
             until("it follows", this::isUpToDate);
             System.out.println(machines.covey(one, "standby status"));
             machines.covey(one, "route create first");
@@ -83,7 +109,7 @@ final class StandbyTest {
             assertThat(machines.covey(one, "status")).doesNotContain("stands by without a vote");
         }
 
-        void itCatchesUpAfterACut() {
+        void theObserverCatchesUpAfterAPartition() {
             far.unplug();
             machines.covey(one, "route create meanwhile");
             until("it writes nothing", () -> machines.exit(far, "route create not") == 6);
@@ -91,7 +117,7 @@ final class StandbyTest {
             until("it catches up", () -> machines.covey(far, "route list").contains("meanwhile"));
         }
 
-        void itGoesOnWhenTheMasterIsLost() {
+        void theObserverTakesOverWhenTheMasterIsLost() {
             one.powerOff();
             until("it is missed", () -> machines.exit(far, "route create neither") == 6);
             assertThat(machines.tried(far, "standby promote")).contains("goes on alone", "--yes");
@@ -116,7 +142,7 @@ final class StandbyTest {
             until("it follows", () -> observers(far).size() == 1);
         }
 
-        void itGetsItsPlaceBack() {
+        void theClusterFailsBackToTheOldMaster() {
             String id = document(far, "master swap one -o json").path("id").asString();
             String show = "operation show " + id;
             until("it waits", () -> state(far, show).equals("AwaitingCode"));
