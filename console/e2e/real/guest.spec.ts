@@ -1,7 +1,7 @@
 import { type Page, expect, test } from "@playwright/test";
 import { check } from "../axe";
 import { choose } from "../page";
-import { told } from "./told";
+import { requireEnv } from "./environment";
 
 // GuestInBrowserTest starts a cluster of one node that has the image "tiny".
 const status = (page: Page) => page.getByRole("main").getByRole("status");
@@ -18,7 +18,7 @@ test("a virtual machine is created and used through both consoles", async ({ pag
   });
   await page.goto("/clusters/self/instances?dialog=new-instance");
   await page.getByLabel("Administrator").fill("admin");
-  await page.getByLabel("Password").fill(told("COVEY_PASSWORD"));
+  await page.getByLabel("Password").fill(requireEnv("COVEY_PASSWORD"));
   await page.getByRole("button", { name: "Log in" }).click();
   await page.getByLabel("Name").fill("demo");
   await choose(page, "Image", "tiny");

@@ -1,11 +1,11 @@
 import { type Page, expect, test } from "@playwright/test";
 import { choose, dialogOf, drag } from "../page";
 import { expectToast, recordToasts } from "../toasts";
-import { told } from "./told";
+import { requireEnv } from "./environment";
 
 // Two scenarios whose tests run in order and share state. See MastersInBrowserTest.
-const [OFFICE, BRANCH] = [told("COVEY_URL"), told("COVEY_BRANCH_URL")];
-const [A, B] = [told("COVEY_SERVER_A"), told("COVEY_SERVER_B")];
+const [OFFICE, BRANCH] = [requireEnv("COVEY_URL"), requireEnv("COVEY_BRANCH_URL")];
+const [A, B] = [requireEnv("COVEY_SERVER_A"), requireEnv("COVEY_SERVER_B")];
 const INSTALLED = { timeout: 240_000 };
 let page: Page;
 let advisedRecovery = false;
@@ -36,13 +36,13 @@ const fleetCard = () => page.getByRole("article").filter({ hasText: "oslo" });
 const shoot = (name: string) => page.screenshot({ path: test.info().outputPath(`${name}.png`) });
 
 async function logIn(): Promise<void> {
-  await page.getByLabel("Password").fill(told("COVEY_PASSWORD"));
+  await page.getByLabel("Password").fill(requireEnv("COVEY_PASSWORD"));
   await press("Log in");
 }
 
 async function connect(host: string, name: string, submit: string): Promise<void> {
   await fill("Address", host);
-  await fill("Password", told("COVEY_SSH_PASSWORD"));
+  await fill("Password", requireEnv("COVEY_SSH_PASSWORD"));
   await dialogOf(page).getByLabel(/^Name/).fill(name);
   await dialogOf(page).getByRole("button", { name: submit, exact: true }).click();
   await press("They match, connect");
@@ -58,7 +58,7 @@ async function finish(result: string | RegExp): Promise<void> {
 
 async function mailedCode(operation: string): Promise<string | undefined> {
   const boxes = await Promise.all(
-    told("COVEY_MAILBOXES")
+    requireEnv("COVEY_MAILBOXES")
       .split(" ")
       .map(async (url) => (await fetch(url)).text()),
   );
@@ -126,7 +126,7 @@ test.describe.serial("a linked cluster", () => {
     await fill("Name", "Door");
     await choose(page, "Server", /^a\b/);
     await choose(page, "Route", "North");
-    await fill("Masquerade site", told("COVEY_SITE"));
+    await fill("Masquerade site", requireEnv("COVEY_SITE"));
     await press("Create inbound");
     await expect(dialogOf(page)).toBeHidden();
     await drag(page, "Door", ".react-flow__node-route:has-text('South')");

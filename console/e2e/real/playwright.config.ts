@@ -1,6 +1,6 @@
 import { defineConfig } from "@playwright/test";
 import { WIDE, chromium } from "../../playwright.browser";
-import { told } from "./told";
+import { requireEnv } from "./environment";
 
 const target = process.env["COVEY_TEST_RESULTS"] ?? "../../target/real";
 
@@ -13,7 +13,7 @@ export default defineConfig({
   timeout: 300_000,
   expect: { timeout: 60_000 },
   use: {
-    baseURL: told("COVEY_URL"),
+    baseURL: requireEnv("COVEY_URL"),
     actionTimeout: 60_000,
     viewport: WIDE,
     reducedMotion: "reduce",

@@ -17,7 +17,7 @@ interface CallOptions<M = Method, Q = unknown, B = unknown> {
 }
 
 interface Observer {
-  /** Told with every answer: undefined means fresh. */
+  /** Called for every response: undefined means fresh. */
   stale(seconds: number | undefined): void;
   unauthenticated(): void;
 }

@@ -7,7 +7,7 @@ export type Banner =
   | { kind: "quorum"; seconds: number };
 
 /** Shorter interruptions show no banner. */
-export const PATIENCE_MILLIS = 2500;
+export const GRACE_MILLIS = 2500;
 
 /** Reports a lost quorum only if a master says so; a lost connection does not imply one. */
 export function bannerOf(
@@ -15,7 +15,7 @@ export function bannerOf(
   staleSeconds: number | undefined,
   now: number,
 ): Banner | null {
-  if (state.phase === "lost" && now - state.since >= PATIENCE_MILLIS) {
+  if (state.phase === "lost" && now - state.since >= GRACE_MILLIS) {
     return { kind: "lost", since: state.since, problem: state.problem };
   }
   return staleSeconds === undefined ? null : { kind: "quorum", seconds: staleSeconds };

@@ -3,7 +3,7 @@ import { linked } from "~/api/paths";
 import { useLive } from "~/live/hooks";
 import type { LiveStore } from "~/live/store";
 import { CLUSTER_DELETE, MASTER_SWAPS, hasEnded } from "~/pages/operations/words";
-import { PATIENCE_MILLIS } from "./banner";
+import { GRACE_MILLIS } from "./banner";
 import { useSession } from "./session";
 
 /**
@@ -21,7 +21,7 @@ export function useWriteReason(scope: WriteScope = "other"): string | undefined 
   if (session.role === "viewer") {
     return "You are signed in as a viewer. Ask an administrator to do this.";
   }
-  if (state.phase === "lost" && state.nextAt - state.since >= PATIENCE_MILLIS) {
+  if (state.phase === "lost" && state.nextAt - state.since >= GRACE_MILLIS) {
     return `${linked === undefined ? "This master" : "The cluster"} is unreachable, so nothing can be changed now.`;
   }
   if (staleSeconds !== undefined) {

@@ -49,7 +49,7 @@ function Form(props: { item: Cluster; elastic: Elastic; onClose(): void }) {
       <AccessFields fields={fields} set={set} problem={action.problem} cloud={cloud} />
       <BastionFields
         requested={fields.createBastion}
-        onWish={set("createBastion")}
+        onToggle={set("createBastion")}
         image={fields.bastionImage}
         onImage={set("bastionImage")}
         problem={action.problem}

@@ -9,7 +9,7 @@ import { useOffer } from "./useOffer";
 export function BastionFields(props: {
   /** Whether the switch is on. */
   requested: boolean;
-  onWish(on: boolean): void;
+  onToggle(on: boolean): void;
   image: string;
   onImage(image: string): void;
   problem: ApiProblem | undefined;
@@ -26,7 +26,7 @@ export function BastionFields(props: {
         label="Bastion"
         hint={reason ?? "An extra instance that gives SSH access to the private network."}
         checked={on}
-        onChange={props.onWish}
+        onChange={props.onToggle}
         disabled={reason !== undefined}
       />
       {on ? (

@@ -5,7 +5,7 @@ import type { Cluster, Domain } from "~/api/types/cluster";
 import { useList } from "~/live/useList";
 import { TextField } from "~/ui/Field";
 import { SelectField } from "~/ui/SelectField";
-import { tell } from "~/ui/toasts";
+import { showToast } from "~/ui/toasts";
 import { CertificateFields } from "./CertificateFields";
 import { DomainList } from "./DomainList";
 import { FormDialog } from "./FormDialog";
@@ -25,7 +25,7 @@ export default function ElasticDomains(props: { item: Cluster; onClose(): void }
   const [fields, set] = useFields({ ...FIRST, from: asks ? "service" : "own" });
   const done = useCallback(
     (made: Domain) => {
-      tell(`${made.name} is added`);
+      showToast(`${made.name} is added`);
       again();
       for (const field of ["name", "certificate", "key"] as const) {
         set(field)("");

@@ -13,7 +13,7 @@ import { relative } from "~/util/time";
 import { useNow } from "~/util/useNow";
 import styles from "./JoinCommand.module.css";
 import { JoinRequests } from "./JoinRequests";
-import { type Asked, askedWith, cameWith, rolesOf, waiting } from "./joining";
+import { type Asked, askedWith, joinedWith, rolesOf, waiting } from "./joining";
 
 /** Shows the join command, the machines that wait for approval, and the nodes that have joined. */
 export function JoinCommand(props: { made: NewJoinString; onClose(): void }) {
@@ -21,7 +21,7 @@ export function JoinCommand(props: { made: NewJoinString; onClose(): void }) {
   const now = useNow();
   const nodes = useItems("nodes").items;
   const string = useItem("join-strings", made.id);
-  const come = string === undefined ? [] : cameWith(string, nodes);
+  const come = string === undefined ? [] : joinedWith(string, nodes);
   const asked = string === undefined ? [] : askedWith([string], now);
   const from = made.cidr === "" ? "" : ` From ${made.cidr} only.`;
   return (

@@ -4,7 +4,7 @@ import { apiPath } from "~/api/paths";
 import type { Operation } from "~/api/types/work";
 import { useLive } from "~/live/hooks";
 import { TextField } from "~/ui/Field";
-import { tell } from "~/ui/toasts";
+import { showToast } from "~/ui/toasts";
 import { FormDialog } from "./FormDialog";
 import { fieldError, useAction } from "./useAction";
 import { useFields } from "./useFields";
@@ -19,7 +19,7 @@ export default function LinkCluster(props: { onClose(): void }) {
   const done = useCallback(
     (operation: Operation) => {
       store.put("operations", operation);
-      tell(`${operation.subject} is linked`);
+      showToast(`${operation.subject} is linked`);
       onClose();
     },
     [store, onClose],

@@ -10,7 +10,7 @@ import { Button } from "~/ui/Button";
 import { Dialog, DialogBody, DialogFooter } from "~/ui/Dialog";
 import { FieldStack } from "~/ui/Field";
 import { Notice } from "~/ui/Notice";
-import { tell } from "~/ui/toasts";
+import { showToast } from "~/ui/toasts";
 import { plural } from "~/util/words";
 import { FormProblem } from "./FormProblem";
 import { useAction } from "./useAction";
@@ -29,7 +29,7 @@ export default function MakeMaster(props: { item: Node; onClose(): void }) {
       if (swap) {
         show("operation", answer.id);
       } else {
-        tell(`${item.name} takes over`, "This page follows automatically.");
+        showToast(`${item.name} takes over`, "This page follows automatically.");
         onClose();
       }
     },

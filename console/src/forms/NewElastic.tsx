@@ -148,7 +148,7 @@ export default function NewElastic(props: { onClose(): void }) {
         <AccessFields fields={fields} set={set} problem={problem} cloud={cloud} />
         <BastionFields
           requested={fields.createBastion}
-          onWish={set("createBastion")}
+          onToggle={set("createBastion")}
           image={fields.bastionImage}
           onImage={set("bastionImage")}
           problem={problem}

@@ -14,7 +14,7 @@ import { FieldStack } from "~/ui/Field";
 import { Notice } from "~/ui/Notice";
 import { Skeleton } from "~/ui/Skeleton";
 import { Switch } from "~/ui/Switch";
-import { tell } from "~/ui/toasts";
+import { showToast } from "~/ui/toasts";
 import { FormProblem } from "./FormProblem";
 import { PlanView } from "./PlanView";
 import { maySetAside } from "./plan";
@@ -59,7 +59,7 @@ export function RemoveDialog<P extends PathFor<"DELETE">>(props: {
       const known = store.list(kind).items.get(item.id)?.revision ?? item.revision;
       store.remove(kind, item.id, known);
     }
-    tell(stays ?? `${item.name} is removed`);
+    showToast(stays ?? `${item.name} is removed`);
     onClose();
   }, [store, kind, item, stays, onClose]);
   const action = useAction(send, done);

@@ -4,7 +4,7 @@ import { apiPath } from "~/api/paths";
 import type { User } from "~/api/types/vpn";
 import { useDialog } from "~/app/useDialog";
 import { useLive } from "~/live/hooks";
-import { tell } from "~/ui/toasts";
+import { showToast } from "~/ui/toasts";
 import { Notice } from "~/ui/Notice";
 import { FormDialog } from "./FormDialog";
 import { useAction } from "./useAction";
@@ -16,7 +16,7 @@ export default function RevokeUser(props: { item: User; onClose(): void }) {
   const done = useCallback(
     (next: User) => {
       store.put("users", next);
-      tell(`${next.name} has new links`);
+      showToast(`${next.name} has new links`);
       show("user-link", next.id);
     },
     [store, show],

@@ -3,7 +3,7 @@ import { call } from "~/api/client";
 import { apiPath } from "~/api/paths";
 import type { Time } from "~/api/types/cluster";
 import { Notice } from "~/ui/Notice";
-import { tell } from "~/ui/toasts";
+import { showToast } from "~/ui/toasts";
 import { exact } from "~/util/time";
 import { FormDialog } from "./FormDialog";
 import { useAction } from "./useAction";
@@ -18,7 +18,7 @@ function send(_: undefined, requestId: string) {
 export default function SetClusterTime(props: { time: Time; onClose(): void }) {
   const { time, onClose } = props;
   const action = useAction(send, () => {
-    tell("Cluster time is set");
+    showToast("Cluster time is set");
     onClose();
   });
   const [ownClock] = useState(Date.now);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { joinRequest, joinString, node } from "~/test/fixtures";
-import { approvalOf, askedWith, cameWith, outcomeOf, titleOf, waiting } from "./joining";
+import { approvalOf, askedWith, joinedWith, outcomeOf, titleOf, waiting } from "./joining";
 
 const now = Date.parse("2026-05-04T12:00:00Z");
 
@@ -59,6 +59,6 @@ describe("a join string", () => {
   it("lists its nodes in joining order, without removed ones", () => {
     const string = joinString("a", { usedBy: ["c", "gone", "b"] });
     const nodes = [node("a"), node("b"), node("c")];
-    expect(cameWith(string, nodes).map((n) => n.id)).toEqual(["c", "b"]);
+    expect(joinedWith(string, nodes).map((n) => n.id)).toEqual(["c", "b"]);
   });
 });

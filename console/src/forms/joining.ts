@@ -24,7 +24,7 @@ export function waiting(asked: readonly Asked[]): number {
 }
 
 /** The nodes that joined with a join string, in joining order. */
-export function cameWith(string: JoinString, nodes: readonly Node[]): Node[] {
+export function joinedWith(string: JoinString, nodes: readonly Node[]): Node[] {
   return string.status.usedBy.flatMap((id) => nodes.find((node) => node.id === id) ?? []);
 }
 

@@ -2,7 +2,7 @@ import { call, newRequestId } from "~/api/client";
 import type { PathFor } from "~/api/operations";
 import type { ApiPath } from "~/api/paths";
 import { asProblem } from "~/api/problem";
-import { tell, warn } from "~/ui/toasts";
+import { showToast, warn } from "~/ui/toasts";
 
 /** Deletes an easily recreated item without confirmation, and shows the result in a toast. */
 export async function removeNow(
@@ -12,7 +12,7 @@ export async function removeNow(
 ): Promise<void> {
   try {
     await call(path, { method: "DELETE", requestId: newRequestId() });
-    tell(`${name} is removed`);
+    showToast(`${name} is removed`);
     done();
   } catch (refusal) {
     warn(`${name} is kept`, asProblem(refusal).detail);

@@ -1,7 +1,7 @@
 import { useCallback } from "react";
 import { useLive } from "~/live/hooks";
 import type { KindName, Kinds } from "~/live/store";
-import { tell } from "~/ui/toasts";
+import { showToast } from "~/ui/toasts";
 import { type Action, useAction } from "./useAction";
 
 /** Creates a resource, adds it to the live store and shows a toast. */
@@ -14,7 +14,7 @@ export function useCreate<K extends KindName, I>(
   const done = useCallback(
     (made: Kinds[K]) => {
       store.put(kind, made);
-      tell(`${made.name} is created`);
+      showToast(`${made.name} is created`);
       onDone(made);
     },
     [store, kind, onDone],

@@ -6,7 +6,7 @@ import type { Meta } from "~/api/types/shared";
 import type { Operation } from "~/api/types/work";
 import { useLive } from "~/live/hooks";
 import type { KindName, Kinds } from "~/live/store";
-import { tell } from "~/ui/toasts";
+import { showToast } from "~/ui/toasts";
 import { type Action, useAction } from "./useAction";
 
 export interface Edit<B = unknown, Q = unknown> {
@@ -47,10 +47,10 @@ export function useEdit<K extends KindName, P extends PathFor<"PATCH", Kinds[K] 
     (next: Kinds[K] | Operation) => {
       if (isOperation(next)) {
         store.put("operations", next);
-        tell("The change is being rolled out");
+        showToast("The change is being rolled out");
       } else {
         store.put(kind, next);
-        tell(`${next.name} is changed`);
+        showToast(`${next.name} is changed`);
       }
       onClose();
     },

@@ -4,7 +4,7 @@ import { apiPath } from "~/api/paths";
 import { asProblem } from "~/api/problem";
 import type { Inbound } from "~/api/types/vpn";
 import { useLive } from "~/live/hooks";
-import { tell, warn } from "~/ui/toasts";
+import { showToast, warn } from "~/ui/toasts";
 
 /** Moves an inbound to a route ("" for none) optimistically, and shows the result in a toast. */
 export function useMoveInbound(): {
@@ -27,7 +27,7 @@ export function useMoveInbound(): {
         .then(
           (next) => {
             store.put("inbounds", next);
-            tell(
+            showToast(
               route === ""
                 ? `${next.name} is in no route`
                 : `${next.name} now serves ${words(route)}`,

@@ -18,13 +18,13 @@ const message = (event: string, data: unknown, id?: number): SseMessage => ({
 describe("the live store", () => {
   it("notifies each kind's listeners once per batch of events", () => {
     const { store, flush } = storeWithFlush();
-    let told = 0;
-    store.subscribe("nodes", () => (told += 1));
+    let notified = 0;
+    store.subscribe("nodes", () => (notified += 1));
     for (let i = 0; i < 100; i += 1) {
       store.take(message("nodes.put", node(`n${i}`), i), ["nodes"]);
     }
     flush();
-    expect(told).toBe(1);
+    expect(notified).toBe(1);
     expect(store.list("nodes").items.size).toBe(100);
   });
 

@@ -4,7 +4,7 @@ import { Toast } from "@base-ui/react/toast";
 export const toasts = Toast.createToastManager();
 
 /** Shows a brief success toast. Errors are shown where they were caused instead. */
-export function tell(title: string, description?: string): void {
+export function showToast(title: string, description?: string): void {
   toasts.add({ title, description, type: "done", timeout: 5000 });
 }
 

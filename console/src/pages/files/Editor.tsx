@@ -3,7 +3,7 @@ import { useWriteReason } from "~/app/useWriteReason";
 import { Button } from "~/ui/Button";
 import { TextArea } from "~/ui/Field";
 import { Notice } from "~/ui/Notice";
-import { tell } from "~/ui/toasts";
+import { showToast } from "~/ui/toasts";
 import { type Entry, useWrite } from "./api";
 import { Diff } from "./Diff";
 import { useDraft } from "./drafts";
@@ -17,7 +17,7 @@ export function Editor(props: { path: string; current: Entry | undefined; saved:
   const [draft, setDraft] = useDraft(path);
   const action = useWrite(() => {
     setDraft(undefined);
-    tell(`Saved ${path}`);
+    showToast(`Saved ${path}`);
   });
   const reason = useWriteReason();
   const text = draft?.text ?? saved;

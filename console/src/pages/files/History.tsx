@@ -2,7 +2,7 @@ import { useWriteReason } from "~/app/useWriteReason";
 import { FormProblem } from "~/forms/FormProblem";
 import { Button } from "~/ui/Button";
 import { Head, TableFrame, tableStyles as t } from "~/ui/Table";
-import { tell } from "~/ui/toasts";
+import { showToast } from "~/ui/toasts";
 import { bytes } from "~/util/bytes";
 import { exact } from "~/util/time";
 import { useParam } from "~/util/useParam";
@@ -16,7 +16,7 @@ export function History({ versions, current }: { versions: readonly Entry[]; cur
   const [chosen, choose] = useParam("version", { replace: true });
   const older = versions.slice(1).filter((entry) => entry.type === "file");
   const old = older.find((entry) => String(entry.version) === chosen) ?? older[0];
-  const action = useWrite(() => tell(`Reverted ${current.path}`));
+  const action = useWrite(() => showToast(`Reverted ${current.path}`));
   const reason = useWriteReason();
   return (
     <>

@@ -3,7 +3,7 @@ import { Notice } from "~/ui/Notice";
 import { State } from "~/ui/State";
 import { Count } from "./ClusterCard";
 import styles from "./ClusterCard.module.css";
-import { ElasticDoors } from "./ElasticDoors";
+import { ElasticAccess } from "./ElasticAccess";
 import { ElasticInstances } from "./ElasticInstances";
 import { ElasticMenu } from "./ElasticMenu";
 import { ScalingChart } from "./ScalingChart";
@@ -47,7 +47,7 @@ export function ElasticCard(props: { cluster: Cluster; elastic: Elastic }) {
       <ScalingChart name={name} elastic={elastic} />
       {elastic.domains.length === 0 && elastic.bastion === null ? null : (
         <div className={styles["notice"]}>
-          <ElasticDoors elastic={elastic} />
+          <ElasticAccess elastic={elastic} />
         </div>
       )}
       <ElasticInstances name={name} elastic={elastic} />

@@ -8,7 +8,7 @@ import { Dialog, DialogBody } from "~/ui/Dialog";
 import { FieldStack } from "~/ui/Field";
 import { Notice } from "~/ui/Notice";
 import { INSTANCES_PAGE } from "./guest";
-import { listen } from "./speech";
+import { listen } from "./logText";
 
 /** Streams an instance's log and shows how to open a shell in it. */
 export default function InstanceLog(props: {
@@ -26,9 +26,9 @@ export default function InstanceLog(props: {
 
   useEffect(() => {
     const abort = new AbortController();
-    listen(path, abort.signal, (speech) => {
-      setText(speech.text);
-      setEnd(speech.end);
+    listen(path, abort.signal, (log) => {
+      setText(log.text);
+      setEnd(log.end);
     }).catch((refusal: unknown) => abort.signal.aborted || setEnd(asProblem(refusal).detail));
     return () => abort.abort();
   }, [path]);

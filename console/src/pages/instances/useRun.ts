@@ -4,7 +4,7 @@ import { apiPath } from "~/api/paths";
 import { asProblem } from "~/api/problem";
 import type { Instance } from "~/api/types/instance";
 import { useLive } from "~/live/hooks";
-import { tell, warn } from "~/ui/toasts";
+import { showToast, warn } from "~/ui/toasts";
 
 /** Starts or stops an instance, and shows the result in a toast. */
 export function useRun(): (instance: Instance, running: boolean) => void {
@@ -19,7 +19,7 @@ export function useRun(): (instance: Instance, running: boolean) => void {
       }).then(
         (next) => {
           store.put("instances", next);
-          tell(`${next.name} is being ${running ? "started" : "stopped"}`);
+          showToast(`${next.name} is being ${running ? "started" : "stopped"}`);
         },
         (refusal: unknown) => warn(`${instance.name} is unchanged`, asProblem(refusal).detail),
       );
@@ -36,7 +36,7 @@ export function useRestart(): (instance: Instance) => void {
       method: "POST",
       requestId: newRequestId(),
     }).then(
-      () => tell(`${instance.name} is ${verb}ing`),
+      () => showToast(`${instance.name} is ${verb}ing`),
       (refusal: unknown) => warn(`${instance.name} was not ${verb}ed`, asProblem(refusal).detail),
     );
   }, []);

@@ -9,7 +9,7 @@ import { FormProblem } from "~/forms/FormProblem";
 import { useAction } from "~/forms/useAction";
 import { useLive } from "~/live/hooks";
 import { Button } from "~/ui/Button";
-import { tell } from "~/ui/toasts";
+import { showToast } from "~/ui/toasts";
 import { drainReason, makeMasterReason, roleReason } from "./reasons";
 import styles from "./panel.module.css";
 
@@ -26,7 +26,7 @@ function RoleButton(props: { node: Node; reason: string | undefined }) {
   const done = useCallback(
     (next: Node) => {
       store.put("nodes", next);
-      tell(`${next.name} becomes a master`, "It votes once that keeps the number of votes odd.");
+      showToast(`${next.name} becomes a master`, "It votes once that keeps the number of votes odd.");
     },
     [store],
   );
@@ -62,7 +62,7 @@ export function NodeActions(props: { node: Node }) {
   const done = useCallback(
     (next: Node) => {
       store.put("nodes", next);
-      tell(
+      showToast(
         next.availability === "active"
           ? `${next.name} takes users again`
           : `${next.name} is drained`,

@@ -48,13 +48,13 @@ export function NodePanel(props: { node: Node; inbounds: readonly Inbound[] }) {
 function Warnings(props: { node: Node }) {
   const { status, availability } = props.node;
   const warnings = nodeWarnings(props.node);
-  const unwell = status.state !== "Ready" && Boolean(status.why);
-  if (!unwell && availability !== "drained" && warnings.length === 0) {
+  const hasProblem = status.state !== "Ready" && Boolean(status.why);
+  if (!hasProblem && availability !== "drained" && warnings.length === 0) {
     return null;
   }
   return (
     <div className={styles["notices"]}>
-      {unwell ? (
+      {hasProblem ? (
         <Notice tone={status.state === "Lost" ? "bad" : "info"}>{status.why}</Notice>
       ) : null}
       {availability === "drained" ? (

@@ -11,7 +11,7 @@ import { Card, CardHead } from "~/ui/Card";
 import { TextField } from "~/ui/Field";
 import { Notice } from "~/ui/Notice";
 import { Head, TableFrame, tableStyles as t } from "~/ui/Table";
-import { tell } from "~/ui/toasts";
+import { showToast } from "~/ui/toasts";
 import { ADDRESS_KINDS, type AddressKind } from "./addressKinds";
 import styles from "./SettingsPage.module.css";
 
@@ -89,7 +89,7 @@ function AddressForm(props: {
         requestId,
       }),
     (_, body) => {
-      tell(`${kind.name} is ${body ? "set" : "removed"}`);
+      showToast(`${kind.name} is ${body ? "set" : "removed"}`);
       onClose();
     },
   );

@@ -5,7 +5,7 @@ import { asProblem } from "~/api/problem";
 import type { Admin } from "~/api/types/work";
 import { IconButton } from "~/ui/IconButton";
 import { Menu, MenuItem, MenuLine } from "~/ui/Menu";
-import { tell, warn } from "~/ui/toasts";
+import { showToast, warn } from "~/ui/toasts";
 
 export function AdminMenu(props: {
   admin: Admin;
@@ -22,7 +22,7 @@ export function AdminMenu(props: {
   async function attempt(done: string, work: () => Promise<unknown>) {
     try {
       await work();
-      tell(done);
+      showToast(done);
       onDone();
     } catch (error) {
       warn(`${admin.name} is unchanged`, asProblem(error).detail);

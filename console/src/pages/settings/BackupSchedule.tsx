@@ -5,7 +5,7 @@ import { FormDialog } from "~/forms/FormDialog";
 import { fieldError, useAction } from "~/forms/useAction";
 import { notANumber, useFields } from "~/forms/useFields";
 import { FieldRow, TextField } from "~/ui/Field";
-import { tell } from "~/ui/toasts";
+import { showToast } from "~/ui/toasts";
 
 /** Sets where the cluster's backups go, and how often. An empty secret keeps the saved one. */
 export function BackupSchedule(props: {
@@ -26,7 +26,7 @@ export function BackupSchedule(props: {
     secretKey: "",
   });
   const action = useAction(sender("PATCH", apiPath("backups")), () => {
-    tell("The backup schedule is saved");
+    showToast("The backup schedule is saved");
     props.onSaved();
     props.onClose();
   });

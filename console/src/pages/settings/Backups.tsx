@@ -14,7 +14,7 @@ import { Card, CardHead } from "~/ui/Card";
 import { Fact, Facts } from "~/ui/Facts";
 import { Notice } from "~/ui/Notice";
 import { Skeleton } from "~/ui/Skeleton";
-import { tell } from "~/ui/toasts";
+import { showToast } from "~/ui/toasts";
 import { bytes } from "~/util/bytes";
 import { exact, relative } from "~/util/time";
 import { useNow } from "~/util/useNow";
@@ -34,7 +34,7 @@ export function Backups() {
     placeholderData: (before) => before,
     staleTime: 0,
   });
-  const save = useAction(start, () => tell("Backup started"));
+  const save = useAction(start, () => showToast("Backup started"));
   const reason = useWriteReason();
   const [editing, setEditing] = useState(false);
   const shown = asked.data;

@@ -11,7 +11,7 @@ import { Button } from "~/ui/Button";
 import { Card, CardHead } from "~/ui/Card";
 import { Notice } from "~/ui/Notice";
 import { Head, TableFrame, tableStyles as t } from "~/ui/Table";
-import { tell } from "~/ui/toasts";
+import { showToast } from "~/ui/toasts";
 import { exact } from "~/util/time";
 import { ListState } from "./ListState";
 import styles from "./SettingsPage.module.css";
@@ -33,7 +33,7 @@ const STATES = {
 /** Lists the certificates with their expiry, and starts rotations. */
 export function Certificates() {
   const { items, error } = useList(apiPath("certificates"));
-  const rotate = useAction(start, () => tell("The nodes replace their keys"));
+  const rotate = useAction(start, () => showToast("The nodes replace their keys"));
   const [rotating, setRotating] = useState(false);
   const reason = useWriteReason();
   return (

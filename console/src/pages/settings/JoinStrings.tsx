@@ -13,7 +13,7 @@ import { Card, CardHead } from "~/ui/Card";
 import { IconButton } from "~/ui/IconButton";
 import { State } from "~/ui/State";
 import { Head, TableFrame, tableStyles as t } from "~/ui/Table";
-import { tell, warn } from "~/ui/toasts";
+import { showToast, warn } from "~/ui/toasts";
 import { exact, relative } from "~/util/time";
 import { useNow } from "~/util/useNow";
 import { ListState } from "./ListState";
@@ -35,7 +35,7 @@ export function JoinStrings() {
       requestId: newRequestId(),
     }).then(
       () => {
-        tell("The join string is revoked");
+        showToast("The join string is revoked");
         store.remove("join-strings", id, revision);
       },
       (refusal: unknown) => warn("The join string still works", asProblem(refusal).detail),

@@ -8,7 +8,7 @@ import { useItems } from "~/live/hooks";
 import { Button } from "~/ui/Button";
 import { Card, CardHead } from "~/ui/Card";
 import { Skeleton } from "~/ui/Skeleton";
-import { tell } from "~/ui/toasts";
+import { showToast } from "~/ui/toasts";
 import { MailForm } from "./MailForm";
 import styles from "./SettingsPage.module.css";
 
@@ -49,5 +49,5 @@ export function Mail() {
 }
 
 function answered({ answer }: { answer: string }) {
-  tell("The test message is sent", `The mail server said: ${answer}`);
+  showToast("The test message is sent", `The mail server said: ${answer}`);
 }

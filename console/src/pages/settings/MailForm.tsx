@@ -10,7 +10,7 @@ import { useLive } from "~/live/hooks";
 import { Button } from "~/ui/Button";
 import { FieldRow, TextField } from "~/ui/Field";
 import { SelectField } from "~/ui/SelectField";
-import { tell } from "~/ui/toasts";
+import { showToast } from "~/ui/toasts";
 import { type MailFields, bodyOf, fieldsOf } from "./mail";
 import styles from "./SettingsPage.module.css";
 
@@ -30,7 +30,7 @@ export function MailForm(props: { self: Cluster }) {
   const done = useCallback(
     (next: Cluster) => {
       store.put("clusters", next);
-      tell("Mail is set up");
+      showToast("Mail is set up");
     },
     [store],
   );
@@ -125,5 +125,5 @@ export function MailForm(props: { self: Cluster }) {
 }
 
 function removed() {
-  tell("No more mail is sent");
+  showToast("No more mail is sent");
 }

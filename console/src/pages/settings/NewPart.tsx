@@ -7,7 +7,7 @@ import { FormDialog } from "~/forms/FormDialog";
 import { fieldError, useAction } from "~/forms/useAction";
 import { useFields } from "~/forms/useFields";
 import { TextField } from "~/ui/Field";
-import { tell } from "~/ui/toasts";
+import { showToast } from "~/ui/toasts";
 
 interface Value {
   value: string;
@@ -37,7 +37,7 @@ export function NewPart<P extends "keypairs" | "networks">(props: {
   );
   const done = useCallback(
     (made: Meta) => {
-      tell(`${made.name} is created`);
+      showToast(`${made.name} is created`);
       onDone();
     },
     [onDone],

@@ -1,6 +1,6 @@
 import { PasswordForm } from "~/forms/PasswordForm";
 import { Card, CardHead } from "~/ui/Card";
-import { tell } from "~/ui/toasts";
+import { showToast } from "~/ui/toasts";
 import styles from "./SettingsPage.module.css";
 
 export function Password(props: { name: string }) {
@@ -18,5 +18,5 @@ export function Password(props: { name: string }) {
 }
 
 function changed(): void {
-  tell("Your password is changed");
+  showToast("Your password is changed");
 }

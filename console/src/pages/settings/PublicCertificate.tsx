@@ -13,7 +13,7 @@ import { Card, CardHead } from "~/ui/Card";
 import { TextField } from "~/ui/Field";
 import { Notice } from "~/ui/Notice";
 import { Switch } from "~/ui/Switch";
-import { tell } from "~/ui/toasts";
+import { showToast } from "~/ui/toasts";
 import { exact } from "~/util/time";
 import styles from "./SettingsPage.module.css";
 
@@ -57,7 +57,7 @@ function AcmeForm({ saved, onClose }: { saved: Acme | undefined; onClose(): void
   });
   const reason = useWriteReason();
   const action = useAction(send, (_, body) => {
-    tell(body ? "The certificate is ordered" : "Masters use the cluster's own certificate");
+    showToast(body ? "The certificate is ordered" : "Masters use the cluster's own certificate");
     onClose();
   });
   const { email, directory, agree } = fields;

@@ -9,7 +9,7 @@ import { Button } from "~/ui/Button";
 import { Card, CardHead } from "~/ui/Card";
 import { IconButton } from "~/ui/IconButton";
 import { Head, TableFrame, tableStyles as t } from "~/ui/Table";
-import { tell, warn } from "~/ui/toasts";
+import { showToast, warn } from "~/ui/toasts";
 import { day } from "~/util/time";
 import { sentence } from "~/util/words";
 import { ListState } from "./ListState";
@@ -29,7 +29,7 @@ export function Tokens() {
       requestId: newRequestId(),
     }).then(
       () => {
-        tell(`Token ${token.name} is revoked`);
+        showToast(`Token ${token.name} is revoked`);
         again();
       },
       (refusal: unknown) => warn(`${token.name} is unchanged`, asProblem(refusal).detail),

@@ -8,7 +8,7 @@ import { useFields } from "~/forms/useFields";
 import { useItems } from "~/live/hooks";
 import { FieldFrame, TextField } from "~/ui/Field";
 import { SelectField } from "~/ui/SelectField";
-import { tell } from "~/ui/toasts";
+import { showToast } from "~/ui/toasts";
 import type { Ends } from "./Parts";
 
 const CHUNK_BYTES = 256 * 1024;
@@ -48,7 +48,7 @@ export function UploadImage(props: Ends) {
       await send(apiPath("images/{image}/content", image.id), file, setPercent);
     },
     () => {
-      tell(`${fields.name} is uploaded`);
+      showToast(`${fields.name} is uploaded`);
       props.onDone();
     },
   );

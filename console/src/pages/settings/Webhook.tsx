@@ -13,7 +13,7 @@ import { Card, CardHead } from "~/ui/Card";
 import { TextField } from "~/ui/Field";
 import { SelectField } from "~/ui/SelectField";
 import { Skeleton } from "~/ui/Skeleton";
-import { tell } from "~/ui/toasts";
+import { showToast } from "~/ui/toasts";
 import { Once } from "./Once";
 import styles from "./SettingsPage.module.css";
 
@@ -139,9 +139,9 @@ function newSecret(): string {
 }
 
 function removed() {
-  tell("No more events are sent");
+  showToast("No more events are sent");
 }
 
 function answered({ answer }: { answer: string }) {
-  tell("The test event was delivered", answer);
+  showToast("The test event was delivered", answer);
 }

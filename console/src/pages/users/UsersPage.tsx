@@ -31,8 +31,8 @@ export default function UsersPage() {
   const [query, setQuery] = useParam("q", { replace: true });
   const [state, setState] = useParam("state", { replace: true });
   const filter = asFilter(state);
-  const sought = useSettled((query ?? "").trim(), SETTLED_MILLIS);
-  const users = useUsers(sought, ended);
+  const searchText = useSettled((query ?? "").trim(), SETTLED_MILLIS);
+  const users = useUsers(searchText, ended);
   const { items, synced, allLoaded } = users;
   const counts = useMemo(() => countsOf(items), [items]);
   const found = useMemo(

@@ -4,7 +4,7 @@ import { apiPath } from "~/api/paths";
 import { asProblem } from "~/api/problem";
 import type { User } from "~/api/types/vpn";
 import { useLive } from "~/live/hooks";
-import { tell, warn } from "~/ui/toasts";
+import { showToast, warn } from "~/ui/toasts";
 import { plural } from "~/util/words";
 
 export type UserVerb = "enable" | "disable" | "reset" | "delete";
@@ -60,7 +60,7 @@ export function useUserVerbs(): {
       const [only] = users;
       if (good > 0) {
         const what = users.length === 1 && only !== undefined ? only.name : plural(good, "user");
-        tell(`${what} ${users.length === 1 ? "is" : "are"} ${DONE[verb]}`);
+        showToast(`${what} ${users.length === 1 ? "is" : "are"} ${DONE[verb]}`);
       }
       if (refusals.length > 0) {
         warn(`${plural(refusals.length, "user")} not ${DONE[verb]}`, refusals[0]);

@@ -23,11 +23,11 @@ export interface Users {
 }
 
 /** The users that match a search. With many users, the server does the search. */
-export function useUsers(sought: string, onSignedOut: () => void): Users {
+export function useUsers(searchText: string, onSignedOut: () => void): Users {
   const self = useItems("clusters").items.find((c) => c.self);
   const total = self?.counts?.users;
   const allLoaded = total !== undefined && total <= MOST_FOLLOWED;
-  const pages = usePages(sought, total !== undefined && !allLoaded);
+  const pages = usePages(searchText, total !== undefined && !allLoaded);
   useUsersStream(allLoaded, onSignedOut);
   const followed = useItems("users");
   const items = useMemo(() => {
@@ -49,13 +49,13 @@ export function useUsers(sought: string, onSignedOut: () => void): Users {
 }
 
 /** Fetches pages of users and adds them to the live store, where dialogs and writes find them. */
-function usePages(sought: string, enabled: boolean) {
+function usePages(searchText: string, enabled: boolean) {
   const { store, opened } = useLive();
   const asked = useInfiniteQuery({
-    queryKey: ["users", sought, opened],
+    queryKey: ["users", searchText, opened],
     queryFn: ({ pageParam, signal }) =>
       call(apiPath("users"), {
-        query: { limit: PAGE, q: sought, continue: pageParam || undefined },
+        query: { limit: PAGE, q: searchText, continue: pageParam || undefined },
         signal,
       }),
     initialPageParam: "",

@@ -2,7 +2,7 @@ import { useCallback } from "react";
 import type { Volume } from "~/api/types/instance";
 import { type Action, useAction } from "~/forms/useAction";
 import { useLive } from "~/live/hooks";
-import { tell } from "~/ui/toasts";
+import { showToast } from "~/ui/toasts";
 
 /** Attaches or detaches a volume, and shows a toast. */
 export function useAttachment<I>(
@@ -14,7 +14,7 @@ export function useAttachment<I>(
   const done = useCallback(
     (next: Volume) => {
       store.put("volumes", next);
-      tell(`${next.name} is ${verb}ed`);
+      showToast(`${next.name} is ${verb}ed`);
       onClose();
     },
     [store, verb, onClose],

@@ -15,8 +15,8 @@ export type LooseFlow = FlowNode<{ count: number }, "loose">;
 export type HeadingFlow = FlowNode<{ title: string; text: string }, "heading">;
 export type AnyFlow = MasterFlow | WorkerFlow | RouteFlow | LooseFlow | HeadingFlow;
 export type LineFlow = Edge<{ line: Line; faded: boolean; via: Detour | undefined }, "line">;
-export type ReinFlow = Edge<{ lost: boolean }, "rein">;
-export type AnyEdge = LineFlow | ReinFlow;
+export type ControlFlow = Edge<{ lost: boolean }, "control">;
+export type AnyEdge = LineFlow | ControlFlow;
 
 export const LOOSE = "loose";
 
@@ -74,17 +74,17 @@ export function flowEdges(topology: Topology, layout: Layout, choice: Choice | n
     data: { line, faded: !belongs(line, choice), via: layout.detours.get(line.inbound) },
   }));
   // With several columns, the lines from the master would run behind cards.
-  return layout.columns > 1 ? lines : [...reins(topology), ...lines];
+  return layout.columns > 1 ? lines : [...controlEdges(topology), ...lines];
 }
 
-function reins(topology: Topology): ReinFlow[] {
+function controlEdges(topology: Topology): ControlFlow[] {
   const active = topology.masters.find((m) => m.active);
   if (active === undefined) {
     return [];
   }
   return topology.workers.map(({ node }) => ({
-    id: `rein:${node.id}`,
-    type: "rein",
+    id: `control:${node.id}`,
+    type: "control",
     source: `master:${active.id}`,
     target: workerId(node.id),
     targetHandle: "agent",

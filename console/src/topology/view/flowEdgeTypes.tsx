@@ -9,7 +9,7 @@ import { cx } from "~/util/cx";
 import { thickness } from "../model/edges";
 import { detourPath } from "../model/path";
 import { colourVar } from "./colours";
-import type { LineFlow, ReinFlow } from "./flow";
+import type { LineFlow, ControlFlow } from "./flow";
 import styles from "./flow.module.css";
 
 function LineEdge(props: EdgeProps<LineFlow>) {
@@ -43,14 +43,14 @@ function LineEdge(props: EdgeProps<LineFlow>) {
   );
 }
 
-function ReinEdge(props: EdgeProps<ReinFlow>) {
+function ControlEdge(props: EdgeProps<ControlFlow>) {
   const [path] = getBezierPath(props);
   return (
     <BaseEdge
       id={props.id}
       path={path}
       interactionWidth={0}
-      className={cx(styles["rein"], props.data?.lost && styles["reinLost"])}
+      className={cx(styles["control"], props.data?.lost && styles["controlLost"])}
     />
   );
 }
@@ -75,4 +75,4 @@ export function DragLine(props: ConnectionLineComponentProps) {
   );
 }
 
-export const edgeTypes = { line: LineEdge, rein: ReinEdge };
+export const edgeTypes = { line: LineEdge, control: ControlEdge };

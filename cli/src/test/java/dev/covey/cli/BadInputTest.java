@@ -124,15 +124,15 @@ final class BadInputTest {
         boolean fresh = name.equals("status");
         CliRunner.Ended ended =
                 CliRunner.run(fresh ? CliRunner.commands(name) : lines.computeIfAbsent(name, CliRunner::commands), all);
-        String said = ended.err();
-        assertThat(said).as(shown(words)).doesNotContain("Exception").doesNotContain("Internal error");
-        assertThat(said.length()).as(shown(words)).isLessThan(3000);
-        assertThat(said.codePoints().filter(c -> c != '\n').filter(BadInputTest::controls))
-                .as(shown(words) + " said " + said)
+        String printed = ended.err();
+        assertThat(printed).as(shown(words)).doesNotContain("Exception").doesNotContain("Internal error");
+        assertThat(printed.length()).as(shown(words)).isLessThan(3000);
+        assertThat(printed.codePoints().filter(c -> c != '\n').filter(BadInputTest::controls))
+                .as(shown(words) + " said " + printed)
                 .isEmpty();
-        assertThat(ended.exit()).as(shown(words) + " said " + said).isBetween(0, 7);
+        assertThat(ended.exit()).as(shown(words) + " said " + printed).isBetween(0, 7);
         if (ended.exit() != 0) {
-            assertThat(said.lines().count()).as(shown(words) + " said " + said).isEqualTo(1);
+            assertThat(printed.lines().count()).as(shown(words) + " said " + printed).isEqualTo(1);
         }
     }
 

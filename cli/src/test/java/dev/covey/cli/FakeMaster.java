@@ -77,13 +77,13 @@ final class FakeMaster implements AutoCloseable {
     FakeMaster(Path dataDirectory) {
         try {
             server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-            RandomSource chance = RandomSource.of(new SecureRandom());
+            RandomSource randomness = RandomSource.of(new SecureRandom());
             String id = "11111111-2222-3333-4444-555555555555";
-            CertificateAuthority authority = CertificateAuthority.create(id, Instant.now(), chance);
+            CertificateAuthority authority = CertificateAuthority.create(id, Instant.now(), randomness);
             P256Key key = P256Key.generate();
             var order = new CertificateTemplate(
                     PeerName.server(id, id), key.publicKey(), Set.of(), Set.of(), Duration.ofDays(1));
-            var chain = authority.issue(order, Instant.now(), chance);
+            var chain = authority.issue(order, Instant.now(), randomness);
             server.setHttpsConfigurator(new HttpsConfigurator(context(key, chain)));
             server.createContext("/", this::handle);
             server.start();

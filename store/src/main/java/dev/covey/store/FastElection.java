@@ -21,7 +21,7 @@ final class FastElection {
     private String leader = "";
     private long term;
     private OptionalLong downSince = OptionalLong.empty();
-    private boolean stood;
+    private boolean campaigned;
 
     FastElection(LocalMember local, PeerNetwork peers) {
         this.local = local;
@@ -35,7 +35,7 @@ final class FastElection {
             leader = own.getLeader();
             term = own.getTerm();
             downSince = OptionalLong.empty();
-            stood = false;
+            campaigned = false;
         }
         if (peers.state(leader).isHealthy()
                 && own.getLeader().equals(peers.state(leader).status().getLeader())
@@ -46,8 +46,8 @@ final class FastElection {
             downSince = OptionalLong.of(now);
         }
         boolean alone = own.getLeader().isEmpty() && local.voters().equals(List.of(local.node()));
-        if (own.getRunning() && (alone || (!stood && isOwnTurn(now)))) {
-            stood = true;
+        if (own.getRunning() && (alone || (!campaigned && isOwnTurn(now)))) {
+            campaigned = true;
             var _ = local.client.moveLeader(own.getMemberId());
         }
     }

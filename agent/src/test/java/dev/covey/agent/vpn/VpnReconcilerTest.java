@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 final class VpnReconcilerTest {
 
-    private static final long DAWN = 1_000_000_000;
+    private static final long START_NANOS = 1_000_000_000;
 
     private final FakeClock clock = new FakeClock();
     private final DesiredState desired = new DesiredState();
@@ -36,7 +36,7 @@ final class VpnReconcilerTest {
 
     @BeforeEach
     void begin() {
-        time.synchronize(DAWN);
+        time.synchronize(START_NANOS);
     }
 
     @Test
@@ -107,7 +107,7 @@ final class VpnReconcilerTest {
 
     @Test
     void expiryIsEnforcedByClusterTimeWithoutMasters() {
-        want(inbound("a", 443, ""), expiring(1, DAWN + 60_000), expiring(2, DAWN - 1), user(3));
+        want(inbound("a", 443, ""), expiring(1, START_NANOS + 60_000), expiring(2, START_NANOS - 1), user(3));
         Duration sleep = step();
         assertThat(vpn.of("a")).containsOnlyKeys(1L, 3L);
         assertThat(sleep).isEqualTo(Duration.ofSeconds(60));
@@ -119,18 +119,18 @@ final class VpnReconcilerTest {
         step();
         assertThat(vpn.of("a")).containsOnlyKeys(3L);
 
-        want(expiring(1, DAWN + 90_000));
+        want(expiring(1, START_NANOS + 90_000));
         step();
         assertThat(vpn.of("a")).containsOnlyKeys(1L, 3L);
     }
 
     @Test
     void aUserExpiredByAWrongTimeEstimateReturnsAfterSynchronization() {
-        want(inbound("a", 443, ""), expiring(1, DAWN + 60_000));
+        want(inbound("a", 443, ""), expiring(1, START_NANOS + 60_000));
         clock.advance(Duration.ofMinutes(2));
         step();
         assertThat(vpn.of("a")).isEmpty();
-        time.synchronize(DAWN + 1_000);
+        time.synchronize(START_NANOS + 1_000);
         step();
         assertThat(vpn.of("a")).containsOnlyKeys(1L);
         clock.advance(Duration.ofMinutes(1));
@@ -139,11 +139,11 @@ final class VpnReconcilerTest {
     }
 
     @Test
-    void aWorkerThatBootsWithItsClockAYearAheadExpiresNobody() {
+    void aWorkerThatBootsWithItsClockAYearAheadExpiresNoUser() {
         long wall = clock.millis();
         clock.step(Duration.ofDays(365));
-        time.resume(new ClusterTimeEstimate.Mark(DAWN, wall));
-        want(inbound("a", 443, ""), expiring(1, DAWN + 60_000));
+        time.resume(new ClusterTimeEstimate.Mark(START_NANOS, wall));
+        want(inbound("a", 443, ""), expiring(1, START_NANOS + 60_000));
         step();
         assertThat(vpn.of("a")).containsOnlyKeys(1L);
     }

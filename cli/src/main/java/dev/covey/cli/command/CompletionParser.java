@@ -157,7 +157,7 @@ final class CompletionParser {
     }
 
     private String directory() {
-        String told = System.getenv("COVEY_DATA_DIR");
-        return values.getOrDefault("--data-dir", told == null ? GlobalOptions.DATA_DIR : told);
+        String fromEnvironment = System.getenv("COVEY_DATA_DIR");
+        return values.getOrDefault("--data-dir", fromEnvironment == null ? GlobalOptions.DATA_DIR : fromEnvironment);
     }
 }

@@ -44,10 +44,10 @@ public final class MasterCommands {
                             .formatted(node, waitOptions.timeout));
             quorumRole = votingRole(client, id);
         }
-        options.output().done(changed, said(node, quorumRole));
+        options.output().done(changed, describeRole(node, quorumRole));
     }
 
-    private static String said(String node, String quorumRole) {
+    private static String describeRole(String node, String quorumRole) {
         return switch (quorumRole) {
             case "voter" -> "Node '%s' is a master and votes.".formatted(node);
             case "learner" ->

@@ -48,21 +48,21 @@ final class RawTerminal implements AutoCloseable {
     }
 
     /** Reports each size change. Blocks until the callback fails or the process exits. */
-    void follow(Consumer<Size> told) throws IOException {
+    void follow(Consumer<Size> onResize) throws IOException {
         Process shell = new ProcessBuilder("sh", "-c", SAY_SIZES)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         try (BufferedReader sizes = shell.inputReader(StandardCharsets.US_ASCII)) {
             for (String line = sizes.readLine(); line != null; line = sizes.readLine()) {
-                told.accept(size(line));
+                onResize.accept(size(line));
             }
         } finally {
             shell.destroy();
         }
     }
 
-    private static Size size(String said) {
-        Matcher size = SIZE.matcher(said);
+    private static Size size(String printed) {
+        Matcher size = SIZE.matcher(printed);
         boolean known =
                 size.matches() && !size.group(1).equals("0") && !size.group(2).equals("0");
         return known ? new Size(Integer.parseInt(size.group(2)), Integer.parseInt(size.group(1))) : new Size(80, 24);
@@ -74,8 +74,8 @@ final class RawTerminal implements AutoCloseable {
         Process process = new ProcessBuilder(command)
                 .redirectInput(ProcessBuilder.Redirect.INHERIT)
                 .start();
-        try (var said = process.getInputStream()) {
-            String text = new String(said.readAllBytes(), StandardCharsets.US_ASCII).strip();
+        try (var printed = process.getInputStream()) {
+            String text = new String(printed.readAllBytes(), StandardCharsets.US_ASCII).strip();
             if (!process.waitFor(SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
                 throw new IOException("stty " + String.join(" ", arguments) + " failed");
             }

@@ -48,13 +48,13 @@ public final class WebhookCommands {
         JsonNode answer = options.client()
                 .put(WEBHOOK, ApiRequests.body("url", url, "secret", secret, "severity", severity))
                 .json();
-        String told = "Webhook saved. Try it with 'covey webhook test'.";
+        String confirmation = "Webhook saved. Try it with 'covey webhook test'.";
         options.output()
                 .done(
                         answer,
                         secretFromInput
-                                ? told
-                                : told + "\n" + "Messages are signed with this secret, shown only here: " + secret);
+                                ? confirmation
+                                : confirmation + "\n" + "Messages are signed with this secret, shown only here: " + secret);
     }
 
     /** Two random UUIDs have 244 random bits. */

@@ -34,8 +34,8 @@ final class BrowserStory {
     }
 
     /** Runs the story with the variables that describe its cluster, and returns its exit code. */
-    int run(TestMachines machines, Map<String, String> told) throws IOException {
-        String environment = told.entrySet().stream()
+    int run(TestMachines machines, Map<String, String> variables) throws IOException {
+        String environment = variables.entrySet().stream()
                 .map(e -> e.getKey() + "='" + e.getValue() + "'")
                 .collect(Collectors.joining(" "));
         LabHost browser = machines.host("browser", 30);

@@ -49,7 +49,7 @@ public final class ByteServer {
                 ServerSocket release = new ServerSocket(82, 5, InetAddress.getLoopbackAddress());
                 ServerSocket web = new ServerSocket(80)) {
             Thread.ofPlatform().start(() -> accept(release, _ -> RELEASED.countDown()));
-            Thread.ofPlatform().start(() -> accept(counts, ByteServer::tell));
+            Thread.ofPlatform().start(() -> accept(counts, ByteServer::sendCounts));
             System.out.println("serving");
             accept(web, ByteServer::serve);
         }
@@ -78,7 +78,7 @@ public final class ByteServer {
         }
     }
 
-    private static void tell(Socket socket) throws IOException {
+    private static void sendCounts(Socket socket) throws IOException {
         StringBuilder text = new StringBuilder();
         new TreeMap<>(COUNTS)
                 .forEach((a, n) -> text.append(a).append(' ').append(n).append('\n'));

@@ -29,11 +29,11 @@ final class CertificatesTest {
 
     @Test
     void certificatesAreRotatedWithoutAnOutage() {
-        SharedCluster.borrow(cluster -> new Told(cluster).tell());
+        SharedCluster.borrow(cluster -> new Scenario(cluster).run());
     }
 
     /** What happens to four machines. */
-    private static final class Told {
+    private static final class Scenario {
         private final SharedCluster cluster;
         private final TestMachines machines;
         private final LabHost one;
@@ -41,7 +41,7 @@ final class CertificatesTest {
         private final LabHost three;
         private final LabHost four;
 
-        Told(SharedCluster cluster) {
+        Scenario(SharedCluster cluster) {
             this.cluster = cluster;
             machines = cluster.machines;
             one = cluster.one;
@@ -50,7 +50,7 @@ final class CertificatesTest {
             four = machines.host("four", 4);
         }
 
-        void tell() {
+        void run() {
             cluster.join(four, "worker");
             until("all have shown theirs", () -> keys().size() == 4 && state("console") == 3);
 

@@ -14,7 +14,7 @@ final class ClusterOnHostsTest {
     void trafficFlowsThroughTheLossOfMastersAndTheRebootOfAWorker() {
         try (NamespaceLab lab = NamespaceLab.open()) {
             VpnTestCluster cluster = new VpnTestCluster(new TestMachines(lab));
-            assertThatCode(new VpnScenario(cluster)::tell).as(cluster::outputs).doesNotThrowAnyException();
+            assertThatCode(new VpnScenario(cluster)::run).as(cluster::outputs).doesNotThrowAnyException();
         }
     }
 }

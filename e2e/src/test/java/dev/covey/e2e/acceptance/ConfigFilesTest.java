@@ -50,8 +50,8 @@ final class ConfigFilesTest {
 
     @Test
     @Order(1)
-    void ordinaryToolsWork() {
-        CLUSTER.get().ordinaryToolsWork();
+    void ordinaryToolsWorkOnTheMount() {
+        CLUSTER.get().ordinaryToolsWorkOnTheMount();
     }
 
     @Test
@@ -143,7 +143,7 @@ final class ConfigFilesTest {
                             == 3);
         }
 
-        void ordinaryToolsWork() {
+        void ordinaryToolsWorkOnTheMount() {
             on(worker, "editors; copies; version_control; locks_and_watches; attributes; limits");
             on(witness, "eventually holds edited 'nano sed'; git -C repository fsck --strict");
             try (RunningProcess tail = two.start("tail", "tail -f -s 0.1 /etc/covey/cluster/edited")) {

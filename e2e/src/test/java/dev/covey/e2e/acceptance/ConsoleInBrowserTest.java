@@ -46,17 +46,17 @@ final class ConsoleInBrowserTest {
         Awaitility.await("the cluster is up")
                 .atMost(SOON)
                 .until(() -> up.output().contains("Ports to open"));
-        Map<String, String> told = new LinkedHashMap<>();
-        told.put("COVEY_URL", "https://" + one.address() + ":8443");
-        told.put("COVEY_PASSWORD", one.run("cat " + PASSWORD_FILE).strip());
-        told.put("COVEY_MASTER", one.name());
-        told.put("COVEY_SITE", OTHER_SITE);
-        told.put("COVEY_SSH_HOST", two.address());
-        told.put("COVEY_SSH_PORT", "22");
-        told.put("COVEY_SSH_USER", "root");
-        told.put("COVEY_SSH_PASSWORD", ROOT_PASSWORD);
-        told.put("COVEY_SSH_HOST_KEY", hostKey(two));
-        return told;
+        Map<String, String> variables = new LinkedHashMap<>();
+        variables.put("COVEY_URL", "https://" + one.address() + ":8443");
+        variables.put("COVEY_PASSWORD", one.run("cat " + PASSWORD_FILE).strip());
+        variables.put("COVEY_MASTER", one.name());
+        variables.put("COVEY_SITE", OTHER_SITE);
+        variables.put("COVEY_SSH_HOST", two.address());
+        variables.put("COVEY_SSH_PORT", "22");
+        variables.put("COVEY_SSH_USER", "root");
+        variables.put("COVEY_SSH_PASSWORD", ROOT_PASSWORD);
+        variables.put("COVEY_SSH_HOST_KEY", hostKey(two));
+        return variables;
     }
 
     private static String hostKey(LabHost host) {

@@ -21,10 +21,10 @@ final class DeposedMasterTest {
 
     @Test
     void aDeposedMasterWritesNothingAndBecomesAStandby() {
-        SharedCluster.borrow(DeposedMasterTest::tell);
+        SharedCluster.borrow(DeposedMasterTest::runScenario);
     }
 
-    private static void tell(SharedCluster cluster) {
+    private static void runScenario(SharedCluster cluster) {
         TestMachines machines = cluster.machines;
         LabHost old = cluster.one;
         LabHost other = cluster.two;

@@ -18,10 +18,10 @@ final class DockerTest {
     @Test
     void instancesRunOnDocker() {
         String engine = TestMachines.program("dockerd", "COVEY_DOCKERD");
-        TestMachines.play(machines -> tell(machines, machines.host("one", 1), engine));
+        TestMachines.play(machines -> runScenario(machines, machines.host("one", 1), engine));
     }
 
-    private static void tell(TestMachines machines, LabHost one, String engine) {
+    private static void runScenario(TestMachines machines, LabHost one, String engine) {
         PodmanSetup.prepare(one);
         one.start(
                 "docker",

@@ -163,15 +163,15 @@ final class DocumentedCommandsTest {
                 return;
             }
             for (FencedCodeBlock.Shown shown : fence.shown()) {
-                String said = host.tried(BOUND, script(fence, shown.command()));
-                assertThat(said.strip())
-                        .as(fence.place() + "\n" + shown.command() + "\nsaid\n" + said)
+                String printed = host.tried(BOUND, script(fence, shown.command()));
+                assertThat(printed.strip())
+                        .as(fence.place() + "\n" + shown.command() + "\nsaid\n" + printed)
                         .endsWith(END + fence.exit());
                 int from = 0;
                 for (String line : shown.answer()) {
-                    var found = FencedCodeBlock.shape(line).matcher(said);
+                    var found = FencedCodeBlock.shape(line).matcher(printed);
                     assertThat(found.find(from))
-                            .as(fence.place() + " shows\n" + line + "\nbut it said\n" + said)
+                            .as(fence.place() + " shows\n" + line + "\nbut it said\n" + printed)
                             .isTrue();
                     from = found.end();
                 }
@@ -180,10 +180,10 @@ final class DocumentedCommandsTest {
 
         /** A command of a comparison, for the node that the documents speak of. */
         void compare(String command, List<String> wrong) {
-            String said =
+            String printed =
                     at("one").tried(BOUND, command.replace("NODE", "frankfurt") + " < /dev/null; echo " + END + "$?");
-            if (!said.strip().endsWith(END + "0")) {
-                wrong.add(command + "\nsaid\n" + said);
+            if (!printed.strip().endsWith(END + "0")) {
+                wrong.add(command + "\nsaid\n" + printed);
             }
         }
 

@@ -25,7 +25,7 @@ final class ElasticTest {
     void noRequestFailsWhileInstancesChangeOrFail() {
         TestMachines.needPodman();
         TestMachines.play(machines -> {
-            new Story(machines).tell();
+            new Story(machines).run();
         });
     }
 
@@ -47,7 +47,7 @@ final class ElasticTest {
             PodmanSetup.prepare(two);
         }
 
-        void tell() {
+        void run() {
             TestMachines.ready(master, machines.start(master, "first", "create lab --no-worker"));
             PodmanSetup.image(master, "/root/web.tar");
             image("first");

@@ -18,10 +18,10 @@ final class ElasticVpnTest {
     void workersAreAddedAndRemovedWhileUsersAreServed() {
         TestMachines.needPodman();
         String app = TestMachines.program("sing-box", "COVEY_SING_BOX");
-        TestMachines.play(machines -> new Town(machines).tell(app));
+        TestMachines.play(machines -> new Scenario(machines).run(app));
     }
 
-    private static final class Town {
+    private static final class Scenario {
 
         private final TestMachines machines;
         private final LabHost master;
@@ -29,7 +29,7 @@ final class ElasticVpnTest {
         private final LabHost user;
         private final LabHost later;
 
-        Town(TestMachines machines) {
+        Scenario(TestMachines machines) {
             this.machines = machines;
             master = machines.host("master", 1);
             worker = machines.host("worker", 2);
@@ -43,7 +43,7 @@ final class ElasticVpnTest {
             machines.startWeb(web);
         }
 
-        void tell(String app) {
+        void run(String app) {
             TestMachines.ready(master, machines.start(master, "first", "create lab --no-worker"));
             String string = machines.value(master, "join-info --role worker");
             TestMachines.ready(worker, machines.start(worker, "join", "join --node-name worker " + string));

@@ -28,15 +28,15 @@ final class ExpiredCertificatesTest {
 
     @Test
     void aClusterOfOneAndItsWorkersComeBackAfterAMonth() {
-        tell(Story::oneMaster);
+        runScenario(Story::oneMaster);
     }
 
     @Test
     void threeMastersComeBackAfterAMonthThoughOneClockSays1970() {
-        tell(Story::threeMasters);
+        runScenario(Story::threeMasters);
     }
 
-    private static void tell(Consumer<Story> chapters) {
+    private static void runScenario(Consumer<Story> chapters) {
         try (NamespaceLab lab = NamespaceLab.open()) {
             Story story = new Story(lab);
             try {

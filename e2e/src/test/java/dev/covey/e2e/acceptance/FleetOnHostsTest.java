@@ -23,7 +23,7 @@ final class FleetOnHostsTest {
         try (NamespaceLab lab = NamespaceLab.open()) {
             Story story = new Story(new TestMachines(lab));
             try {
-                story.tell();
+                story.run();
             } catch (RuntimeException | AssertionError e) {
                 throw new AssertionError(e.getMessage() + "\n" + story.machines.outputs(), e);
             }
@@ -48,7 +48,7 @@ final class FleetOnHostsTest {
             farm = machines.host("farm", 3);
         }
 
-        void tell() {
+        void run() {
             RunningProcess console = machines.start(town, "server", "create town");
             RunningProcess other = machines.start(village, "server", "create village");
             TestMachines.ready(town, console);

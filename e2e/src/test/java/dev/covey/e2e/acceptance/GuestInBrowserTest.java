@@ -27,8 +27,8 @@ final class GuestInBrowserTest {
             VpnTestCluster.until("the cluster is up", () -> up.output().contains("Ports to open"));
             machines.covey(one, "image import tiny " + image);
             String password = one.run("cat /var/lib/covey/admin-password").strip();
-            var told = Map.of("COVEY_URL", "https://" + one.address() + ":8443", "COVEY_PASSWORD", password);
-            assertThat(story.run(machines, told)).as("exit code of Playwright").isZero();
+            var variables = Map.of("COVEY_URL", "https://" + one.address() + ":8443", "COVEY_PASSWORD", password);
+            assertThat(story.run(machines, variables)).as("exit code of Playwright").isZero();
             useCommandLine(machines, one);
         });
     }

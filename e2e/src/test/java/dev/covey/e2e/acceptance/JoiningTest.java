@@ -69,8 +69,8 @@ final class JoiningTest {
         String string = machines.value(one, "join-info --role master");
         close(one, 8444);
         close(two, 8445);
-        String said = machines.tried(two, "join --dry-run --link1 10.77.0.99 " + string);
-        assertThat(said)
+        String printed = machines.tried(two, "join --dry-run --link1 10.77.0.99 " + string);
+        assertThat(printed)
                 .contains(
                         "master 'one' from here on link0, 10.77.0.1, TCP port 8444 (agents)",
                         "Master 'one' cannot reach this machine on link1, 10.77.0.99")
@@ -135,13 +135,13 @@ final class JoiningTest {
             String killed = ("%s & p=$!; until test -e /var/lib/covey/%s || ! kill -0 $p; do sleep 0.002;"
                             + " done; kill -9 $p; wait $p")
                     .formatted(machines.command("join " + string), file);
-            String said = two.tried(SOON, killed);
+            String printed = two.tried(SOON, killed);
             if (two.exitOf(SOON, "test -e /var/lib/covey/node.json") == 0) {
                 break;
             }
             died++;
             assertThat(machines.exit(two, "server --no-page"))
-                    .as(file + ": " + said)
+                    .as(file + ": " + printed)
                     .isEqualTo(4);
         }
         assertThat(died).as("attempts that came to nothing").isGreaterThanOrEqualTo(3);

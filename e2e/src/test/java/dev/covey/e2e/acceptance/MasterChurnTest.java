@@ -200,12 +200,12 @@ final class MasterChurnTest {
             return CompletableFuture.runAsync(
                     () -> {
                         TaskRunner.pause(Duration.ofMillis(millis));
-                        inflict(victim, kind, program);
+                        inject(victim, kind, program);
                     },
                     tasks);
         }
 
-        private void inflict(LabHost victim, String kind, String program) {
+        private void inject(LabHost victim, String kind, String program) {
             if (kind.equals("cut")) {
                 victim.unplug();
                 TaskRunner.pause(OUTAGE);

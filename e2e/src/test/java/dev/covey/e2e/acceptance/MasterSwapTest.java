@@ -46,7 +46,7 @@ final class MasterSwapTest {
     private static void play(Consumer<Swaps> crashes) {
         TestMachines.play(machines -> {
             Swaps swaps = new Swaps(machines);
-            swaps.tell();
+            swaps.run();
             crashes.accept(swaps);
             Assumptions.assumeTrue(swaps.mailbox.isPresent(), "all went well, but by mail: needs smtpd (opensmtpd)");
         });
@@ -70,7 +70,7 @@ final class MasterSwapTest {
             active = one;
         }
 
-        void tell() {
+        void run() {
             processes.put(one, machines.start(one, "first", "create lab"));
             TestMachines.ready(one, process(one));
             String string = machines.value(one, "join-info --role worker");

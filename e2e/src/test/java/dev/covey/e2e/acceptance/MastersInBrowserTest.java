@@ -53,7 +53,7 @@ final class MastersInBrowserTest {
                     "mail set 127.0.0.1 --security none --from covey@example.org --to " + TestMailbox.ADDRESS);
             logIn(machines, headquarters, site);
 
-            Map<String, String> told = Map.of(
+            Map<String, String> variables = Map.of(
                     "COVEY_URL", origin(headquarters),
                     "COVEY_BRANCH_URL", origin(branch),
                     "COVEY_PASSWORD",
@@ -65,7 +65,7 @@ final class MastersInBrowserTest {
                     "COVEY_SERVER_B", b.address(),
                     "COVEY_SSH_PASSWORD", ROOT_PASSWORD,
                     "COVEY_MAILBOXES", mailboxes);
-            assertThat(story.run(machines, told)).as("exit code of Playwright").isZero();
+            assertThat(story.run(machines, variables)).as("exit code of Playwright").isZero();
 
             theCommandLineFollows(machines, headquarters, branch, site);
         });

@@ -93,8 +93,8 @@ final class OneMachineTest {
     }
 
     private void refused(String before, String options, int exit, String why) {
-        String said = host.tried(SOON, before + covey + "up " + options + "; echo exit=$?");
-        assertThat(said).contains(why).contains("exit=" + exit).doesNotContain("\tat ");
+        String printed = host.tried(SOON, before + covey + "up " + options + "; echo exit=$?");
+        assertThat(printed).contains(why).contains("exit=" + exit).doesNotContain("\tat ");
         assertThat(host.exitOf(SOON, "test -e " + DATA)).as("something is left").isNotZero();
         assertThat(host.run("ps -e -o args=")).doesNotContain("covey.jar");
     }
@@ -190,10 +190,10 @@ final class OneMachineTest {
         String apps = "COVEY_JAVA_OPTS+=' -Djavax.net.ssl.trustStore=/root/t/apps.p12"
                 + " -Djavax.net.ssl.trustStorePassword=changeit' ";
 
-        String said = host.run(SOON, apps + covey + "up --service --public-address panel.test" + files("c", "c"));
+        String printed = host.run(SOON, apps + covey + "up --service --public-address panel.test" + files("c", "c"));
 
-        assertThat(said.indexOf("/sub/")).isPositive().isLessThan(said.indexOf("vless://"));
-        assertThat(said).doesNotContain("Apps accept");
+        assertThat(printed.indexOf("/sub/")).isPositive().isLessThan(printed.indexOf("vless://"));
+        assertThat(printed).doesNotContain("Apps accept");
         assertThat(shown()).isEqualTo(serial("one"));
         theClusterIsReachedAsBefore();
 

@@ -117,9 +117,9 @@ final class PastedLineTest {
     }
 
     private void theLineMakesAWorker(String setting) {
-        String said = bare.run(SOON, setting + invitation().path("command").asString());
+        String printed = bare.run(SOON, setting + invitation().path("command").asString());
 
-        assertThat(said).contains("Joined cluster 'covey' as 'bare'");
+        assertThat(printed).contains("Joined cluster 'covey' as 'bare'");
         Awaitility.await("the worker is Ready")
                 .atMost(SOON)
                 .pollInterval(Duration.ofSeconds(1))

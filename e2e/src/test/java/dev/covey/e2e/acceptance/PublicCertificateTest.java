@@ -23,24 +23,24 @@ final class PublicCertificateTest {
     void mastersServeTheCertificateThatAnAcmeServiceIssues() {
         String pebble = TestMachines.program("pebble", "COVEY_PEBBLE");
         TestMachines.play(machines -> {
-            new Town(machines).tell(pebble);
+            new Scenario(machines).run(pebble);
         });
     }
 
     @Test
     void aFormerMasterOrdersACertificateForItsOwnName() {
         String pebble = TestMachines.program("pebble", "COVEY_PEBBLE");
-        TestMachines.play(machines -> new Town(machines).swapKeepsLinkTrusted(pebble));
+        TestMachines.play(machines -> new Scenario(machines).swapKeepsLinkTrusted(pebble));
     }
 
-    private static final class Town {
+    private static final class Scenario {
         private final TestMachines machines;
         private final LabHost one;
         private final LabHost two;
         private final LabHost front;
         private final LabHost service;
 
-        Town(TestMachines machines) {
+        Scenario(TestMachines machines) {
             this.machines = machines;
             one = machines.host("one", 1);
             two = machines.host("two", 2);
@@ -56,7 +56,7 @@ final class PublicCertificateTest {
             }
         }
 
-        void tell(String pebble) {
+        void run(String pebble) {
             start(pebble);
             TestMachines.ready(one, machines.start(one, "first", "create lab --no-worker"));
             assertThat(machines.tried(one, "cert acme --agree " + SERVICE))

@@ -24,10 +24,10 @@ final class ReaddressTest {
 
     @Test
     void aMasterChangesItsAddressWithoutARestart() {
-        SharedCluster.consume(ReaddressTest::tell);
+        SharedCluster.consume(ReaddressTest::runScenario);
     }
 
-    private static void tell(SharedCluster cluster) {
+    private static void runScenario(SharedCluster cluster) {
         TestMachines machines = cluster.machines;
         LabHost one = cluster.one;
         LabHost three = cluster.three;

@@ -20,11 +20,11 @@ final class RestoreTest {
     @Test
     void aBackupRestoresALostMasterOnAnotherMachine() {
         TestMachines.play(machines -> {
-            tell(machines);
+            runScenario(machines);
         });
     }
 
-    private static void tell(TestMachines machines) {
+    private static void runScenario(TestMachines machines) {
         LabHost one = machines.host("one", 1);
         LabHost two = machines.host("two", 2);
         LabHost work = machines.host("work", 4);

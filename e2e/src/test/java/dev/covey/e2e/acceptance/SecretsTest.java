@@ -38,7 +38,7 @@ final class SecretsTest {
         try (NamespaceLab lab = NamespaceLab.open()) {
             Story story = new Story(lab);
             try {
-                story.tell();
+                story.run();
             } catch (RuntimeException | AssertionError e) {
                 throw new AssertionError(e.getMessage() + "\n" + story.machines.outputs(), e);
             }
@@ -58,7 +58,7 @@ final class SecretsTest {
             two = machines.host("two", 2);
         }
 
-        void tell() {
+        void run() {
             serversLogin();
             List<RunningProcess> watchers = List.of(watch(one), watch(two));
             RunningProcess server = machines.start(one, "server", "create 'EU · production'");
@@ -78,9 +78,9 @@ final class SecretsTest {
             timed("a worker leaves", this::leavingCanKeepTheData);
         }
 
-        private static void timed(String title, Runnable chapter) {
+        private static void timed(String title, Runnable phase) {
             long begun = System.nanoTime();
-            chapter.run();
+            phase.run();
             System.out.printf("%-40s %6.1f s%n", title, (System.nanoTime() - begun) / 1e9);
         }
 
@@ -136,14 +136,14 @@ final class SecretsTest {
                     .strip();
             String connect = "node connect %s --host-key %s --name=%s "
                     .formatted(two.address(), hostKey, ShellWords.quote(NODE));
-            said("wrong password", connect + "--password-stdin < /root/wrong");
-            said("wrong key", connect + "--key /root/key");
-            said("right password", connect + "--password-stdin < /root/right");
+            capture("wrong password", connect + "--password-stdin < /root/wrong");
+            capture("wrong key", connect + "--key /root/key");
+            capture("right password", connect + "--password-stdin < /root/right");
             assertThat(places.get("right password")).contains("Verify");
             one.run("rm /root/wrong /root/right /root/key");
         }
 
-        private void said(String what, String command) {
+        private void capture(String what, String command) {
             places.put(what, machines.tried(one, command));
         }
 
@@ -176,9 +176,9 @@ final class SecretsTest {
 
         private void answers() {
             for (String list : List.of("events", "operation list", "node list", "user list")) {
-                said(list, list + " -o json");
+                capture(list, list + " -o json");
             }
-            said("another user of the same name", "user create anna");
+            capture("another user of the same name", "user create anna");
             String token = secret("token");
             answer("refused write", "clusters/self/users -X POST -d {}", token);
             answer("refused reading", "audit", token);

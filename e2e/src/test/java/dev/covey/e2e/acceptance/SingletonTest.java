@@ -16,7 +16,7 @@ final class SingletonTest {
     void theOldSingletonStopsBeforeItsReplacementStarts() {
         TestMachines.needPodman();
         TestMachines.play(machines -> {
-            new Story(machines).tell();
+            new Story(machines).run();
         });
     }
 
@@ -33,7 +33,7 @@ final class SingletonTest {
             two = machines.host("two", 3);
         }
 
-        void tell() {
+        void run() {
             TestMachines.ready(master, machines.start(master, "first", "create lab --no-worker"));
             PodmanSetup.image(master, "/root/web.tar");
             machines.covey(master, "image import web /root/web.tar");

@@ -35,7 +35,7 @@ final class StableAddressTest {
     void clientsOfAStableAddressSurviveTheLossOfTheActiveMaster() throws IOException {
         String balancing = documented("frontend covey");
         TestMachines.play(machines -> {
-            new Village(machines).tell(balancing);
+            new Scenario(machines).run(balancing);
         });
     }
 
@@ -50,21 +50,21 @@ final class StableAddressTest {
     }
 
     /** The masters, a worker, and a client that knows only what stays. */
-    private static final class Village {
+    private static final class Scenario {
         private final TestMachines machines;
         private final Map<LabHost, RunningProcess> masters = new LinkedHashMap<>();
         private final LabHost one;
         private final LabHost worker;
         private final LabHost client;
 
-        Village(TestMachines machines) {
+        Scenario(TestMachines machines) {
             this.machines = machines;
             one = machines.host("one", 1);
             worker = machines.host("worker", 4);
             client = machines.host("client", 9);
         }
 
-        void tell(String balancing) {
+        void run(String balancing) {
             BindServer dns = BindServer.on(machines.host("dns", 53));
             threeMasters();
             LabHost balancer = machines.host("balancer", 30);

@@ -49,15 +49,15 @@ final class TestMachines {
     /** Something that is told on machines of its own. */
     @FunctionalInterface
     interface Story {
-        void tell(TestMachines machines) throws Exception;
+        void run(TestMachines machines) throws Exception;
     }
 
-    /** Tells a story; if it goes wrong, says what the machines said last. */
+    /** Runs a scenario in a new lab. A failure includes the nodes' outputs. */
     static void play(Story story) {
         try (NamespaceLab lab = NamespaceLab.open()) {
             TestMachines machines = new TestMachines(lab);
             try {
-                story.tell(machines);
+                story.run(machines);
             } catch (TestAbortedException e) {
                 throw e;
             } catch (Exception | AssertionError e) {
@@ -241,15 +241,15 @@ final class TestMachines {
                 + " -keyout %1$s.key -out %1$s.crt 2>/dev/null".formatted(keys));
         host.run("openssl pkcs12 -export -inkey %1$s.key -in %1$s.crt -out %1$s.p12 -passout pass:%2$s"
                 .formatted(keys, MasqueradeSite.PASSWORD));
-        return saying("serving", startClass(host, MasqueradeSite.class, port + " " + keys + ".p12"));
+        return awaitOutput("serving", startClass(host, MasqueradeSite.class, port + " " + keys + ".p12"));
     }
 
     /** Starts the web server. */
     RunningProcess startWeb(LabHost host) {
-        return saying("serving", startClass(host, ByteServer.class, ""));
+        return awaitOutput("serving", startClass(host, ByteServer.class, ""));
     }
 
-    private static RunningProcess saying(String word, RunningProcess program) {
+    private static RunningProcess awaitOutput(String word, RunningProcess program) {
         VpnTestCluster.until("it says " + word, () -> program.output().contains(word));
         return program;
     }
@@ -266,6 +266,6 @@ final class TestMachines {
                 "/usr/sbin/sshd -D -e -o UsePAM=no -o StrictModes=no -o PermitRootLogin=yes"
                         + " -h /etc/covey-test/host_key -p 22 -o PidFile=/run/sshd-test.pid"
                         + " -o 'SetEnv=COVEY_JAVA_OPTS=\"%s\"'".formatted(BuiltProgram.flags()));
-        return saying("listening", sshd);
+        return awaitOutput("listening", sshd);
     }
 }

@@ -40,19 +40,19 @@ final class VpnScenario {
     }
 
     /** All of it. */
-    void tell() {
-        chapter("covey up", cluster::up);
-        chapter("two workers are connected over SSH", cluster::connectWorkers);
-        chapter("two masters join", this::mastersJoin);
-        chapter("two users subscribe", this::usersSubscribe);
-        chapter("the active master dies", this::theActiveMasterDies);
-        chapter("what was sent is counted", this::everythingIsCounted);
-        chapter("all masters die, a worker reboots", this::allMastersDieAndAWorkerReboots);
-        chapter("masters come back, counters arrive", this::mastersComeBack);
-        chapter("a link outlives two master swaps", () -> new OldLinkChapter(cluster, app).run());
+    void run() {
+        phase("covey up", cluster::up);
+        phase("two workers are connected over SSH", cluster::connectWorkers);
+        phase("two masters join", this::mastersJoin);
+        phase("two users subscribe", this::usersSubscribe);
+        phase("the active master dies", this::theActiveMasterDies);
+        phase("what was sent is counted", this::everythingIsCounted);
+        phase("all masters die, a worker reboots", this::allMastersDieAndAWorkerReboots);
+        phase("masters come back, counters arrive", this::mastersComeBack);
+        phase("a link outlives two master swaps", () -> new OldLinkChapter(cluster, app).run());
     }
 
-    private static void chapter(String title, Runnable events) {
+    private static void phase(String title, Runnable events) {
         long begun = System.nanoTime();
         events.run();
         System.out.printf("%-40s %6.1f s%n", title, seconds(begun));

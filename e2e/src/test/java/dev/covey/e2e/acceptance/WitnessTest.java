@@ -23,25 +23,25 @@ final class WitnessTest {
     @Test
     void twoMastersAndAWitnessSurviveTheLossOfOne() {
         TestMachines.play(machines -> {
-            new Told(machines).tell();
+            new Scenario(machines).run();
         });
     }
 
     /** What happens to three machines. */
-    private static final class Told {
+    private static final class Scenario {
         private final TestMachines machines;
         private final LabHost one;
         private final LabHost two;
         private final LabHost third;
 
-        Told(TestMachines machines) {
+        Scenario(TestMachines machines) {
             this.machines = machines;
             one = machines.host("one", 1);
             two = machines.host("two", 2);
             third = machines.host("third", 3);
         }
 
-        void tell() {
+        void run() {
             RunningProcess first = TestMachines.ready(one, machines.start(one, "first", "create lab"));
             joined(third, "witness");
             until("it waits for a second master", () -> status().contains("add a second master"));

@@ -194,13 +194,13 @@ final class BenchInstallation {
     }
 
     private IllegalStateException failed(List<String> command) {
-        String said;
+        String printed;
         try {
-            said = Files.readString(log);
+            printed = Files.readString(log);
         } catch (IOException e) {
-            said = e.toString();
+            printed = e.toString();
         }
-        String tail = said.substring(Math.max(0, said.length() - 2000));
+        String tail = printed.substring(Math.max(0, printed.length() - 2000));
         return new IllegalStateException(command + " failed. The end of its log:\n" + tail);
     }
 
@@ -210,11 +210,11 @@ final class BenchInstallation {
                     .redirectInput(Path.of("/dev/null").toFile())
                     .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()))
                     .start();
-            byte[] said = process.getInputStream().readAllBytes();
+            byte[] printed = process.getInputStream().readAllBytes();
             if (process.waitFor() != 0) {
                 throw failed(command);
             }
-            return new String(said, StandardCharsets.UTF_8);
+            return new String(printed, StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {

@@ -21,8 +21,8 @@ final class BenchReport {
     }
 
     /** How often to repeat: the first, or the second if it may take its time. */
-    int times(int hurried, int thorough) {
-        return quick() ? hurried : thorough;
+    int times(int quickRuns, int thorough) {
+        return quick() ? quickRuns : thorough;
     }
 
     void say(String line) {
@@ -33,7 +33,7 @@ final class BenchReport {
         }
     }
 
-    void tell(BenchResult result) {
+    void publish(BenchResult result) {
         figures.add(result);
         say(result.line());
     }

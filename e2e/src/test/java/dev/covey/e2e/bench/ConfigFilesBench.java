@@ -56,13 +56,13 @@ record ConfigFilesBench(BenchReport report) {
         OptionalDouble peer = put.isEmpty()
                 ? OptionalDouble.empty()
                 : OptionalDouble.of(median(rounds, () -> writeAndPut(plain, content, put.get())));
-        report.tell(new BenchResult(
+        report.publish(new BenchResult(
                 "files/write/" + name,
                 write / 1e6,
                 peer.stream().map(nanos -> nanos / 1e6).findFirst(),
                 "ms",
                 Optional.empty()));
-        report.tell(new BenchResult(
+        report.publish(new BenchResult(
                 "files/read/" + name,
                 median(10 * rounds, () -> Files.readAllBytes(ours)) / 1e3,
                 OptionalDouble.of(median(10 * rounds, () -> Files.readAllBytes(plain)) / 1e3),

@@ -30,7 +30,7 @@ final class ElasticBench {
             long began = System.nanoTime();
             List<RunningProcess> clients = ask(master, "cgi-bin/work");
             TwoNetworkLab.until(() -> web(master).path("healthy").asInt(0) > 2);
-            report.tell(BenchResult.alone(
+            report.publish(BenchResult.alone(
                     "elastic/growth", (System.nanoTime() - began) / 1e9, "s", BenchTarget.atMost(PEER_SECONDS)));
             clients.forEach(RunningProcess::close);
         }
@@ -49,9 +49,9 @@ final class ElasticBench {
                 seconds.add((System.nanoTime() - began) / 1e9);
             }
             clients.forEach(RunningProcess::close);
-            report.tell(BenchResult.free("rollout/whole", BenchReport.middle(seconds), "s"));
-            report.tell(BenchResult.free("rollout/answered", lines(master, "answered"), "requests"));
-            report.tell(
+            report.publish(BenchResult.free("rollout/whole", BenchReport.middle(seconds), "s"));
+            report.publish(BenchResult.free("rollout/answered", lines(master, "answered"), "requests"));
+            report.publish(
                     BenchResult.alone("rollout/failed", lines(master, "failed"), "requests", BenchTarget.atMost(0)));
             System.err.print(master.tried(SHORT, "sort /root/why 2>/dev/null | uniq -c"));
         }

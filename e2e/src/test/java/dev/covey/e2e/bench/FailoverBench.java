@@ -73,10 +73,10 @@ final class FailoverBench {
             pauses.add(longestNanos.get() / 1e6);
             errors += failed.get();
         }
-        report.tell(BenchResult.free(name + "/pause", BenchReport.middle(pauses), "ms"));
-        report.tell(
+        report.publish(BenchResult.free(name + "/pause", BenchReport.middle(pauses), "ms"));
+        report.publish(
                 BenchResult.alone(name + "/worst-pause", Collections.max(pauses), "ms", BenchTarget.atMost(aimMillis)));
-        report.tell(BenchResult.free(name + "/errors", (double) errors, ""));
+        report.publish(BenchResult.free(name + "/errors", (double) errors, ""));
     }
 
     private void awaitWrites() {

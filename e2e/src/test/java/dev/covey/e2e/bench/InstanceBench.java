@@ -33,7 +33,7 @@ final class InstanceBench {
             while (workers.size() > 1) {
                 seconds.add(away(master, workers));
             }
-            report.tell(BenchResult.alone(
+            report.publish(BenchResult.alone(
                     "failover/instance", BenchReport.middle(seconds), "s", BenchTarget.atMost(MAX_SECONDS)));
         }
     }

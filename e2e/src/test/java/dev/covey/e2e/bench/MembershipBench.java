@@ -69,7 +69,7 @@ final class MembershipBench {
             millis.add(join(one, host, 20 + i, "worker"));
             host.powerOff();
         }
-        report.tell(BenchResult.free("join/ready", BenchReport.middle(millis), "ms"));
+        report.publish(BenchResult.free("join/ready", BenchReport.middle(millis), "ms"));
     }
 
     /** Clients write while something happens. */
@@ -102,7 +102,7 @@ final class MembershipBench {
             }));
             one.run("nft delete table ip dead");
         }
-        report.tell(BenchResult.alone("link-failover/gap", BenchReport.middle(gaps), "ms", BenchTarget.atMost(1000)));
+        report.publish(BenchResult.alone("link-failover/gap", BenchReport.middle(gaps), "ms", BenchTarget.atMost(1000)));
     }
 
     /** Whether both other masters reach the first one over a link. */
@@ -134,15 +134,15 @@ final class MembershipBench {
             TwoNetworkLab.until(() -> state(four, id).equals("Succeeded"));
             millis.add((System.nanoTime() - began) / 1e6);
         });
-        report.tell(BenchResult.free("swap/whole", millis.getFirst(), "ms"));
-        report.tell(BenchResult.free("swap/gap", gap, "ms"));
+        report.publish(BenchResult.free("swap/whole", millis.getFirst(), "ms"));
+        report.publish(BenchResult.free("swap/gap", gap, "ms"));
     }
 
     /** Empty from who is no master yet; asked once, since asking again by itself takes long. */
     private static String state(LabHost host, String id) {
-        String said = TwoNetworkLab.tried(host, "operation show %s -o json".formatted(id));
-        return said.startsWith("{")
-                ? Json.readTree(Json.utf8(said)).at("/status/state").asString("")
+        String printed = TwoNetworkLab.tried(host, "operation show %s -o json".formatted(id));
+        return printed.startsWith("{")
+                ? Json.readTree(Json.utf8(printed)).at("/status/state").asString("")
                 : "";
     }
 
@@ -173,6 +173,6 @@ final class MembershipBench {
             voters(one, 3);
         }
         masters.forEach(host -> host.away(Duration.ZERO));
-        report.tell(BenchResult.free("zones-failover/gap", BenchReport.middle(gaps), "ms"));
+        report.publish(BenchResult.free("zones-failover/gap", BenchReport.middle(gaps), "ms"));
     }
 }

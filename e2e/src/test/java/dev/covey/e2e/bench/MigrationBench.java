@@ -10,13 +10,13 @@ record MigrationBench(BenchReport report) {
     void run() {
 
         MigrationComparison longest = MigrationComparison.run(report.times(1, 10));
-        report.tell(new BenchResult(
+        report.publish(new BenchResult(
                 "migration/bridged",
                 (double) longest.bridgedWait(),
                 OptionalDouble.of((double) longest.plainWait()),
                 "ms",
                 Optional.empty()));
-        report.tell(BenchResult.free("migration/private-network", (double) longest.routedWait(), "ms"));
-        report.tell(BenchResult.free("migration/pause", (double) longest.pause(), "ms"));
+        report.publish(BenchResult.free("migration/private-network", (double) longest.routedWait(), "ms"));
+        report.publish(BenchResult.free("migration/pause", (double) longest.pause(), "ms"));
     }
 }

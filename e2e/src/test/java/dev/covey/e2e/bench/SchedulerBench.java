@@ -42,12 +42,12 @@ final class SchedulerBench {
             place(scheduler, INSTANCES);
             more.add((System.nanoTime() - begun) / MILLION);
         }
-        tell("schedule/10000", all, MAX_FOR_ALL);
-        tell("schedule/one-more", more, MAX_FOR_ONE);
+        publish("schedule/10000", all, MAX_FOR_ALL);
+        publish("schedule/one-more", more, MAX_FOR_ONE);
     }
 
-    private void tell(String name, List<Double> millis, double most) {
-        report.tell(BenchResult.alone(name, BenchReport.middle(millis), "ms", BenchTarget.atMost(most)));
+    private void publish(String name, List<Double> millis, double most) {
+        report.publish(BenchResult.alone(name, BenchReport.middle(millis), "ms", BenchTarget.atMost(most)));
     }
 
     private static List<CandidateNode> hosts() {

@@ -44,8 +44,8 @@ final class StartBench {
             builtMillis.add(start(built));
             installedMillis.add(start(installed));
         }
-        tell("ready/built", BenchReport.middle(builtMillis), "ms", BenchTarget.atMost(3000));
-        tell("ready/installed", BenchReport.middle(installedMillis), "ms", BenchTarget.atMost(1500));
+        publish("ready/built", BenchReport.middle(builtMillis), "ms", BenchTarget.atMost(3000));
+        publish("ready/installed", BenchReport.middle(installedMillis), "ms", BenchTarget.atMost(1500));
         running(built, "built", List.of(System.getProperty("covey.root") + "/covey"));
         running(installed, "installed", installed.installation().command());
     }
@@ -60,14 +60,14 @@ final class StartBench {
         try (BenchInstallation.Node server = home.up();
                 BenchInstallation.Node worker = home.worker()) {
             TaskRunner.pause(Duration.ofMillis(SETTLED_MILLIS));
-            tell("memory/server/" + how, server.memory() / MIB, "MiB", BenchTarget.atMost(220));
-            report.tell(BenchResult.free("memory/all/" + how, server.memoryOfAll() / MIB, "MiB"));
-            tell("memory/worker/" + how, worker.memory() / MIB, "MiB", BenchTarget.atMost(80));
+            publish("memory/server/" + how, server.memory() / MIB, "MiB", BenchTarget.atMost(220));
+            report.publish(BenchResult.free("memory/all/" + how, server.memoryOfAll() / MIB, "MiB"));
+            publish("memory/worker/" + how, worker.memory() / MIB, "MiB", BenchTarget.atMost(80));
             new StatusBench(report).run(how, launcher, home.data());
         }
     }
 
-    private void tell(String name, double value, String unit, BenchTarget target) {
-        report.tell(BenchResult.alone(name, value, unit, target));
+    private void publish(String name, double value, String unit, BenchTarget target) {
+        report.publish(BenchResult.alone(name, value, unit, target));
     }
 }

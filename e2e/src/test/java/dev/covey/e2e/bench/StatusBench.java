@@ -46,7 +46,7 @@ final class StatusBench {
     private void report(String name, ToDoubleFunction<Cost> part, int aimMillis) {
         double our = median(ours, part).orElseThrow();
         Optional<BenchTarget> aim = Optional.of(BenchTarget.atMost(aimMillis));
-        report.tell(new BenchResult(name, our, median(theirs, part), "ms", aim));
+        report.publish(new BenchResult(name, our, median(theirs, part), "ms", aim));
     }
 
     private static OptionalDouble median(List<Cost> costs, ToDoubleFunction<Cost> part) {

@@ -28,7 +28,7 @@ record StoreBench(BenchReport report) {
                     OptionalDouble theirs = etcd == null
                             ? OptionalDouble.empty()
                             : OptionalDouble.of(etcd.transactionsPerSecond(clients, clients == 1 ? 2_000 : 10_000));
-                    report.tell(new BenchResult(
+                    report.publish(new BenchResult(
                             "put/3n/%dc/pass%d".formatted(clients, pass), ours, theirs, "1/s", Optional.empty()));
                 }
             }

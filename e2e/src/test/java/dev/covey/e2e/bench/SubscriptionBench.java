@@ -41,22 +41,22 @@ final class SubscriptionBench {
         int users = report.times(10_000, 100_000);
         double seconds = benchUsers.make(users);
         String size = "/" + users / 1000 + "k";
-        report.tell(BenchResult.free("users-made" + size, users / seconds, "1/s"));
+        report.publish(BenchResult.free("users-made" + size, users / seconds, "1/s"));
         Path script = directory.resolve("wrk.lua");
         Files.writeString(script, script(benchUsers.paths(SAMPLE)));
         wrk(benchUsers.server(), script, 10); // compiles what runs often
         List<Double> rates = new ArrayList<>();
         List<Double> highs = new ArrayList<>();
         for (int i = 0; i < report.times(3, 7); i++) {
-            String said = wrk(benchUsers.server(), script, report.times(3, 6));
-            rates.add(number(said, "Requests/sec: +([0-9.]+)"));
-            highs.add(millis(said));
+            String printed = wrk(benchUsers.server(), script, report.times(3, 6));
+            rates.add(number(printed, "Requests/sec: +([0-9.]+)"));
+            highs.add(millis(printed));
         }
-        report.tell(
+        report.publish(
                 BenchResult.alone("subscriptions" + size, BenchReport.middle(rates), "1/s", BenchTarget.atLeast(5000)));
-        report.tell(
+        report.publish(
                 BenchResult.alone("subscriptions-p99" + size, BenchReport.middle(highs), "ms", BenchTarget.atMost(20)));
-        report.tell(BenchResult.free("memory" + size, node.memory() / (double) (1 << 20), "MiB"));
+        report.publish(BenchResult.free("memory" + size, node.memory() / (double) (1 << 20), "MiB"));
     }
 
     /** A client asks for one user after another. */
@@ -88,15 +88,15 @@ final class SubscriptionBench {
                         server)
                 .redirectErrorStream(true)
                 .start();
-        String said = new String(wrk.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (said.contains("failed") || said.contains("Non-2xx")) {
-            throw new IllegalStateException("Some requests failed: " + said);
+        String printed = new String(wrk.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (printed.contains("failed") || printed.contains("Non-2xx")) {
+            throw new IllegalStateException("Some requests failed: " + printed);
         }
-        return said;
+        return printed;
     }
 
-    private static double millis(String said) {
-        Matcher found = match(said, "99% +([0-9.]+)(us|ms|s)\\b");
+    private static double millis(String printed) {
+        Matcher found = match(printed, "99% +([0-9.]+)(us|ms|s)\\b");
         double factor = switch (found.group(2)) {
             case "us" -> 0.001;
             case "ms" -> 1;
@@ -105,14 +105,14 @@ final class SubscriptionBench {
         return Double.parseDouble(found.group(1)) * factor;
     }
 
-    private static double number(String said, String pattern) {
-        return Double.parseDouble(match(said, pattern).group(1));
+    private static double number(String printed, String pattern) {
+        return Double.parseDouble(match(printed, pattern).group(1));
     }
 
-    private static Matcher match(String said, String pattern) {
-        Matcher found = Pattern.compile(pattern).matcher(said);
+    private static Matcher match(String printed, String pattern) {
+        Matcher found = Pattern.compile(pattern).matcher(printed);
         if (!found.find()) {
-            throw new IllegalStateException("wrk did not say " + pattern + ": " + said);
+            throw new IllegalStateException("wrk did not say " + pattern + ": " + printed);
         }
         return found;
     }

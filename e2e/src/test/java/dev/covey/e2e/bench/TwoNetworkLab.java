@@ -49,13 +49,13 @@ final class TwoNetworkLab implements AutoCloseable {
 
     /** Runs a command of Covey, again while it says that nothing was done; its last line. */
     static String covey(LabHost host, String arguments) {
-        String said = host.run(
+        String printed = host.run(
                 BOUND,
                 "for try in {1..30}; do out=$(%s 2>/root/said); code=$?; [ $code = 6 ] || break;"
                                 .formatted(command(arguments))
                         + " sleep 0.5; done; [ $code = 0 ] || cat /root/said;"
                         + " printf '%s\\n' \"$out\"; exit $code");
-        return said.strip().substring(said.strip().lastIndexOf('\n') + 1);
+        return printed.strip().substring(printed.strip().lastIndexOf('\n') + 1);
     }
 
     /** Runs a command of Covey once, whatever comes of it; returns what it says. */

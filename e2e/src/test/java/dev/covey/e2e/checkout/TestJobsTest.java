@@ -109,7 +109,7 @@ final class TestJobsTest {
     }
 
     @Test
-    void aRunWithoutTestsIsRed() {
+    void aRunWithoutTestsFails() {
         assertThat(run("summary 1").exit()).isEqualTo(1);
     }
 

@@ -52,7 +52,7 @@ final class FloodAttack implements AutoCloseable {
     /** Asks for the address of flood.test (RFC 1035, 4.1). */
     static final String DNS_QUESTION = "\0\1\0\0\0\1\0\0\0\0\0\0\5flood\4test\0\0\1\0\1";
 
-    private final SSLContext tls = RawConnections.credulous();
+    private final SSLContext tls = RawConnections.trustAll();
     private final CountDownLatch stop = new CountDownLatch(1);
     private final List<Thread> threads = new ArrayList<>();
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();

@@ -31,13 +31,13 @@ final class HostileInputTest {
             long memory = node.figure("VmRSS");
             long threads = node.figure("Threads");
             long descriptors = node.descriptors();
-            String tale = siege(node, api);
+            String report = attack(node, api);
             Awaitility.await("connections are given back")
                     .atMost(SETTLED)
                     .untilAsserted(() -> assertThat(node.descriptors()).isLessThan(descriptors + MORE_DESCRIPTORS));
             System.out.printf(
                     "%s; memory %d -> %d MB, threads %d -> %d, descriptors %d -> %d, log %d kB%n",
-                    tale,
+                    report,
                     memory >> 10,
                     node.figure("VmRSS") >> 10,
                     threads,
@@ -52,7 +52,7 @@ final class HostileInputTest {
         }
     }
 
-    private String siege(LoopbackNode node, RootApiClient api) throws Exception {
+    private String attack(LoopbackNode node, RootApiClient api) throws Exception {
         try (LegitimateClient client = new LegitimateClient(node);
                 SlowClients slow = new SlowClients(node)) {
             new UnauthenticatedAttacks(node).all();
@@ -61,7 +61,7 @@ final class HostileInputTest {
             slow.areAllSentAway();
             assertThat(client.failures()).isEmpty();
             assertThat(node.alive()).as(node::log).isTrue();
-            return client.tale();
+            return client.summary();
         }
     }
 }

@@ -103,7 +103,7 @@ final class HostileJoins {
     /** Refused in the handshake, on every port where certificates count. */
     private void certificates(CertifiedPeer foreign) {
         for (int port : new int[] {3, 4, 5}) {
-            for (SSLContext context : List.of(foreign.tls(), RawConnections.credulous())) {
+            for (SSLContext context : List.of(foreign.tls(), RawConnections.trustAll())) {
                 boolean open = port == 3 && !context.equals(foreign.tls());
                 String answer = spoken(context, node.port(port));
                 assertThat(open || !answer.contains("200")).as(answer).isTrue();

@@ -35,7 +35,7 @@ final class LegitimateClient implements AutoCloseable {
             String answer;
             try {
                 answer = RawConnections.talk(
-                        RawConnections.tls(RawConnections.credulous(), node.port(3), "http/1.1"),
+                        RawConnections.tls(RawConnections.trustAll(), node.port(3), "http/1.1"),
                         request,
                         TIMEOUT_MILLIS);
             } catch (IOException e) {
@@ -69,7 +69,7 @@ final class LegitimateClient implements AutoCloseable {
     }
 
     /** How it went, for the report. */
-    synchronized String tale() {
+    synchronized String summary() {
         return "%d ordinary requests answered, the slowest after %d ms".formatted(answers, longest);
     }
 

@@ -22,7 +22,7 @@ final class RawConnections {
     private RawConnections() {}
 
     /** A TLS context that trusts everybody and shows nothing. */
-    static SSLContext credulous() {
+    static SSLContext trustAll() {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(null, new TrustManager[] {new Everybody()}, null);

@@ -40,7 +40,7 @@ final class RootApiClient {
     String raw(String bytes) {
         try {
             String answer = RawConnections.talk(
-                    RawConnections.tls(RawConnections.credulous(), node.port(3), "http/1.1"),
+                    RawConnections.tls(RawConnections.trustAll(), node.port(3), "http/1.1"),
                     RawConnections.bytes(bytes),
                     TIMEOUT_MILLIS);
             assertThat(TRACE.matcher(answer).find()).as(answer).isFalse();

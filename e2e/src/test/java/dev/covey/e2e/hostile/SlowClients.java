@@ -40,7 +40,7 @@ final class SlowClients implements AutoCloseable {
                 ? "POST /v1/session HTTP/1.1\r\nHost: a\r\nContent-Length: 9000\r\n"
                         + "Content-Type: application/json\r\n\r\n{"
                 : "GET /healthz HTTP/1.1\r\nHost: a\r\n";
-        try (Socket socket = RawConnections.tls(RawConnections.credulous(), node.port(3), "http/1.1")) {
+        try (Socket socket = RawConnections.tls(RawConnections.trustAll(), node.port(3), "http/1.1")) {
             socket.getOutputStream().write(RawConnections.bytes(begin));
             for (int i = 0; !end.await(1, TimeUnit.SECONDS); i++) {
                 socket.getOutputStream().write(RawConnections.bytes(body ? " " : "X-" + i + ": y\r\n"));
@@ -68,7 +68,7 @@ final class SlowClients implements AutoCloseable {
 
     /** A stream of events that nobody reads. */
     private void listenToNothing() throws IOException {
-        Socket socket = RawConnections.tls(RawConnections.credulous(), node.port(3), "http/1.1");
+        Socket socket = RawConnections.tls(RawConnections.trustAll(), node.port(3), "http/1.1");
         socket.setReceiveBufferSize(1024);
         socket.getOutputStream()
                 .write(RawConnections.bytes("GET /v1/clusters/self/watch?kinds=users,routes,nodes HTTP/1.1\r\n"

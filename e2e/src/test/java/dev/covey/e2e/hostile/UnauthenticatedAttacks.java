@@ -72,10 +72,10 @@ final class UnauthenticatedAttacks {
         all.add(many(frame(8, 6, 0, 0), 3000)); // pings, again and again
         for (byte[] frames : all) {
             byte[] bytes = join(preface, join(frame(0, 4, 0, 0), frames));
-            Socket socket = RawConnections.tls(RawConnections.credulous(), node.port(3), "h2");
+            Socket socket = RawConnections.tls(RawConnections.trustAll(), node.port(3), "h2");
             assertThat(RawConnections.talk(socket, bytes, SHORT)).doesNotContain("Exception", "\tat ");
         }
-        Socket silent = RawConnections.tls(RawConnections.credulous(), node.port(3), "h2");
+        Socket silent = RawConnections.tls(RawConnections.trustAll(), node.port(3), "h2");
         assertThat(RawConnections.talk(silent, new byte[0], SHORT)).hasSizeLessThan(SHORT);
     }
 

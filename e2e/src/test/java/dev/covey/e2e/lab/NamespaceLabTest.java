@@ -86,7 +86,7 @@ final class NamespaceLabTest {
     }
 
     @Test
-    void aHostWithATenthOfACoreGetsNoMore() {
+    void aHostIsLimitedToATenthOfACore() {
         try (NamespaceLab lab = NamespaceLab.open()) {
             LabHost host = lab.host("slow", 1, Set.of(TENTH_OF_A_CORE));
             String share = host.run("TIMEFORMAT=%P; time timeout 2 sha256sum /dev/zero || :");

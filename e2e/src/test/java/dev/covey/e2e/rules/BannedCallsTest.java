@@ -29,7 +29,7 @@ final class BannedCallsTest {
     private static final String NEW = "<init>";
 
     static Stream<Ban> bans() {
-        return Stream.of(time(), chance(), threads(), process()).flatMap(bans -> bans);
+        return Stream.of(time(), randomness(), threads(), process()).flatMap(bans -> bans);
     }
 
     private static Stream<Ban> time() {
@@ -46,7 +46,7 @@ final class BannedCallsTest {
                 ban("java.lang.System", "currentTimeMillis nanoTime", where, CLOCK));
     }
 
-    private static Stream<Ban> chance() {
+    private static Stream<Ban> randomness() {
         List<String> where = List.of("runtime.ids");
         return Stream.of(
                 ban("java.util.Random", NEW, where, IDS),

@@ -39,8 +39,11 @@ final class NamesTest {
             Map.entry("offices?", "roles"),
             Map.entry("parcels?", "segment"),
             Map.entry("patience", "timeout"),
+            Map.entry("reigns?", "leader term"),
             Map.entry("seats?", "voting role"),
             Map.entry("sights?|sightings?", "report"),
+            Map.entry("tales?", "scenario"),
+            Map.entry("tells?|told", "notify, send, run or received"),
             Map.entry("trouble[ds]?", "error or warning"),
             Map.entry("whole", "complete or total"),
             Map.entry("wish(e[ds])?", "request or placement"));

@@ -104,18 +104,18 @@ public final class DomainEndpoints {
         String name = body.name().toLowerCase(Locale.ROOT);
         DnsName.check("name", name);
         String id = ids.id();
-        Optional<DomainSpec.Certificate> brought = suppliedCertificate(body, name, id);
+        Optional<DomainSpec.Certificate> supplied = suppliedCertificate(body, name, id);
         AcmeSettings acme = new AcmeSettings(
                 body.directory().orElse(AcmeSettings.LETS_ENCRYPT), body.email().orElse(""), time.instant());
         boolean agreed = body.agree().orElse(false);
         FieldChecks.require(
-                agreed != brought.isPresent(),
+                agreed != supplied.isPresent(),
                 "agree",
                 agreed
                         ? "cannot be combined with a certificate of your own."
                         : "is required to accept the ACME service's terms, unless you provide a certificate and its key.");
         DomainSpec domain =
-                new DomainSpec(call.variable("id"), Optional.of(acme).filter(_ -> agreed), brought);
+                new DomainSpec(call.variable("id"), Optional.of(acme).filter(_ -> agreed), supplied);
         return executor.create(
                 call,
                 new AddDomain(

@@ -32,7 +32,7 @@ public final class ElasticNames {
                 .filter(balancer -> balancer.spec().cluster().equals(cluster))
                 .filter(balancer -> balancer.spec().drain().isEmpty())
                 .flatMap(b -> ObservedBalancer.of(resources.view(), b.id()).stream())
-                .filter(said -> said.state() == ReportedState.ACTIVE)
+                .filter(reported -> reported.state() == ReportedState.ACTIVE)
                 .map(ObservedBalancer::node)
                 .collect(Collectors.toSet());
     }

@@ -115,13 +115,13 @@ public record LoadBalancerAssignments(DispatchContext context) implements Assign
         return List.of(new ReportRows("load-balancer/", ObservedBalancer.PREFIX, LoadBalancerAssignments::observed));
     }
 
-    private static ObservedBalancer observed(String node, ItemStatus said) {
-        String why = ObservedNode.cut(said.getWhy());
+    private static ObservedBalancer observed(String node, ItemStatus reported) {
+        String why = ObservedNode.cut(reported.getWhy());
         return new ObservedBalancer(
                 node,
-                ObservedStatusRows.state(said),
+                ObservedStatusRows.state(reported),
                 why,
-                said.getMembersList().stream()
+                reported.getMembersList().stream()
                         .limit(MAX_MEMBERS)
                         .filter(m -> m.getInstance().length() <= FieldChecks.MAX_ID)
                         .collect(toMap(

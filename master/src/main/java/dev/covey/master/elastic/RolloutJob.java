@@ -56,7 +56,7 @@ public record RolloutJob(Clock clock, Consumer<Duration> pause) implements Opera
         String id = asked.cluster();
         int version = asked.version();
         context.stage(WAIT);
-        String said = "";
+        String lastReason = "";
         Set<String> reached = new HashSet<>();
         long since = clock.nanos();
         while (clock.since(since).compareTo(PROGRESS_TIMEOUT) < 0) {
@@ -73,19 +73,19 @@ public record RolloutJob(Clock clock, Consumer<Duration> pause) implements Opera
             if (end.isPresent()) {
                 return end.get();
             }
-            String says = state.map(s -> s.status().why()).orElse("");
-            if (!says.equals(said) && !says.isEmpty()) {
-                context.log(says);
-                said = says;
+            String reason = state.map(s -> s.status().why()).orElse("");
+            if (!reason.equals(lastReason) && !reason.isEmpty()) {
+                context.log(reason);
+                lastReason = reason;
             }
             // Only the first sentence (the healthy count) shows progress; error details keep
             // changing.
-            if (reached.add(says.split("\\. ", 2)[0])) {
+            if (reached.add(reason.split("\\. ", 2)[0])) {
                 since = clock.nanos();
             }
             pause.accept(POLL_INTERVAL);
         }
-        throw failed("rollout_stuck", "Nothing has changed for ten minutes. " + said);
+        throw failed("rollout_stuck", "Nothing has changed for ten minutes. " + lastReason);
     }
 
     private static Optional<String> end(ElasticSpec spec, int version, ElasticState state) {

@@ -69,11 +69,11 @@ public record InboundAssignments(SecretUnsealer unsealer, Supplier<List<NodeAddr
         return List.of(new ReportRows("inbound/", ObservedInbound.PREFIX, InboundAssignments::observed));
     }
 
-    private static ObservedInbound observed(String node, ItemStatus said) {
+    private static ObservedInbound observed(String node, ItemStatus reported) {
         return new ObservedInbound(
                 node,
-                said.getGeneration(),
-                said.getState() == ItemStatus.State.ACTIVE,
-                ObservedNode.cut(said.getWhy()));
+                reported.getGeneration(),
+                reported.getState() == ItemStatus.State.ACTIVE,
+                ObservedNode.cut(reported.getWhy()));
     }
 }

@@ -89,14 +89,14 @@ public final class InboundStatusController implements Controller {
         builder.status(inbound.key(), now);
         boolean changed = inbound.status().filter(s -> s.state() == now.state()).isEmpty();
         if (changed && now.state() == State.FAILED) {
-            tell(context, builder, inbound, now);
+            recordFailure(context, builder, inbound, now);
         }
         probeEvent(inbound, now).ifPresent(event -> context.event(builder, event));
         String why = now.why().isEmpty() ? "" : ": " + now.why();
         return ReconcilePlan.of(builder, inbound.name() + " is " + EnumNames.of(now.state()) + why);
     }
 
-    private static void tell(
+    private static void recordFailure(
             ReconcileContext context,
             TransactionBuilder builder,
             Resource<InboundSpec, InboundStatus> inbound,

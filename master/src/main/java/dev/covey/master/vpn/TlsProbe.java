@@ -41,13 +41,13 @@ public final class TlsProbe implements SiteProbe {
             int millis = (int) LONGEST.toMillis();
             plain.connect(new InetSocketAddress(site.host(), site.port()), millis);
             plain.setSoTimeout(millis);
-            return shakesHands(plain, site) ? Finding.GOOD : Finding.NO_TLS_1_3;
+            return completesHandshake(plain, site) ? Finding.GOOD : Finding.NO_TLS_1_3;
         } catch (IOException e) {
             return Finding.UNREACHABLE;
         }
     }
 
-    private static boolean shakesHands(Socket plain, HostPort site) throws IOException {
+    private static boolean completesHandshake(Socket plain, HostPort site) throws IOException {
         try (SSLSocket socket =
                 (SSLSocket) context().getSocketFactory().createSocket(plain, site.host(), site.port(), true)) {
             SSLParameters parameters = socket.getSSLParameters();

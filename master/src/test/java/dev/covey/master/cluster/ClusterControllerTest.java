@@ -262,7 +262,7 @@ class ClusterControllerTest {
         metrics = List.of(sees("m1", "m2", false, true));
         bench.pass(Duration.ofSeconds(11));
         metrics = List.of();
-        bench.reign();
+        bench.newTerm();
         bench.pass(Duration.ofSeconds(6));
         metrics = List.of(sees("m1", "m2", false, true), sees("m2", "m1", false, true));
         bench.pass(Duration.ofSeconds(30));

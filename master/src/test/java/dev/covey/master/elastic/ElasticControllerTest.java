@@ -158,7 +158,7 @@ final class ElasticControllerTest {
         web.change("two", ROLLING);
         for (int i = 0; i < 15; i++) {
             web.pass(7, () -> assertThat(web.state().healthy()).isGreaterThanOrEqualTo(4));
-            web.bench.reign();
+            web.bench.newTerm();
         }
         assertThat(web.running("two")).isEqualTo(4);
         assertThat(web.instances()).hasSize(4);

@@ -94,7 +94,7 @@ final class ElasticPlacementTest {
         assertThat(web.placement().values()).containsOnly("w1");
         assertThat(web.state().status().warnings().toString()).contains("not spread");
         for (int i = 0; i < 20; i++) {
-            web.pass(7, serving(web, 5, 6)).bench.reign();
+            web.pass(7, serving(web, 5, 6)).bench.newTerm();
         }
         assertSpread(web, List.of("", ""), 0);
         assertThat(web.state().last()).as("two moves and no more").isEqualTo(7);

@@ -59,7 +59,7 @@ final class WorkerDrainTest {
         set("w1", Availability.MAINTENANCE);
         web.pass(40);
         web.resize(2);
-        web.bench.reign();
+        web.bench.newTerm();
         web.pass(15, () -> assertThat(web.instances()).hasSize(3));
         web.pass(20);
         assertThat(on("w1").isIn(Phase.STOPPED)).isTrue();
@@ -67,7 +67,7 @@ final class WorkerDrainTest {
     }
 
     @Test
-    void balancersThatNobodyCanReplaceKeepServing() {
+    void balancersWithoutAReplacementKeepServing() {
         List.of("w3", "w2", "w1").forEach(node -> set(node, Availability.DRAINED));
         web.pass(90, () -> assertThat(advertised()).isNotEmpty());
     }

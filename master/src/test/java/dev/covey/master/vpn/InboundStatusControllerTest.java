@@ -55,7 +55,7 @@ class InboundStatusControllerTest {
         verdict(ProbeVerdict.UNREACHABLE);
         assertThat(status().state()).isEqualTo(State.UNAVAILABLE);
         assertThat(status().why()).startsWith("Unreachable from your servers");
-        bench.reign();
+        bench.newTerm();
         verdict(ProbeVerdict.MASQUERADE_DOWN);
         assertThat(status().why()).contains("www.example.com");
         verdict(ProbeVerdict.HEALTHY);

@@ -97,7 +97,7 @@ class ControlPlaneTest {
 
     /** An agent that registers and listens. */
     private static final class Agent implements AgentStream {
-        final List<FromMaster> told = new CopyOnWriteArrayList<>();
+        final List<FromMaster> received = new CopyOnWriteArrayList<>();
         volatile boolean closed;
 
         static Agent of(AgentStreamAcceptor acceptor) {
@@ -118,7 +118,7 @@ class ControlPlaneTest {
 
         @Override
         public void send(FromMaster message) {
-            told.add(message);
+            received.add(message);
         }
 
         @Override
@@ -135,7 +135,7 @@ class ControlPlaneTest {
         }
 
         List<FromMaster.MessageCase> kinds() {
-            return told.stream().map(FromMaster::getMessageCase).toList();
+            return received.stream().map(FromMaster::getMessageCase).toList();
         }
     }
 
@@ -179,7 +179,7 @@ class ControlPlaneTest {
         Agent agent = Agent.of(plane2);
 
         assertThat(agent.closed).isTrue();
-        var refused = agent.told.getFirst().getRefused();
+        var refused = agent.received.getFirst().getRefused();
         assertThat(refused.getCode()).isEqualTo("not_active");
         assertThat(refused.getForEver()).isFalse();
         assertThat(refused.getMasters().getMastersList())
@@ -202,7 +202,7 @@ class ControlPlaneTest {
         assertThat(drive2.names()).contains("controllers 1.2");
         assertThat(agent.kinds()).endsWith(FromMaster.MessageCase.REFUSED);
         assertThat(agent.closed).isTrue();
-        assertThat(Agent.of(plane1).told.getFirst().getRefused().getCode()).isEqualTo("not_active");
+        assertThat(Agent.of(plane1).received.getFirst().getRefused().getCode()).isEqualTo("not_active");
     }
 
     @Test

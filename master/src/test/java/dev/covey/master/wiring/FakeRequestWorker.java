@@ -23,7 +23,7 @@ public final class FakeRequestWorker implements NodeRequestSender {
     public volatile String impostor = "";
 
     public final List<NodeRequest> asked = new CopyOnWriteArrayList<>();
-    public final List<NodeRequestInput> told = new CopyOnWriteArrayList<>();
+    public final List<NodeRequestInput> received = new CopyOnWriteArrayList<>();
     private volatile NodeReplyListener listener = (_, _) -> {};
 
     public void answersTo(NodeReplyListener master) {
@@ -40,15 +40,15 @@ public final class FakeRequestWorker implements NodeRequestSender {
         if (all.isEmpty()) {
             return;
         }
-        BlockingBidiStream<NodeReply, NodeRequestInput> stream = new BlockingBidiStream<>(new Hearing());
+        BlockingBidiStream<NodeReply, NodeRequestInput> stream = new BlockingBidiStream<>(new InputRecorder());
         StreamObserver<NodeReply> speaking = stream.observer();
         all.getFirst().setRequestId(request.getId());
-        all.forEach(said -> speaking.onNext(said.build()));
+        all.forEach(each -> speaking.onNext(each.build()));
         speaking.onCompleted();
         listener.onReply(impostor.isEmpty() ? node : impostor, stream);
     }
 
-    private final class Hearing extends CallStreamObserver<NodeRequestInput> {
+    private final class InputRecorder extends CallStreamObserver<NodeRequestInput> {
         @Override
         public boolean isReady() {
             return true;
@@ -56,7 +56,7 @@ public final class FakeRequestWorker implements NodeRequestSender {
 
         @Override
         public void onNext(NodeRequestInput message) {
-            told.add(message);
+            received.add(message);
         }
 
         @Override

@@ -55,7 +55,7 @@ final class JoinAdmissionPoller {
     JsonNode ask(ObjectNode request) {
         long begun = clock.nanos();
         long heard = begun;
-        boolean told = false;
+        boolean notified = false;
         int failures = 0;
         for (int i = 0; ; i++) {
             HostPort master = masters.get(failures % masters.size());
@@ -69,7 +69,7 @@ final class JoinAdmissionPoller {
             } catch (ProblemException e) {
                 why = e.problem().message();
                 if (awaited(e.problem())) {
-                    told = tell(told);
+                    notified = notifyOnce(notified);
                     heard = clock.nanos();
                 } else if (!isTransient(e.problem())) {
                     throw e;
@@ -90,8 +90,8 @@ final class JoinAdmissionPoller {
         }
     }
 
-    private boolean tell(boolean told) {
-        if (!told) {
+    private boolean notifyOnce(boolean notified) {
+        if (!notified) {
             waiting.run();
         }
         return true;

@@ -249,7 +249,7 @@ final class JoinConnectivityCheck {
             List<Call<List<CheckMessage>>> calls = masters.stream()
                     .filter(master -> open.containsKey(master.name()))
                     .map(master -> new Call<>(
-                            () -> dialledBack(master, plan, body, listener.ports()), List.of(unasked(master, LATE))))
+                            () -> dialledBack(master, plan, body, listener.ports()), List.of(notChecked(master, LATE))))
                     .toList();
             ParallelCalls.answers(tasks, calls, MAX_BACK).stream()
                     .flatMap(List::stream)
@@ -275,7 +275,7 @@ final class JoinConnectivityCheck {
                 }
             }
         } catch (ProblemException e) {
-            return List.of(unasked(master, e.problem().message()));
+            return List.of(notChecked(master, e.problem().message()));
         }
         return byLinkAndPort.values().stream()
                 .filter(results -> results.stream().noneMatch(JoinConnectivityCheck::isReached))
@@ -289,7 +289,7 @@ final class JoinConnectivityCheck {
         return found.path("reached").asString("").equals("yes");
     }
 
-    private static CheckMessage unasked(AdvertisedMember master, String why) {
+    private static CheckMessage notChecked(AdvertisedMember master, String why) {
         return new CheckMessage(
                 "Master '%s' did not connect back to this machine: %s".formatted(master.name(), why), true);
     }

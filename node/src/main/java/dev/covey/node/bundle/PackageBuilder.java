@@ -163,12 +163,12 @@ public final class PackageBuilder {
     }
 
     private void pack(Path file) throws IOException {
-        Path said = Files.createTempFile("covey-bundle", ".log");
+        Path logFile = Files.createTempFile("covey-bundle", ".log");
         try {
             String packer = home.resolve("bin/covey-bundle").toString();
             ProcessBuilder builder = new ProcessBuilder("nice", packer, file.toString())
                     .redirectErrorStream(true)
-                    .redirectOutput(said.toFile());
+                    .redirectOutput(logFile.toFile());
             builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
             Process process = builder.start();
             packing = Optional.of(process);
@@ -178,13 +178,13 @@ public final class PackageBuilder {
                 throw failed("it took longer than " + MINUTES_TO_PACK + " minutes");
             }
             if (process.exitValue() != 0) {
-                throw failed(Files.readString(said).strip());
+                throw failed(Files.readString(logFile).strip());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw failed("it was interrupted");
         } finally {
-            Files.deleteIfExists(said);
+            Files.deleteIfExists(logFile);
         }
     }
 

@@ -64,7 +64,7 @@ class JoinCommand implements Runnable {
         NodeJoiner joiner = new NodeJoiner(Clock.system(), BuildVersion.text(), connection.output()::note);
 
         if (dryRun) {
-            tellOf(joiner.check(parsed, directory, plan, known));
+            printChecks(joiner.check(parsed, directory, plan, known));
             return;
         }
         if (leaveCurrent && directory.inUse()) {
@@ -104,7 +104,7 @@ class JoinCommand implements Runnable {
         return true;
     }
 
-    private void tellOf(HostPort master) {
+    private void printChecks(HostPort master) {
         connection
                 .output()
                 .done(

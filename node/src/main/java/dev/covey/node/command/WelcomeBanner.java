@@ -27,7 +27,7 @@ final class WelcomeBanner {
 
     private final ApiClient client;
     private final OutputPrinter output;
-    private final ObjectNode said = Json.object();
+    private final ObjectNode facts = Json.object();
 
     WelcomeBanner(ApiClient client, OutputPrinter output) {
         this.client = client;
@@ -36,7 +36,7 @@ final class WelcomeBanner {
 
     /** Prints the summary. {@code password} is the hint for the first login. */
     void print(NodeFile node, String password) {
-        said.put("cluster", node.clusterName()).put("node", node.name());
+        facts.put("cluster", node.clusterName()).put("node", node.name());
         lines("", "Cluster '%s' runs on '%s'.".formatted(node.clusterName(), node.name()));
         // The node's file keeps the addresses that it was created with.
         JsonNode own = client.get(API + "/nodes/" + node.nodeId()).json();
@@ -51,7 +51,7 @@ final class WelcomeBanner {
         joinCommand();
         ports(node);
         if (output.isMachineReadable()) {
-            output.document(said);
+            output.document(facts);
         }
     }
 
@@ -146,13 +146,13 @@ final class WelcomeBanner {
                 open.add(inbound.path("port").asInt());
             }
         }
-        open.forEach(said.putArray("ports")::add);
+        open.forEach(facts.putArray("ports")::add);
         String all = String.join(", ", open.stream().map(String::valueOf).toList());
         lines("  %-14s %s (TCP)".formatted("Ports to open", all));
     }
 
     private void row(String key, String name, String value) {
-        said.put(key, value);
+        facts.put(key, value);
         lines("  %-14s %s".formatted(name, value).stripTrailing());
     }
 

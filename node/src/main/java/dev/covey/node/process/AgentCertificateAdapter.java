@@ -22,10 +22,10 @@ final class AgentCertificateAdapter implements AgentCertificates {
     private final NodeContext context;
     private final BooleanSupplier toBeMaster;
     private volatile String replaced = "";
-    private volatile Told last = new Told(null, List.of(), HeldCertificates.getDefaultInstance());
+    private volatile CachedMessage last = new CachedMessage(null, List.of(), HeldCertificates.getDefaultInstance());
 
     /** The cached message, which is read constantly and changes about once a day. */
-    private record Told(@Nullable NodeIdentity identity, List<X509Certificate> console, HeldCertificates message) {}
+    private record CachedMessage(@Nullable NodeIdentity identity, List<X509Certificate> console, HeldCertificates message) {}
 
     /**
      * The certificates of a node.
@@ -85,9 +85,9 @@ final class AgentCertificateAdapter implements AgentCertificates {
     public HeldCertificates held() {
         NodeIdentity now = identity().current();
         List<X509Certificate> console = identity().console();
-        Told before = last;
+        CachedMessage before = last;
         if (!now.equals(before.identity()) || !before.console().equals(console)) {
-            before = new Told(now, console, message(now, console));
+            before = new CachedMessage(now, console, message(now, console));
             last = before;
         }
         return before.message();

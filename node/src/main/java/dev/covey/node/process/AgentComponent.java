@@ -103,7 +103,7 @@ final class AgentComponent implements AutoCloseable {
                 storage,
                 certificates,
                 manager::onRoleAssigned,
-                attendant(),
+                requestListener(),
                 time,
                 leases,
                 Optional.of(stack.add(new DriverFactory(context).prober(report))));
@@ -159,7 +159,7 @@ final class AgentComponent implements AutoCloseable {
                 host.alerts());
     }
 
-    private NodeRequestListener attendant() {
+    private NodeRequestListener requestListener() {
         Map<NodeRequest.TaskCase, NodeTask> tasks = new EnumMap<>(guests.tasks());
         tasks.put(NodeRequest.TaskCase.INSPECT_FIREWALL, (request, reply) -> {
             reply.send(NodeReply.newBuilder().setFirewall(firewall.inspect(request.getInspectFirewall())));

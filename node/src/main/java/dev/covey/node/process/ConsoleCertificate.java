@@ -86,7 +86,7 @@ final class ConsoleCertificate {
 
     /** Returns the hosts from the local configuration and the database; clients may use either. */
     private Set<String> hosts() {
-        Stream<String> told =
+        Stream<String> configured =
                 hosts(context.node().publicAddress(), context.node().links());
         Resources resources = new Resources(store.view());
         Stream<String> known = resources.get(Type.NODE, context.node().nodeId()).stream()
@@ -94,7 +94,7 @@ final class ConsoleCertificate {
                 .flatMap(spec -> hosts(spec.publicAddress(), spec.links()));
         Stream<String> stable = resources.list(Type.OWN_CLUSTER).stream()
                 .flatMap(cluster -> cluster.spec().stableAddress().hosts().stream());
-        return Stream.of(told, known, stable).flatMap(hosts -> hosts).collect(Collectors.toSet());
+        return Stream.of(configured, known, stable).flatMap(hosts -> hosts).collect(Collectors.toSet());
     }
 
     private static Stream<String> hosts(String publicAddress, Collection<NodeLink> links) {

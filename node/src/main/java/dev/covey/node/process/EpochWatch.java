@@ -55,10 +55,10 @@ final class EpochWatch implements Runnable {
         new ExclusionCheck(context.directory(), context.clock())
                 .check(context.node().nodeId())
                 .filter(recovery -> recovery.incarnation() > store.view().incarnation())
-                .ifPresent(this::tell);
+                .ifPresent(this::reportExclusion);
     }
 
-    private void tell(ReplicaPosition.ForcedRecovery recovery) {
+    private void reportExclusion(ReplicaPosition.ForcedRecovery recovery) {
         end.accept(new Problem.Forbidden(RefusalCodes.LEFT_OUTSIDE, words(recovery, survivor(recovery.survivor()))));
     }
 

@@ -45,7 +45,7 @@ final class NodeKeyStore {
     private volatile Optional<MasterKeys> masterKeys;
     private final ReloadableCredentials member;
     private volatile NodeIdentity current;
-    private volatile TrustBundle told;
+    private volatile TrustBundle lastBundle;
     private volatile List<X509Certificate> console = List.of();
 
     NodeKeyStore(DataDirectory data, NodeFile node, Clock clock, IdGenerator ids) {
@@ -55,7 +55,7 @@ final class NodeKeyStore {
         this.ids = ids;
         this.current = directory.load().orElseThrow(() -> missing(data));
         this.masterKeyFiles = new MasterKeyFiles(data.pki());
-        this.told = current.authorities();
+        this.lastBundle = current.authorities();
         List<P256Key> keys = Stream.concat(Stream.of(current.key()), directory.pendingKey().stream())
                 .toList();
         this.masterKeys = masterKeyFiles.load(keys, current.authorities());
@@ -129,13 +129,13 @@ final class NodeKeyStore {
         if (!key.equals(current.key())) {
             masterKeys.ifPresent(keys -> masterKeyFiles.store(keys, key));
         }
-        told = bundle;
+        lastBundle = bundle;
         take(current.renewed(key, chain, needed(chain.getFirst(), bundle)));
     }
 
     /** Trusts these CAs, plus any that this node's certificate or master keys still depend on. */
     synchronized void trust(TrustBundle bundle) {
-        told = bundle;
+        lastBundle = bundle;
         TrustBundle all = needed(current.certificate(), bundle);
         if (!all.equals(current.authorities())) {
             take(current.renewed(current.chain(), all));
@@ -149,7 +149,7 @@ final class NodeKeyStore {
         take(current.renewed(current.chain(), current.authorities().with(next.certificate())));
         masterKeyFiles.store(keys, current.key());
         masterKeys = Optional.of(keys);
-        trust(told);
+        trust(lastBundle);
     }
 
     private void take(NodeIdentity next) {
@@ -171,7 +171,7 @@ final class NodeKeyStore {
     boolean isFromIssuing() {
         return current.certificate()
                 .getIssuerX500Principal()
-                .equals(told.current().getSubjectX500Principal());
+                .equals(lastBundle.current().getSubjectX500Principal());
     }
 
     /** Returns true if this master's issuing CA signed the certificate. */
@@ -202,7 +202,7 @@ final class NodeKeyStore {
         }
         CertificateTemplate order = CertificateTemplate.node(
                 node.clusterId(), node.nodeId(), current.key().publicKey(), Set.of(), Set.of());
-        renewed(masterKeys().authority().issue(order, clock.instant(), ids::secret), told);
+        renewed(masterKeys().authority().issue(order, clock.instant(), ids::secret), lastBundle);
     }
 
     private Instant authorityEnd() {

@@ -91,19 +91,19 @@ final class NodeProcess implements RunningNode {
     @Override
     public void serve(Runnable whenReady, CountDownLatch end) {
         long asked = context.clock().nanos();
-        boolean told = false;
+        boolean announced = false;
         while (end.getCount() > 0 && !retired.get()) {
             poll();
-            if (!told && ready()) {
-                told = true;
+            if (!announced && ready()) {
+                announced = true;
                 SecretFile.write(
                         context.directory().ready(), ProcessHandle.current().pid() + "\n");
                 whenReady.run();
-            } else if (!told && context.clock().since(asked).compareTo(TIMEOUT) > 0) {
+            } else if (!announced && context.clock().since(asked).compareTo(TIMEOUT) > 0) {
                 asked = context.clock().nanos();
                 LOG.warn("not ready yet, still trying: {}", missing());
             }
-            await(end, told ? RUNNING_POLL : STARTING_POLL);
+            await(end, announced ? RUNNING_POLL : STARTING_POLL);
         }
     }
 

@@ -81,8 +81,8 @@ final class NodeRoleManager implements AutoCloseable {
     }
 
     /** Sets the listener for warnings, such as why this node cannot become a master. */
-    void onWarnings(Consumer<List<String>> told) {
-        warningListener = told;
+    void onWarnings(Consumer<List<String>> listener) {
+        warningListener = listener;
     }
 
     /** Records the role that the active master assigned to this node. */

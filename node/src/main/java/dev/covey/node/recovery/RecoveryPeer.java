@@ -28,7 +28,7 @@ record RecoveryPeer(String id, String name, List<HostPort> endpoints, int inboun
         endpoints = List.copyOf(endpoints);
     }
 
-    MasterAddress whom() {
+    MasterAddress masterAddress() {
         return new MasterAddress(id, endpoints);
     }
 

@@ -88,7 +88,7 @@ public record RecoveryPlanner(DataDirectory directory, NodeFile node, EpochClien
 
     private RecoveryPlan plan(LocalReplica own, List<RecoveryPeer> candidates) {
         List<EpochReply> heard =
-                epochs.ask(candidates.stream().map(RecoveryPeer::whom).toList());
+                epochs.ask(candidates.stream().map(RecoveryPeer::masterAddress).toList());
         List<RecoveryPlan.Other> others = new ArrayList<>();
         for (int i = 0; i < candidates.size(); i++) {
             others.add(new RecoveryPlan.Other(candidates.get(i), heard.get(i)));

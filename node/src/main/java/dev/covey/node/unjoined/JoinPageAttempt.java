@@ -35,7 +35,7 @@ final class JoinPageAttempt {
     private final Work work;
     private final TaskRunner tasks;
     private final CountDownLatch joined = new CountDownLatch(1);
-    private final CountDownLatch told = new CountDownLatch(1);
+    private final CountDownLatch resultFetched = new CountDownLatch(1);
     private final List<String> notes = new ArrayList<>();
     private List<String> faults = List.of();
     private List<String> consoles = List.of();
@@ -90,8 +90,8 @@ final class JoinPageAttempt {
     }
 
     /** Returns a latch that opens when a client has fetched the successful result. */
-    CountDownLatch told() {
-        return told;
+    CountDownLatch resultFetched() {
+        return resultFetched;
     }
 
     /** Returns the state for the join page. */
@@ -102,7 +102,7 @@ final class JoinPageAttempt {
         texts(shown.putArray("faults"), faults);
         texts(shown.putArray("consoles"), stage == Stage.JOINED ? consoles : List.of());
         if (stage == Stage.JOINED) {
-            told.countDown();
+            resultFetched.countDown();
         }
         return shown;
     }

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 public final class UnjoinedMachine {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
-    private static final Duration MAX_FAREWELL = Duration.ofSeconds(5);
+    private static final Duration MAX_RESULT_WAIT = Duration.ofSeconds(5);
 
     /** Closing the port drops what is still being written. */
     private static final Duration LAST_ANSWER = Duration.ofSeconds(1);
@@ -112,7 +112,7 @@ public final class UnjoinedMachine {
             port.checkPortNotLost();
         }
         // The page polls every second; the timeout covers a closed browser.
-        if (opens(attempt.told(), MAX_FAREWELL)) {
+        if (opens(attempt.resultFetched(), MAX_RESULT_WAIT)) {
             TaskRunner.pause(LAST_ANSWER);
         }
         return true;

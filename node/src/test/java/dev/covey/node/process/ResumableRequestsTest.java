@@ -151,7 +151,7 @@ final class ResumableRequestsTest {
     }
 
     private void changeMaster(CompletableFuture<String> job) {
-        bench.reign();
+        bench.newTerm();
         assertThatThrownBy(job::join).hasMessageContaining("The next active master will");
     }
 
@@ -177,7 +177,7 @@ final class ResumableRequestsTest {
         changeMaster(first);
         proceed.set(true);
         assertThat(run(this::awaitExitCode).join()).isEqualTo("code 7");
-        bench.reign(); // before the end of the operation is recorded
+        bench.newTerm(); // before the end of the operation is recorded
         assertThat(run(this::awaitExitCode).join()).isEqualTo("code 7");
         assertThat(runs).hasValue(101);
         assertThat(cancelled).isFalse();
@@ -228,7 +228,7 @@ final class ResumableRequestsTest {
                 new CommandRunner(bench.store, bench.clock, IdGenerator.secure(), new ResourceCache()));
         JobBody body = job -> steps.once(job, "worker", () -> "w" + runs.incrementAndGet());
         assertThat(run(body).join()).isEqualTo("w1");
-        bench.reign();
+        bench.newTerm();
         assertThat(run(body).join()).isEqualTo("w1");
         bench.started.getLast().end().complete("");
         assertThat(bench.settle().store.view().list("e/")).isEmpty();

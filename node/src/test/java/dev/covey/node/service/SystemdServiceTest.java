@@ -57,10 +57,10 @@ final class SystemdServiceTest {
             Assumptions.abort("needs the program systemd-analyze");
             throw e;
         }
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         process.waitFor();
         // It looks at other units of the machine, too.
         return String.join(
-                "\n", said.lines().filter(line -> line.contains("covey")).toList());
+                "\n", printed.lines().filter(line -> line.contains("covey")).toList());
     }
 }

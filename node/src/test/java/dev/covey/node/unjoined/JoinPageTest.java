@@ -42,7 +42,7 @@ class JoinPageTest {
     Path temp;
 
     private final CountDownLatch end = new CountDownLatch(1);
-    private final CompletableFuture<String> said = new CompletableFuture<>();
+    private final CompletableFuture<String> printed = new CompletableFuture<>();
     private final CompletableFuture<Boolean> joined = new CompletableFuture<>();
     private final TaskRunner tasks = new TaskRunner("test");
 
@@ -66,17 +66,17 @@ class JoinPageTest {
                 Optional.empty());
         DataDirectory directory = new DataDirectory(temp.resolve("covey"));
         assertThat(UnjoinedMachine.is(directory)).isTrue();
-        UnjoinedMachine unjoined = new UnjoinedMachine(directory, plan, "1.0.0", said::complete, temp.resolve("run"));
+        UnjoinedMachine unjoined = new UnjoinedMachine(directory, plan, "1.0.0", printed::complete, temp.resolve("run"));
         tasks.execute(() -> {
             try {
                 joined.complete(unjoined.awaitJoinedOr(end));
             } catch (RuntimeException e) {
-                said.completeExceptionally(e);
+                printed.completeExceptionally(e);
                 joined.completeExceptionally(e);
             }
         });
         Matcher link = Pattern.compile("https://127\\.0\\.0\\.1:(\\d+)/#(\\S+)")
-                .matcher(said.get(SOON.toSeconds(), TimeUnit.SECONDS));
+                .matcher(printed.get(SOON.toSeconds(), TimeUnit.SECONDS));
         assertThat(link.find()).isTrue();
         code = link.group(2);
         client = new JoinPageClient(Integer.parseInt(link.group(1)), temp);

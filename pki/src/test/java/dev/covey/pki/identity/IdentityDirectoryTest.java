@@ -52,7 +52,7 @@ class IdentityDirectoryTest {
     }
 
     @Test
-    void anIdentityComesBackAsItWasStored() {
+    void anIdentityReadsBackAsItWasStored() {
         NodeIdentity stored = trust.node("n1", directory.key(), NOW);
         directory.store(stored);
         NodeIdentity read = new IdentityDirectory(place).load().orElseThrow();

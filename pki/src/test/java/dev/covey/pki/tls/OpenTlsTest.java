@@ -144,7 +144,7 @@ class OpenTlsTest {
         try (LoopbackTlsServer two = serving(open)) {
             assertThat(leaf(two.call(client(null, NOW), TlsContexts.clusterClient())))
                     .isEqualTo(own.certificate());
-            SSLContext browser = TlsContexts.context(null, new Credulous());
+            SSLContext browser = TlsContexts.context(null, new TrustAll());
             assertThat(leaf(two.call(browser, TlsContexts.memberClient(), "vpn.example.com")))
                     .isEqualTo(provided);
             assertThat(leaf(two.call(browser, TlsContexts.memberClient()))).isEqualTo(provided);
@@ -216,7 +216,7 @@ class OpenTlsTest {
     }
 
     /** Trusts any server. */
-    private static final class Credulous extends ChainTrustManager {
+    private static final class TrustAll extends ChainTrustManager {
         @Override
         protected void checkClient(X509Certificate[] chain) {}
 

@@ -156,8 +156,8 @@ public final class ControllerEngine implements StepLoop.Step {
         switch (message) {
             case EngineMessage.Watched(var batch) -> watched(batch);
             case EngineMessage.Committed(var pendingPlan, var outcome) -> committed(pendingPlan, outcome, nanos);
-            case EngineMessage.EffectReported(var told, var update) -> {
-                WorkItem work = queue.work(told.controller, told.key);
+            case EngineMessage.EffectReported(var source, var update) -> {
+                WorkItem work = queue.work(source.controller, source.key);
                 work.addUpdate(update);
                 queue.add(work);
             }

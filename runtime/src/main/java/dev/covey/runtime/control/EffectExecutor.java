@@ -25,7 +25,7 @@ public interface EffectExecutor {
             CompletableFuture<String> end = new CompletableFuture<>();
             threads.execute(() -> {
                 try {
-                    end.complete(work.carryOut(effect, scope));
+                    end.complete(work.perform(effect, scope));
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
                     end.completeExceptionally(e);
@@ -44,7 +44,7 @@ public interface EffectExecutor {
          * Executes the effect and returns its result. Must call {@link EffectScope#confirmNow()} before each externally
          * visible step.
          */
-        String carryOut(Effect effect, EffectScope scope) throws Exception;
+        String perform(Effect effect, EffectScope scope) throws Exception;
     }
 
     /** Converts an effect's exception to a problem. */

@@ -58,23 +58,23 @@ final class RunningEffects {
             return true;
         }
         ids.add(effect.id());
-        carryOut(effect, work);
+        perform(effect, work);
         return true;
     }
 
-    private void carryOut(Effect effect, WorkItem work) {
+    private void perform(Effect effect, WorkItem work) {
         EffectScope scope = new EffectScope(
                 epoch,
                 dependencies.store().leadership(),
                 over,
-                (stage, line) -> tell(work, new EffectUpdate.Progress(effect, stage, line)));
+                (stage, line) -> postUpdate(work, new EffectUpdate.Progress(effect, stage, line)));
         dependencies
                 .executor()
                 .start(effect, scope)
-                .whenComplete((result, failure) -> tell(work, end(effect, result, failure)));
+                .whenComplete((result, failure) -> postUpdate(work, end(effect, result, failure)));
     }
 
-    private void tell(WorkItem work, EffectUpdate update) {
+    private void postUpdate(WorkItem work, EffectUpdate update) {
         inbox.add(new EngineMessage.EffectReported(work, update));
     }
 

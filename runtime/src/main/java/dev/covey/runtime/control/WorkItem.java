@@ -42,8 +42,8 @@ final class WorkItem {
     }
 
     /** Drops the updates that a committed plan has handled. */
-    void markHandled(List<EffectUpdate> told) {
-        told.forEach(news::removeFirstOccurrence);
+    void markHandled(List<EffectUpdate> handled) {
+        handled.forEach(news::removeFirstOccurrence);
     }
 
     /** True if nothing would be lost by forgetting this key. */

@@ -45,18 +45,18 @@ public final class LeadershipNotifier {
 
     private final class Listener {
         private final Consumer<LeadershipState> consumer;
-        private final CoalescingTask task = new CoalescingTask(executor, this::tell);
-        private @Nullable LeadershipState told;
+        private final CoalescingTask task = new CoalescingTask(executor, this::notifyIfChanged);
+        private @Nullable LeadershipState lastNotified;
         private volatile boolean closed;
 
         Listener(Consumer<LeadershipState> consumer) {
             this.consumer = consumer;
         }
 
-        private void tell() {
+        private void notifyIfChanged() {
             LeadershipState now = currentState.get();
-            if (!closed && !now.equals(told)) {
-                told = now;
+            if (!closed && !now.equals(lastNotified)) {
+                lastNotified = now;
                 consumer.accept(now);
             }
         }

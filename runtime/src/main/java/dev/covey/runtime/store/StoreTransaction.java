@@ -40,8 +40,8 @@ public record StoreTransaction(
     }
 
     /** Returns a copy fenced by the epoch. */
-    public StoreTransaction under(Epoch reign) {
-        return new StoreTransaction(conditions, changes, reign, requestId, actor, reason);
+    public StoreTransaction under(Epoch newTerm) {
+        return new StoreTransaction(conditions, changes, newTerm, requestId, actor, reason);
     }
 
     /** Returns a copy with the request id. */

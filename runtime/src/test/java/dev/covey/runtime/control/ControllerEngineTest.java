@@ -7,7 +7,7 @@ import dev.covey.model.Epoch;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.clustertime.ClusterTime;
-import dev.covey.runtime.control.ScriptedStore.Fate;
+import dev.covey.runtime.control.ScriptedStore.ScriptedOutcome;
 import dev.covey.runtime.ids.SeededIdGenerator;
 import dev.covey.runtime.keyspace.Bytes;
 import dev.covey.runtime.resource.ResourceCache;
@@ -138,7 +138,7 @@ class ControllerEngineTest {
     @Test
     void aConflictIsReplannedOnAFreshView() {
         ControllerEngine engine = engine(ControllerEngineTest::copy);
-        store.fate(Fate.HELD);
+        store.nextOutcomes(ScriptedOutcome.HELD);
         store.put("in/a", "1");
         engine.step(clock.nanos());
         store.put("in/a", "2");
@@ -152,7 +152,7 @@ class ControllerEngineTest {
     @Test
     void aPlanOfUnknownOutcomeIsNotAppliedTwice() {
         store.put("in/a", "1");
-        store.fate(Fate.APPLIED_BUT_UNKNOWN);
+        store.nextOutcomes(ScriptedOutcome.APPLIED_BUT_UNKNOWN);
         settle(engine(ControllerEngineTest::copy));
 
         assertThat(store.text("out/a")).isEqualTo("1");
@@ -162,7 +162,7 @@ class ControllerEngineTest {
     @Test
     void aLostPlanOfUnknownOutcomeIsRetried() {
         store.put("in/a", "1");
-        store.fate(Fate.LOST_AND_UNKNOWN, Fate.LOST_AND_UNKNOWN);
+        store.nextOutcomes(ScriptedOutcome.LOST_AND_UNKNOWN, ScriptedOutcome.LOST_AND_UNKNOWN);
         settle(engine(ControllerEngineTest::copy));
 
         assertThat(store.text("out/a")).isEqualTo("1");
@@ -188,7 +188,7 @@ class ControllerEngineTest {
     @Test
     void theEngineStopsPermanentlyWhenThisMemberDoesNotLead() {
         store.put("in/a", "1");
-        store.fate(Fate.NOT_LEADER);
+        store.nextOutcomes(ScriptedOutcome.NOT_LEADER);
         ControllerEngine engine = engine(ControllerEngineTest::copy);
         settle(engine);
 
@@ -230,7 +230,7 @@ class ControllerEngineTest {
     void allKeysAreReconciledAfterTheWatchIsCutOff() {
         ControllerEngine engine = engine(ControllerEngineTest::copy);
         settle(engine);
-        store.tellWatchers(new WatchBatch.CutOff(1));
+        store.notifyWatchers(new WatchBatch.CutOff(1));
         store.put("in/a", "1");
         settle(engine);
 
@@ -240,7 +240,7 @@ class ControllerEngineTest {
     @Test
     void anEffectStartsOnceAndOnlyAfterItsRowIsCommitted() {
         store.put("in/a", "1");
-        store.fate(Fate.HELD);
+        store.nextOutcomes(ScriptedOutcome.HELD);
         ControllerEngine engine = engine(ControllerEngineTest::copyAndCall);
         settle(engine);
         assertThat(started).isEmpty();
@@ -272,7 +272,7 @@ class ControllerEngineTest {
         store.put("in/a", "1");
         ControllerEngine engine = engine(ControllerEngineTest::reading);
         settle(engine);
-        store.fate(Fate.LOST_AND_UNKNOWN, Fate.DONE);
+        store.nextOutcomes(ScriptedOutcome.LOST_AND_UNKNOWN, ScriptedOutcome.DONE);
         started.getFirst().end().completeExceptionally(refusal());
         settle(engine);
 

@@ -67,7 +67,7 @@ public final class EngineFixture {
     }
 
     /** The same member begins a new reign with a new engine. */
-    public EngineFixture reign() {
+    public EngineFixture newTerm() {
         engine.stop();
         engine.step(clock.nanos());
         cluster.elect("m1");

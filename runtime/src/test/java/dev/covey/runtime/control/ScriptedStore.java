@@ -32,7 +32,7 @@ import java.util.function.Consumer;
  */
 public final class ScriptedStore implements Store, StoreLeadership {
     /** What becomes of a commit. */
-    public enum Fate {
+    public enum ScriptedOutcome {
         DONE,
         APPLIED_BUT_UNKNOWN,
         LOST_AND_UNKNOWN,
@@ -42,7 +42,7 @@ public final class ScriptedStore implements Store, StoreLeadership {
 
     private KeySpace keys = KeySpace.EMPTY;
     private final List<Consumer<WatchBatch>> watchers = new ArrayList<>();
-    private final Deque<Fate> fates = new ArrayDeque<>();
+    private final Deque<ScriptedOutcome> fates = new ArrayDeque<>();
     private final Deque<Runnable> held = new ArrayDeque<>();
 
     private Epoch claimed;
@@ -61,7 +61,7 @@ public final class ScriptedStore implements Store, StoreLeadership {
     }
 
     /** Plans the fate of commits to come. */
-    public void fate(Fate... next) {
+    public void nextOutcomes(ScriptedOutcome... next) {
         fates.addAll(List.of(next));
     }
 
@@ -88,16 +88,16 @@ public final class ScriptedStore implements Store, StoreLeadership {
     }
 
     /** Tells every watcher the same. */
-    public void tellWatchers(WatchBatch batch) {
+    public void notifyWatchers(WatchBatch batch) {
         List.copyOf(watchers).forEach(w -> w.accept(batch));
     }
 
     @Override
     public CompletionStage<CommitOutcome> commit(StoreTransaction transaction) {
         transactions.add(transaction);
-        Fate fate = fates.isEmpty() ? Fate.DONE : fates.removeFirst();
+        ScriptedOutcome nextOutcomes = fates.isEmpty() ? ScriptedOutcome.DONE : fates.removeFirst();
         CompletableFuture<CommitOutcome> end = new CompletableFuture<>();
-        switch (fate) {
+        switch (nextOutcomes) {
             case DONE -> end.complete(evaluate(transaction));
             case APPLIED_BUT_UNKNOWN -> {
                 evaluate(transaction);
@@ -126,7 +126,7 @@ public final class ScriptedStore implements Store, StoreLeadership {
     private void apply(List<RowMutation> changes) {
         keys = keys.apply(PreparedTransaction.writes(changes));
         keys.commitsAfter(keys.revision() - 1, KeyRange.all(), 1)
-                .forEach(commit -> tellWatchers(new WatchBatch.Changes(commit)));
+                .forEach(commit -> notifyWatchers(new WatchBatch.Changes(commit)));
     }
 
     @Override

@@ -40,7 +40,7 @@ public final class RecordingWatcher implements Consumer<WatchBatch> {
     /** Waits until what was told last is as wanted. */
     public void awaitLast(Predicate<WatchBatch> wanted) {
         await().atMost(Duration.ofSeconds(60))
-                .until(this::batches, told -> !told.isEmpty() && wanted.test(told.getLast()));
+                .until(this::batches, seen -> !seen.isEmpty() && wanted.test(seen.getLast()));
     }
 
     /** Waits until a revision was told. */

@@ -32,7 +32,7 @@ final class StepLoopTest {
     }
 
     @Test
-    void aStepThatThrowsIsSteppedAgain() throws InterruptedException {
+    void aStepThatThrowsRunsAgain() throws InterruptedException {
         AtomicInteger runs = new AtomicInteger();
         CountDownLatch second = new CountDownLatch(1);
         StepLoop.Step step = now -> {
@@ -70,7 +70,7 @@ final class StepLoopTest {
     }
 
     @Test
-    void nothingStepsAfterClosing() {
+    void noStepRunsAfterClosing() {
         AtomicInteger runs = new AtomicInteger();
         StepLoop loop = new StepLoop(
                 "test",

@@ -207,19 +207,19 @@ public final class GrpcAgentServer implements AutoCloseable {
     /** Reports the close of a session exactly once. */
     private static final class CloseNotifier {
         private final GrpcAgentStream line;
-        private final Runnable told;
+        private final Runnable onClosed;
         private boolean over;
 
-        CloseNotifier(GrpcAgentStream line, Runnable told) {
+        CloseNotifier(GrpcAgentStream line, Runnable onClosed) {
             this.line = line;
-            this.told = told;
+            this.onClosed = onClosed;
         }
 
         synchronized void end() {
             if (!over) {
                 over = true;
                 line.lost();
-                told.run();
+                onClosed.run();
             }
         }
     }

@@ -62,7 +62,7 @@ class GrpcAgentServerTest {
     private final CertificateAuthority authority = CertificateAuthority.create("c1", NOW, RANDOM);
     private final NodeIdentity master = identity("m1");
     private final NodeIdentity worker = identity("w1");
-    private final Hall hall = new Hall();
+    private final RecordingHandler recorder = new RecordingHandler();
     private final MultipathServer links = new MultipathServer(Map.of(), Runnable::run, "");
     private final List<String> answers = new CopyOnWriteArrayList<>();
     private final BlockingQueue<BlockingBidiStream<NodeReply, NodeRequestInput>> exchanges =
@@ -72,7 +72,7 @@ class GrpcAgentServerTest {
     private GrpcAgentServer server;
 
     /** Remembers who came and what they said. */
-    private static final class Hall implements AgentStreamAcceptor {
+    private static final class RecordingHandler implements AgentStreamAcceptor {
         final List<AgentStream> lines = new CopyOnWriteArrayList<>();
         final List<FromAgent> heard = new CopyOnWriteArrayList<>();
         final AtomicInteger closed = new AtomicInteger();
@@ -122,7 +122,7 @@ class GrpcAgentServerTest {
         server = new GrpcAgentServer(
                 new InetSocketAddress(loopback, 0),
                 tls(master),
-                hall,
+                recorder,
                 (_, bidiStream) -> exchanges.add(bidiStream),
                 links,
                 Clock.system());
@@ -165,8 +165,8 @@ class GrpcAgentServerTest {
     @Test
     void anAgentIsIdentifiedByItsCertificateAndMessagesFlowBothWays() {
         dial("m1").send(beat(1));
-        await().atMost(LONG).until(() -> hall.heard.size() == 1);
-        AgentStream stream = hall.lines.getFirst();
+        await().atMost(LONG).until(() -> recorder.heard.size() == 1);
+        AgentStream stream = recorder.lines.getFirst();
         stream.send(seen(1));
         await().atMost(LONG).until(() -> answers.size() == 1);
 
@@ -178,7 +178,7 @@ class GrpcAgentServerTest {
     @Test
     void unfinishedHandshakesDisplaceEachOtherButNoAgent() throws IOException {
         dial("m1").send(beat(1));
-        await().atMost(LONG).until(() -> hall.heard.size() == 1);
+        await().atMost(LONG).until(() -> recorder.heard.size() == 1);
         List<Socket> strangers = new ArrayList<>();
         try {
             for (int i = 0; i <= HandshakeLimiter.MAX_PER_NETWORK; i++) {
@@ -187,9 +187,9 @@ class GrpcAgentServerTest {
             strangers.getFirst().setSoTimeout((int) LONG.toMillis());
             var _ = strangers.getFirst().getInputStream().readAllBytes();
 
-            hall.lines.getFirst().send(seen(1));
+            recorder.lines.getFirst().send(seen(1));
             dial("m1").send(beat(1));
-            await().atMost(LONG).until(() -> answers.size() == 1 && hall.heard.size() == 2);
+            await().atMost(LONG).until(() -> answers.size() == 1 && recorder.heard.size() == 2);
             assertThat(ends).isEmpty();
         } finally {
             for (Socket stranger : strangers) {
@@ -203,34 +203,34 @@ class GrpcAgentServerTest {
         var agent = dial("m1");
         agent.send(beat(1));
         agent.send(beat(2));
-        await().atMost(LONG).until(() -> hall.heard.size() == 1);
-        AgentStream stream = hall.lines.getFirst();
+        await().atMost(LONG).until(() -> recorder.heard.size() == 1);
+        AgentStream stream = recorder.lines.getFirst();
         stream.send(seen(1));
         await().atMost(LONG).until(() -> answers.size() == 1);
-        assertThat(hall.heard).hasSize(1);
+        assertThat(recorder.heard).hasSize(1);
 
         stream.requestNext();
 
-        await().atMost(LONG).until(() -> hall.heard.size() == 2);
+        await().atMost(LONG).until(() -> recorder.heard.size() == 2);
     }
 
     @Test
     void eitherSideMayCloseTheStreamAndTheOtherIsNotifiedOnce() {
         dial("m1").send(beat(1));
-        await().atMost(LONG).until(() -> hall.heard.size() == 1);
-        hall.lines.getFirst().send(seen(7));
-        hall.lines.getFirst().close();
-        await().atMost(LONG).until(() -> ends.size() == 1 && hall.closed.get() == 1);
+        await().atMost(LONG).until(() -> recorder.heard.size() == 1);
+        recorder.lines.getFirst().send(seen(7));
+        recorder.lines.getFirst().close();
+        await().atMost(LONG).until(() -> ends.size() == 1 && recorder.closed.get() == 1);
         assertThat(answers).containsExactly("HEARTBEAT 7");
 
         var second = dial("m1");
         second.send(beat(1));
-        await().atMost(LONG).until(() -> hall.heard.size() == 2);
+        await().atMost(LONG).until(() -> recorder.heard.size() == 2);
         second.close();
-        await().atMost(LONG).until(() -> hall.closed.get() == 2);
+        await().atMost(LONG).until(() -> recorder.closed.get() == 2);
 
-        hall.lines.getLast().send(seen(8));
-        hall.lines.getLast().close();
+        recorder.lines.getLast().send(seen(8));
+        recorder.lines.getLast().close();
         assertThat(answers).hasSize(1);
     }
 
@@ -287,8 +287,8 @@ class GrpcAgentServerTest {
                         .build());
 
         await().atMost(LONG).until(() -> ends.size() == 1);
-        await().atMost(LONG).until(() -> hall.lines.isEmpty() || hall.closed.get() == 1);
-        assertThat(hall.heard).isEmpty();
+        await().atMost(LONG).until(() -> recorder.lines.isEmpty() || recorder.closed.get() == 1);
+        assertThat(recorder.heard).isEmpty();
     }
 
     @Test
@@ -296,7 +296,7 @@ class GrpcAgentServerTest {
         dial("m2").send(beat(1));
 
         await().atMost(LONG).until(() -> ends.size() == 1);
-        assertThat(hall.heard).isEmpty();
+        assertThat(recorder.heard).isEmpty();
     }
 
     @Test
@@ -307,22 +307,22 @@ class GrpcAgentServerTest {
 
             assertThat(in.read()).isEqualTo(-1);
         }
-        assertThat(hall.lines).isEmpty();
+        assertThat(recorder.lines).isEmpty();
     }
 
     @Test
     void aRemovedNodeIsNotifiedBeforeItIsDisconnected() {
         dial("m1").send(beat(1));
-        await().atMost(LONG).until(() -> hall.heard.size() == 1);
+        await().atMost(LONG).until(() -> recorder.heard.size() == 1);
 
         server.disconnectRemoved("w2"::equals);
         server.disconnectRemoved("w2"::equals);
         server.disconnectRemoved("w1"::equals);
-        hall.lines.getFirst().send(seen(1));
+        recorder.lines.getFirst().send(seen(1));
         await().atMost(LONG).until(() -> answers.size() == 1);
         assertThat(ends).isEmpty();
         server.disconnectRemoved("w1"::equals);
 
-        await().atMost(LONG).until(() -> ends.size() == 1 && hall.closed.get() == 1);
+        await().atMost(LONG).until(() -> ends.size() == 1 && recorder.closed.get() == 1);
     }
 }

@@ -39,7 +39,7 @@ public final class LoadBalancerReconciler implements StepLoop.Step {
             wanted.put(item.getBalancer().getId(), item.getBalancer());
         }
         // The state on disk may be lost or behind, so only a master can stop a load balancer.
-        if (section.said() != 0) {
+        if (section.incarnation() != 0) {
             driver.keepOnly(wanted.keySet());
         }
         Map<String, ItemStatus> statuses = new TreeMap<>();

@@ -71,15 +71,15 @@ final class ArchiveProgram implements Closeable {
         if (process.onExit().join().exitValue() == 0) {
             return;
         }
-        String said;
+        String printed;
         try (InputStream in = Files.newInputStream(errors)) {
             in.skipNBytes(Math.max(0, Files.size(errors) - MAX_ERROR_BYTES));
-            said = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            printed = new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
-        if (said.contains("wrong password")) {
+        if (printed.contains("wrong password")) {
             throw new IOException("The passphrase is wrong for this repository.");
         }
-        throw new IOException(((abandoned ? "There was no answer in time. " : "") + said.replace("Fatal: ", ""))
+        throw new IOException(((abandoned ? "There was no answer in time. " : "") + printed.replace("Fatal: ", ""))
                 .replaceAll("\\s+", " ")
                 .strip());
     }

@@ -114,7 +114,7 @@ public final class InstanceReconciler implements StepLoop.Step {
         }
         Map<String, ItemStatus> statuses = new TreeMap<>();
         try {
-            remember(assigned.keySet(), section.said());
+            remember(assigned.keySet(), section.incarnation());
             Map<String, InstanceEngine.Container> containers = engine.containers();
             unwatch(assigned, containers.keySet());
             dependencies.sampler().watch(engine.workload(), wanted, containers);
@@ -127,7 +127,7 @@ public final class InstanceReconciler implements StepLoop.Step {
                         lifecycle.step(one, Optional.ofNullable(containers.get(one.getId())), neighbours, now));
             }
             lifecycles.keySet().retainAll(wanted.keySet());
-            clean(assigned, containers.keySet(), section.said(), now);
+            clean(assigned, containers.keySet(), section.incarnation(), now);
         } catch (InstanceException e) {
             wanted.values()
                     .forEach(one -> statuses.put(
@@ -161,21 +161,21 @@ public final class InstanceReconciler implements StepLoop.Step {
         }
     }
 
-    private void remember(Set<String> assigned, long said) throws InstanceException {
+    private void remember(Set<String> assigned, long incarnation) throws InstanceException {
         try {
-            history.recordAssigned(assigned, said);
+            history.recordAssigned(assigned, incarnation);
         } catch (IOException e) {
             throw new InstanceException("Disk error on this worker: " + e.getMessage(), e);
         }
     }
 
     /** A failed cleanup is only a warning, because it affects no instance. */
-    private void clean(Map<String, InstanceItem> assigned, Set<String> there, long said, long now) {
+    private void clean(Map<String, InstanceItem> assigned, Set<String> there, long incarnation, long now) {
         try {
-            remove(assigned.keySet(), there, said, now);
-            boolean told =
+            remove(assigned.keySet(), there, incarnation, now);
+            boolean allValid =
                     assigned.values().stream().allMatch(one -> one.getError().isEmpty());
-            if (told && assigned.keySet().containsAll(there)) {
+            if (allValid && assigned.keySet().containsAll(there)) {
                 pruneImages(assigned);
                 forgetOthers(assigned.keySet());
             }
@@ -194,11 +194,11 @@ public final class InstanceReconciler implements StepLoop.Step {
         history.keepOnly(assigned);
     }
 
-    private void remove(Set<String> assigned, Set<String> there, long said, long now) throws InstanceException {
+    private void remove(Set<String> assigned, Set<String> there, long incarnation, long now) throws InstanceException {
         Set<String> unnamed = new TreeSet<>(there);
         unnamed.removeAll(assigned);
         List<String> forgotten =
-                unnamed.stream().filter(each -> !history.wasDeleted(each, said)).toList();
+                unnamed.stream().filter(each -> !history.wasDeleted(each, incarnation)).toList();
         report.warnings(source, forgotten.isEmpty() ? List.of() : List.of(orphanWarning(forgotten)));
         forgotten.forEach(unnamed::remove);
         for (String instance : grace.expired(unnamed, now)) {

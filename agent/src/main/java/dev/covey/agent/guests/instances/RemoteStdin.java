@@ -49,15 +49,15 @@ final class RemoteStdin extends InputStream {
 
     private void receive() throws IOException {
         try {
-            Optional<NodeRequestInput> told = master.next(POLL_TIMEOUT);
-            if (told.isEmpty()) {
+            Optional<NodeRequestInput> nextInput = master.next(POLL_TIMEOUT);
+            if (nextInput.isEmpty()) {
 
                 return;
             }
-            switch (told.get().getWhatCase()) {
-                case INPUT -> left = told.get().getInput();
+            switch (nextInput.get().getWhatCase()) {
+                case INPUT -> left = nextInput.get().getInput();
                 case END_OF_INPUT -> ended = true;
-                case SIZE -> resized.accept(told.get().getSize());
+                case SIZE -> resized.accept(nextInput.get().getSize());
                 case ACKNOWLEDGED, RELEASE, WHAT_NOT_SET -> {}
             }
         } catch (InterruptedException e) {

@@ -92,11 +92,11 @@ public record HostPrograms(String path) {
             // The program did not read all input; its output says why.
         }
         try {
-            byte[] said = process.getInputStream().readNBytes(MAX_OUTPUT_BYTES);
+            byte[] printed = process.getInputStream().readNBytes(MAX_OUTPUT_BYTES);
             if (!process.waitFor(WITHIN_SECONDS, TimeUnit.SECONDS)) {
                 throw new IOException("timed out");
             }
-            return new RunResult(process.exitValue(), new String(said, StandardCharsets.UTF_8).strip());
+            return new RunResult(process.exitValue(), new String(printed, StandardCharsets.UTF_8).strip());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);

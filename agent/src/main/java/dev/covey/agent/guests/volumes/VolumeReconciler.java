@@ -94,9 +94,9 @@ public final class VolumeReconciler implements StepLoop.Step {
                 .forEach(volume -> wanted.put(volume.getCopy(), volume));
         List<String> warnings = new ArrayList<>(deletionFailures.values());
         try {
-            history.recordAssigned(wanted.keySet(), section.said());
+            history.recordAssigned(wanted.keySet(), section.incarnation());
             wanted.values().forEach(volume -> reconcile(volume, now));
-            deleteUnassigned(wanted.keySet(), section.said(), now, warnings);
+            deleteUnassigned(wanted.keySet(), section.incarnation(), now, warnings);
         } catch (IOException e) {
             warnings.add("Disk error on this worker: " + e.getMessage());
         }
@@ -184,7 +184,7 @@ public final class VolumeReconciler implements StepLoop.Step {
         }
     }
 
-    private void deleteUnassigned(Set<String> wanted, long said, long now, List<String> warnings) throws IOException {
+    private void deleteUnassigned(Set<String> wanted, long incarnation, long now, List<String> warnings) throws IOException {
         Set<String> remaining = history.known();
         remaining.removeIf(copy -> !wanted.contains(copy)
                 && !working.contains(copy)
@@ -194,9 +194,9 @@ public final class VolumeReconciler implements StepLoop.Step {
         lastAttempt.keySet().retainAll(wanted);
         remaining.removeAll(wanted);
         List<String> forgotten = remaining.stream()
-                .filter(copy -> !history.wasDeleted(copy, said))
+                .filter(copy -> !history.wasDeleted(copy, incarnation))
                 .toList();
-        if (!forgotten.isEmpty() && said > 0) {
+        if (!forgotten.isEmpty() && incarnation > 0) {
             warnings.add(
                     "The cluster was restored and has no record of these disks on this worker: %s. See docs/guests.md."
                             .formatted(String.join(", ", forgotten)));

@@ -76,10 +76,10 @@ public final class DesiredState {
     /**
      * A subset of the items, by key.
      *
-     * @param said the cluster incarnation that last sent assignments, which may be older than the accepted epoch; 0 if
+     * @param incarnation the cluster incarnation that last sent assignments, which may be older than the accepted epoch; 0 if
      *     none has since this process started
      */
-    public record Section(Map<String, Item> items, long said) {}
+    public record Section(Map<String, Item> items, long incarnation) {}
 
     /** Returns the items whose keys start with a prefix. */
     public synchronized Section withPrefix(String prefix) {

@@ -377,10 +377,10 @@ public final class MasterSessionHandler {
     }
 
     private void askForRenewal(long now) {
-        boolean lately = renewalAt != Long.MIN_VALUE && now - renewalAt < REPEAT_RENEWAL.toNanos();
+        boolean recent = renewalAt != Long.MIN_VALUE && now - renewalAt < REPEAT_RENEWAL.toNanos();
         AgentCertificates certificates = dependencies.certificates();
         boolean keys = certificates.masterKeysDue();
-        if (lately || !(keys || certificates.renewalDue())) {
+        if (recent || !(keys || certificates.renewalDue())) {
             return;
         }
         renewalAt = now;

@@ -25,7 +25,7 @@ final class ConfigCompiler {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /** A stranger's connection is fast enough for one page, then too slow to be a useful relay. */
-    private static final Map<String, Integer> STRANGER_LIMIT = Map.of("afterBytes", 128 << 10, "bytesPerSec", 32 << 10);
+    private static final Map<String, Integer> FALLBACK_LIMIT = Map.of("afterBytes", 128 << 10, "bytesPerSec", 32 << 10);
 
     private final Path binary;
     private final TaskRunner tasks;
@@ -112,8 +112,8 @@ final class ConfigCompiler {
                 "shortIds",
                 inbound.shortIds(),
                 "limitFallbackUpload",
-                STRANGER_LIMIT,
+                FALLBACK_LIMIT,
                 "limitFallbackDownload",
-                STRANGER_LIMIT);
+                FALLBACK_LIMIT);
     }
 }

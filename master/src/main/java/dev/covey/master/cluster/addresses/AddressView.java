@@ -48,7 +48,7 @@ public record AddressView(
                 name.server().toString(),
                 name.keyName(),
                 published
-                        .filter(PublishedName::told)
+                        .filter(PublishedName::accepted)
                         .map(PublishedName::addresses)
                         .orElse(List.of()),
                 published.map(PublishedName::problem).orElse(""));

@@ -92,10 +92,10 @@ public final class DnsNameController implements Controller {
                     ? ReconcilePlan.NOTHING
                     : ReconcilePlan.of(context.newTransaction().delete(key), "a name is kept up to date no longer");
         }
-        Optional<PublishedName> same = row.filter(told -> isOf(told, goal.get().name()));
-        return same.filter(told -> told.addresses().equals(goal.get().addresses()))
-                .filter(told -> told.told() || told.epoch().equals(context.epoch()))
-                .map(told -> goOn(key, told, context))
+        Optional<PublishedName> same = row.filter(published -> isOf(published, goal.get().name()));
+        return same.filter(published -> published.addresses().equals(goal.get().addresses()))
+                .filter(published -> published.accepted() || published.epoch().equals(context.epoch()))
+                .map(published -> goOn(key, published, context))
                 .orElseGet(() -> begin(key, goal.get(), row, context));
     }
 
@@ -103,13 +103,13 @@ public final class DnsNameController implements Controller {
     private static Optional<Goal> goal(String key, DnsName own, Resources resources, Optional<PublishedName> row) {
         Optional<DnsName> name = name(key, own, resources);
         if (name.isEmpty()) {
-            return row.filter(told -> !told.told() || !told.addresses().isEmpty())
-                    .flatMap(told -> own.of(told.name()))
+            return row.filter(published -> !published.accepted() || !published.addresses().isEmpty())
+                    .flatMap(published -> own.of(published.name()))
                     .map(gone -> new Goal(gone, List.of()));
         }
         List<String> ready = addresses(key, resources);
         // Keep the old addresses while no node is ready; an empty record helps nobody.
-        List<String> kept = row.filter(told -> isOf(told, name.get()))
+        List<String> kept = row.filter(published -> isOf(published, name.get()))
                 .map(PublishedName::addresses)
                 .orElse(ready);
         return Optional.of(new Goal(name.get(), ready.isEmpty() ? kept : ready))
@@ -131,9 +131,9 @@ public final class DnsNameController implements Controller {
         return key.substring(PublishedName.ROW.length() + 1);
     }
 
-    private static boolean isOf(PublishedName told, DnsName wanted) {
-        return told.name().equals(wanted.name())
-                && told.server().equals(wanted.server().toString());
+    private static boolean isOf(PublishedName published, DnsName wanted) {
+        return published.name().equals(wanted.name())
+                && published.server().equals(wanted.server().toString());
     }
 
     private static List<String> addresses(String key, Resources resources) {
@@ -165,7 +165,7 @@ public final class DnsNameController implements Controller {
     }
 
     private static ReconcilePlan begin(String key, Goal goal, Optional<PublishedName> row, ReconcileContext context) {
-        long number = row.map(told -> told.number() + 1).orElse(0L);
+        long number = row.map(published -> published.number() + 1).orElse(0L);
         String problem = row.map(PublishedName::problem).orElse("");
         PublishedName next = new PublishedName(
                 goal.name().name(),
@@ -179,35 +179,35 @@ public final class DnsNameController implements Controller {
         return write(key, next, context, why).with(publish(key, next));
     }
 
-    private static ReconcilePlan goOn(String key, PublishedName told, ReconcileContext context) {
-        if (told.told()) {
+    private static ReconcilePlan goOn(String key, PublishedName published, ReconcileContext context) {
+        if (published.accepted()) {
             return ReconcilePlan.NOTHING;
         }
         for (EffectUpdate update : context.news()) {
-            if (update.effect().equals(publish(key, told))) {
+            if (update.effect().equals(publish(key, published))) {
                 if (update instanceof EffectUpdate.Done) {
-                    return write(key, told.taken(), context, "the DNS server accepted the update");
+                    return write(key, published.taken(), context, "the DNS server accepted the update");
                 }
                 if (update instanceof EffectUpdate.Failed(var _, var problem)) {
-                    return failed(key, told, problem.message(), context);
+                    return failed(key, published, problem.message(), context);
                 }
             }
         }
-        return ReconcilePlan.NOTHING.with(publish(key, told));
+        return ReconcilePlan.NOTHING.with(publish(key, published));
     }
 
     /** Records a failure. Consecutive failures with the same reason emit one event. */
-    private static ReconcilePlan failed(String key, PublishedName told, String why, ReconcileContext context) {
-        TransactionBuilder builder = context.newTransaction().put(key, Json.bytes(told.failed(why)));
-        if (!told.problem().equals(why)) {
-            String text = "The DNS records of '%s' could not be updated. %s".formatted(told.name(), why);
+    private static ReconcilePlan failed(String key, PublishedName published, String why, ReconcileContext context) {
+        TransactionBuilder builder = context.newTransaction().put(key, Json.bytes(published.failed(why)));
+        if (!published.problem().equals(why)) {
+            String text = "The DNS records of '%s' could not be updated. %s".formatted(published.name(), why);
             context.event(builder, new EventSpec(Severity.WARNING, "dns_name", "", text));
         }
         return ReconcilePlan.of(builder, "the DNS update failed").withRequeueAfter(AGAIN);
     }
 
-    private static DnsPublishEffect publish(String key, PublishedName told) {
-        return new DnsPublishEffect(key, told.name(), told.addresses(), told.epoch(), told.number());
+    private static DnsPublishEffect publish(String key, PublishedName published) {
+        return new DnsPublishEffect(key, published.name(), published.addresses(), published.epoch(), published.number());
     }
 
     private static ReconcilePlan write(String key, PublishedName row, ReconcileContext context, String why) {

@@ -13,11 +13,11 @@ import java.util.Optional;
  * @param addresses that it leads to; none once it is to be forgotten
  * @param epoch in which it was last written
  * @param number of the update; rises with each, also with one that failed
- * @param told whether the server has taken it
+ * @param accepted whether the server has taken it
  * @param problem why it has not; empty if nothing is known to be wrong
  */
 public record PublishedName(
-        String name, String server, List<String> addresses, String epoch, long number, boolean told, String problem) {
+        String name, String server, List<String> addresses, String epoch, long number, boolean accepted, String problem) {
 
     /** The key of the cluster's own row, and the prefix of the others. */
     public static final String ROW = "e/dns-name";

@@ -74,7 +74,7 @@ public final class VirtualIpHolder {
             for (int renewals = 0; !over.getAsBoolean(); ) {
                 if (renew(ip, scope)) {
                     renewals++;
-                    tell(ip, scope, renewals);
+                    announceIfDue(ip, scope, renewals);
                 }
                 pause(RENEWAL, over);
             }
@@ -99,7 +99,7 @@ public final class VirtualIpHolder {
         return !late;
     }
 
-    private void tell(VirtualIp ip, EffectScope scope, int renewals) {
+    private void announceIfDue(VirtualIp ip, EffectScope scope, int renewals) {
         if (renewals <= ANNOUNCEMENTS) {
             host.announce(ip);
         }

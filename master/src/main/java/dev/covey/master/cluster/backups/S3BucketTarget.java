@@ -125,8 +125,8 @@ public record S3BucketTarget(S3Credentials access, String name, String prefix, I
         }
         Matcher code = CODE.matcher(new String(answer.body(), StandardCharsets.UTF_8));
         String why = code.find() ? code.group(1) : "HTTP " + answer.statusCode();
-        String told = "the S3 service returned " + why;
-        throw why.equals("NoSuchKey") ? new FileNotFoundException(told) : new IOException(told);
+        String message = "the S3 service returned " + why;
+        throw why.equals("NoSuchKey") ? new FileNotFoundException(message) : new IOException(message);
     }
 
     private URI uri(String object) {

@@ -52,11 +52,11 @@ public record ClusterTrust(Anchor issuing, Optional<Anchor> successor, Optional<
         }
 
         /** Returns a successor that this CA has cross-signed. */
-        public Anchor next(X509Certificate its, SealedSecret itsKey, X509Certificate voucher) {
+        public Anchor next(X509Certificate its, SealedSecret itsKey, X509Certificate crossCertificate) {
             return new Anchor(
                     text(its),
                     Optional.of(itsKey),
-                    Stream.concat(Stream.of(text(voucher)), vouchers.stream())
+                    Stream.concat(Stream.of(text(crossCertificate)), vouchers.stream())
                             .limit(MAX_FORMER)
                             .toList());
         }

@@ -35,14 +35,14 @@ record ConfirmationMailer(Resource<OperationSpec, OperationStatus> operation, Re
     }
 
     /** Appends the email's outcome to the operation's log. */
-    OperationProgress told(OperationProgress operationProgress) {
-        OperationProgress told = operationProgress;
+    OperationProgress withMailOutcome(OperationProgress operationProgress) {
+        OperationProgress logged = operationProgress;
         for (EffectUpdate update : situation.news()) {
             if (update.effect() instanceof MailEffect) {
-                told = told.line(line(update));
+                logged = logged.line(line(update));
             }
         }
-        return told;
+        return logged;
     }
 
     private String line(EffectUpdate update) {

@@ -142,7 +142,7 @@ public final class OperationsController implements Controller {
         Duration left = Duration.between(context.time(), code.until()).plusMillis(1);
         ConfirmationMailer mail = new ConfirmationMailer(operation, context);
         TransactionBuilder builder = context.newTransaction();
-        builder.status(operation.key(), mail.told(progress.awaiting()).status());
+        builder.status(operation.key(), mail.withMailOutcome(progress.awaiting()).status());
         return mail.plan(builder, operation.name() + " waits for its code").withRequeueAfter(left);
     }
 
@@ -152,17 +152,17 @@ public final class OperationsController implements Controller {
         if (!isOfThisTerm(operation, context)) {
             return takeOver(operation, progress, context);
         }
-        boolean told = false;
+        boolean withMailOutcome = false;
         for (EffectUpdate update : context.news()) {
             if (update.effect() instanceof OperationEffect effect
                     && effect.spec().attempt() == status.attempt()) {
                 progress = isInterrupted(operation, update)
                         ? progress.line("leadership was uncertain; resuming")
                         : progress.apply(update, operation.spec().cancelled());
-                told = true;
+                withMailOutcome = true;
             }
         }
-        return told
+        return withMailOutcome
                 ? write(operation, progress, context)
                 : ReconcilePlan.NOTHING.with(new OperationEffect(operation.id(), operation.spec()));
     }

@@ -56,8 +56,8 @@ public record LostChange(
             return Optional.empty();
         }
         boolean deleted = event.kind() == KeyEvent.Kind.DELETE;
-        @Nullable KeyValue told = deleted ? event.previous() : event.current();
-        String name = Optional.ofNullable(told)
+        @Nullable KeyValue lastKnown = deleted ? event.previous() : event.current();
+        String name = Optional.ofNullable(lastKnown)
                 .flatMap(value -> resource(value, kind.get()))
                 .map(Resource::name)
                 .orElse("");

@@ -35,7 +35,7 @@ public record NewEpoch(RecoveryRecord recovery, String cause, String event, Stri
     public KeySpace after(KeySpace old) {
         KeySpace next = StoreIncarnation.next(old, recovery.incarnation());
         Resources resources = new Resources(new KeySpaceView(next));
-        TransactionBuilder builder = told(resources);
+        TransactionBuilder builder = withRecoveryEvent(resources);
         builder.put(FormerMasters.of(resources, recovery.at()).put());
         for (RecoveryRecord.Lost lost : recovery.lost()) {
             DeleteNode.inbounds(resources, lost.id()).forEach(builder::delete);
@@ -51,7 +51,7 @@ public record NewEpoch(RecoveryRecord recovery, String cause, String event, Stri
         return next.apply(PreparedTransaction.writes(builder.changes()));
     }
 
-    private TransactionBuilder told(Resources current) {
+    private TransactionBuilder withRecoveryEvent(Resources current) {
         String names = recovery.lost().stream().map(RecoveryRecord.Lost::name).collect(Collectors.joining(", "));
         String all = names.length() <= LONGEST
                 ? names

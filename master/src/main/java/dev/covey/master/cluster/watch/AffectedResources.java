@@ -96,9 +96,9 @@ final class AffectedResources {
         if (key.kind() == Kind.DOMAIN && specification && wanted.contains(Kind.CLUSTER)) {
             change.row().or(change::previous).map(AffectedResources::elastic).ifPresent(keys::add);
         }
-        boolean cameOrWent = change.row().isEmpty() || change.previous().isEmpty();
+        boolean createdOrDeleted = change.row().isEmpty() || change.previous().isEmpty();
         if (specification
-                && cameOrWent
+                && createdOrDeleted
                 && cluster != null
                 && COUNTED.contains(key.kind())
                 && wanted.contains(Kind.CLUSTER)) {

@@ -19,7 +19,7 @@ public record Autoscaler(ScalingPolicy scale) {
     /** The stabilization window: how much load history is considered. */
     public static final Duration WINDOW = Duration.ofMinutes(5);
 
-    private static final Duration LATELY = Duration.ofSeconds(30);
+    private static final Duration RECENT = Duration.ofSeconds(30);
     private static final int MIN_POINTS = 2;
 
     /** Utilization at which scaling skips averaging, like Knative's panic mode. */
@@ -60,31 +60,31 @@ public record Autoscaler(ScalingPolicy scale) {
         if (within != size) {
             return new Decision(within, "Its size must be between %d and %d.".formatted(scale.least(), scale.most()));
         }
-        List<LoadSample> lately = lately(history);
-        double heard = lately.stream().mapToInt(LoadSample::heard).sum();
-        double silent = lately.stream().mapToInt(LoadSample::silent).sum();
-        if (lately.isEmpty() || heard < silent) {
+        List<LoadSample> recent = recent(history);
+        double heard = recent.stream().mapToInt(LoadSample::heard).sum();
+        double silent = recent.stream().mapToInt(LoadSample::silent).sum();
+        if (recent.isEmpty() || heard < silent) {
             return new Decision(size, "There are not enough load metrics yet.");
         }
-        double share = lately.stream().mapToDouble(LoadSample::work).sum() / heard;
-        return share > scale.growAbove() ? scaleOut(size, share, lately) : scaleIn(size, share, history, sinceShrunk);
+        double share = recent.stream().mapToDouble(LoadSample::work).sum() / heard;
+        return share > scale.growAbove() ? scaleOut(size, share, recent) : scaleIn(size, share, history, sinceShrunk);
     }
 
     /** Returns the last 30 seconds of samples, or only the latest during a spike. */
-    private List<LoadSample> lately(List<LoadSample> history) {
-        List<LoadSample> lately =
-                history.stream().filter(l -> l.ago().compareTo(LATELY) <= 0).toList();
-        boolean rushed = !lately.isEmpty()
-                && lately.getLast().heard() > lately.getLast().silent()
-                && lately.getLast().share() >= Math.min(PANIC_THRESHOLD, 2 * targetUtilization());
-        if (rushed) {
-            return List.of(lately.getLast());
+    private List<LoadSample> recent(List<LoadSample> history) {
+        List<LoadSample> recent =
+                history.stream().filter(l -> l.ago().compareTo(RECENT) <= 0).toList();
+        boolean spike = !recent.isEmpty()
+                && recent.getLast().heard() > recent.getLast().silent()
+                && recent.getLast().share() >= Math.min(PANIC_THRESHOLD, 2 * targetUtilization());
+        if (spike) {
+            return List.of(recent.getLast());
         }
-        return lately.size() < MIN_POINTS ? List.of() : lately;
+        return recent.size() < MIN_POINTS ? List.of() : recent;
     }
 
-    private Decision scaleOut(int size, double share, List<LoadSample> lately) {
-        double work = lately.stream().mapToDouble(LoadSample::work).average().orElse(0);
+    private Decision scaleOut(int size, double share, List<LoadSample> recent) {
+        double work = recent.stream().mapToDouble(LoadSample::work).average().orElse(0);
         int most = size + Math.max(AT_LEAST_MORE, size);
         int wanted = scale.clamp(Math.clamp(needed(work), size, most));
         String busy = "Its instances are %s busy, more than %s".formatted(percent(share), percent(scale.growAbove()));
@@ -106,7 +106,7 @@ public record Autoscaler(ScalingPolicy scale) {
         if (needed >= size || !(share < scale.shrinkBelow() || spare)) {
             return new Decision(size, "Its instances are %s busy.".formatted(percent(share)));
         }
-        if (history.getFirst().ago().compareTo(WINDOW.minus(LATELY)) < 0
+        if (history.getFirst().ago().compareTo(WINDOW.minus(RECENT)) < 0
                 || sinceShrunk.compareTo(BETWEEN_REMOVALS) < 0) {
             return new Decision(
                     size, "Its instances are %s busy; it will scale in if that lasts.".formatted(percent(share)));

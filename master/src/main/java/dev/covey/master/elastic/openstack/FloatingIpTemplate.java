@@ -29,11 +29,11 @@ record FloatingIpTemplate(Server server, ListenerConfig listener) {
             resources.set(ADDRESS + server.id(), part("OS::Neutron::FloatingIP", address));
         }
         properties.putArray("networks").addObject().set("port", reference(PORT + server.id()));
-        Optional<JsonNode> told = properties.optional("user_data");
-        told.ifPresent(text -> properties.set("user_data", told(text)));
+        Optional<JsonNode> userData = properties.optional("user_data");
+        userData.ifPresent(text -> properties.set("user_data", userData(text)));
     }
 
-    private ObjectNode told(JsonNode text) {
+    private ObjectNode userData(JsonNode text) {
         ObjectNode call = Json.object();
         ObjectNode replace = call.putObject("str_replace");
         replace.set("template", text);

@@ -66,8 +66,8 @@ record OpenStackResponse(String who, int status, HttpHeaders headers, byte[] bod
             String inner = errorMessage(part);
             found = inner.isEmpty() ? found : inner;
         }
-        String said = found.isEmpty() ? "no reason given" : shortened(found);
-        return "%s (HTTP status %d).".formatted(said.replaceAll("\\.$", ""), status);
+        String detail = found.isEmpty() ? "no reason given" : shortened(found);
+        return "%s (HTTP status %d).".formatted(detail.replaceAll("\\.$", ""), status);
     }
 
     private static String errorMessage(JsonNode tree) {

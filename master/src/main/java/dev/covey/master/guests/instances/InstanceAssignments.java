@@ -95,28 +95,28 @@ public record InstanceAssignments(DispatchContext context) implements Assignment
         return List.of(new ReportRows("instance/", ObservedInstance.PREFIX, InstanceAssignments::observed));
     }
 
-    private static ObservedInstance observed(String node, ItemStatus said) {
-        String why = ObservedNode.cut(said.getWhy());
+    private static ObservedInstance observed(String node, ItemStatus reported) {
+        String why = ObservedNode.cut(reported.getWhy());
         var applied = new InstanceStatus.Applied(
-                said.getGeneration(), bounded(said.getAfterRestartList()), bounded(said.getAddressesList()));
+                reported.getGeneration(), bounded(reported.getAfterRestartList()), bounded(reported.getAddressesList()));
         return new ObservedInstance(
                 node,
-                ObservedStatusRows.state(said),
+                ObservedStatusRows.state(reported),
                 why,
                 Optional.of(applied),
-                Optional.of(said.getMigration().getNumber()).filter(number -> number > 0),
-                Optional.of(said.getExit()).flatMap(InstanceAssignments::exit));
+                Optional.of(reported.getMigration().getNumber()).filter(number -> number > 0),
+                Optional.of(reported.getExit()).flatMap(InstanceAssignments::exit));
     }
 
-    private static Optional<InstanceExit> exit(ExitReport said) {
+    private static Optional<InstanceExit> exit(ExitReport reported) {
         return Stream.of(InstanceExit.ExitReason.values())
-                .filter(reason -> reason.name().equals(said.getReason()))
+                .filter(reason -> reason.name().equals(reported.getReason()))
                 .findFirst()
                 .map(reason -> new InstanceExit(
-                        Instant.ofEpochMilli(said.getAtMillis()),
+                        Instant.ofEpochMilli(reported.getAtMillis()),
                         reason,
-                        Optional.of(said.getCode()).filter(_ -> said.hasCode()),
-                        ObservedNode.cut(said.getMessage())));
+                        Optional.of(reported.getCode()).filter(_ -> reported.hasCode()),
+                        ObservedNode.cut(reported.getMessage())));
     }
 
     private static List<String> bounded(List<String> texts) {

@@ -263,11 +263,11 @@ public final class InstanceConsoleEndpoints {
         int columns = body.columns().orElse(0);
         int rows = body.rows().orElse(0);
         if (columns > 0 && rows > 0) {
-            tell(request, NodeRequestInput.newBuilder().setSize(size(columns, rows)));
+            sendInput(request, NodeRequestInput.newBuilder().setSize(size(columns, rows)));
         }
-        input.ifPresent(text -> tell(request, MessageBytes.inputMessage(bytes(text))));
+        input.ifPresent(text -> sendInput(request, MessageBytes.inputMessage(bytes(text))));
         if (end) {
-            tell(request, NodeRequestInput.newBuilder().setEndOfInput(true));
+            sendInput(request, NodeRequestInput.newBuilder().setEndOfInput(true));
         }
         return ApiResponse.empty();
     }
@@ -281,7 +281,7 @@ public final class InstanceConsoleEndpoints {
     }
 
     /** Sends input to a command; drops it if the command has exited. */
-    private static void tell(NodeRequestBroker.ActiveRequest request, NodeRequestInput.Builder what) {
+    private static void sendInput(NodeRequestBroker.ActiveRequest request, NodeRequestInput.Builder what) {
         try {
             var _ = request.stream().send(what.build());
         } catch (InterruptedException e) {

@@ -35,14 +35,14 @@ public record InstanceOutputRelay(NodeRequestBroker.ActiveRequest begun, SseWrit
     /** Relays until the output is complete or the client disconnects. */
     public void pass() throws IOException {
         try (begun) {
-            Optional<NodeReply> said = Optional.of(begun.first());
-            while (said.isEmpty() || say(said.get())) {
-                said = begun.stream().next(LIFE);
-                if (said.isEmpty() && begun.stream().isExhausted()) {
+            Optional<NodeReply> nextReply = Optional.of(begun.first());
+            while (nextReply.isEmpty() || say(nextReply.get())) {
+                nextReply = begun.stream().next(LIFE);
+                if (nextReply.isEmpty() && begun.stream().isExhausted()) {
                     fail("The connection to its worker was lost.");
                     return;
                 }
-                if (said.isEmpty()) {
+                if (nextReply.isEmpty()) {
                     sse.comment();
                 }
             }
@@ -52,18 +52,18 @@ public record InstanceOutputRelay(NodeRequestBroker.ActiveRequest begun, SseWrit
     }
 
     /** Relays one message; returns false if it was the last. */
-    private boolean say(NodeReply said) throws IOException {
-        switch (said.getWhatCase()) {
-            case OUTPUT -> sse.send("output", data(MessageBytes.of(said.getOutput())));
-            case ERRORS -> sse.send("errors", data(MessageBytes.of(said.getErrors())));
-            case EXIT_CODE -> sse.send("end", Json.object().put("code", said.getExitCode()));
-            case FAILURE -> fail(said.getFailure());
+    private boolean say(NodeReply nextReply) throws IOException {
+        switch (nextReply.getWhatCase()) {
+            case OUTPUT -> sse.send("output", data(MessageBytes.of(nextReply.getOutput())));
+            case ERRORS -> sse.send("errors", data(MessageBytes.of(nextReply.getErrors())));
+            case EXIT_CODE -> sse.send("end", Json.object().put("code", nextReply.getExitCode()));
+            case FAILURE -> fail(nextReply.getFailure());
             default -> { // replies to other requests
                 return true;
             }
         }
         sse.flush();
-        return said.hasOutput() || said.hasErrors();
+        return nextReply.hasOutput() || nextReply.hasErrors();
     }
 
     private void fail(String why) throws IOException {

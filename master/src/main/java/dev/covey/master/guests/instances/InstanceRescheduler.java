@@ -44,8 +44,8 @@ record InstanceRescheduler(
                     ? afterStartFailure(instance, before).orElseGet(() -> reported(instance.id(), before))
                     : unreachable(before, "Its worker is not responding; it may be running.");
         }
-        InstanceStatus said = reported(instance.id(), before);
-        Optional<String> serving = silence.isLeaseExpired(node) && said.state() == State.RUNNING
+        InstanceStatus reportedStatus = reported(instance.id(), before);
+        Optional<String> serving = silence.isLeaseExpired(node) && reportedStatus.state() == State.RUNNING
                 ? whyItMayServe(instance, node)
                 : Optional.empty();
         if (serving.isPresent()) {
@@ -70,7 +70,7 @@ record InstanceRescheduler(
         // Elastic clusters replace their own instances.
         boolean mayMove =
                 instance.spec().owner().isEmpty() && instance.spec().running() && !movesOnlyByMigration(instance);
-        return (mayMove ? moved(instance, before, said) : afterStartFailure(instance, before)).orElse(said);
+        return (mayMove ? moved(instance, before, reportedStatus) : afterStartFailure(instance, before)).orElse(reportedStatus);
     }
 
     /** Returns the reason to leave an instance on a silent worker, if there is one. */
@@ -117,14 +117,14 @@ record InstanceRescheduler(
 
     private boolean neverStarted(String instance, String node) {
         return ObservedInstance.of(resources.view(), instance)
-                .filter(said -> said.node().equals(node) && said.neverStarted())
+                .filter(reportedStatus -> reportedStatus.node().equals(node) && reportedStatus.neverStarted())
                 .isPresent();
     }
 
     /** Moves an instance off a drained worker, off one where it keeps failing, or back to its preferred worker. */
     private Optional<InstanceStatus> moved(
-            Resource<WorkerInstanceSpec, InstanceStatus> instance, InstanceStatus before, InstanceStatus said) {
-        if (said.state() == State.FAILED) {
+            Resource<WorkerInstanceSpec, InstanceStatus> instance, InstanceStatus before, InstanceStatus reportedStatus) {
+        if (reportedStatus.state() == State.FAILED) {
             failures.note(instance.id(), before.node(), neverStarted(instance.id(), before.node()), silence.now());
         }
         WorkerInstanceSpec spec = instance.spec();
@@ -188,7 +188,7 @@ record InstanceRescheduler(
     /** Returns the status reported by the current worker, ignoring earlier workers. */
     private InstanceStatus reported(String instance, InstanceStatus before) {
         Optional<ObservedInstance> observed = ObservedInstance.of(resources.view(), instance)
-                .filter(said -> said.node().equals(before.node()));
+                .filter(reportedStatus -> reportedStatus.node().equals(before.node()));
         return new InstanceStatus(
                 observed.map(InstanceRescheduler::state).orElse(State.PENDING),
                 before.node(),

@@ -233,7 +233,7 @@ public final class NodeRequestBroker implements NodeReplyListener {
                     .isPresent()) {
                 stream.sendNow(JobRequest.RELEASE);
             }
-            boolean taken = first.flatMap(said -> Optional.ofNullable(waiting.get(said.getRequestId())))
+            boolean taken = first.flatMap(firstReply -> Optional.ofNullable(waiting.get(firstReply.getRequestId())))
                     .filter(one -> one.node().equals(node))
                     .filter(one -> one.begun().complete(new ActiveRequest(node, first.get(), stream)))
                     .isPresent();

@@ -146,8 +146,8 @@ public final class CandidateNode {
         if (requirements.diskBytes() > freeDiskBytes()) {
             return UnschedulableReason.DISK;
         }
-        long promised = (long) all.cpuMillis() * CPU_OVERCOMMIT;
-        return requirements.cpuMillis() > all.cpuMillis() || cpuMillis + requirements.cpuMillis() > promised
+        long cpuLimit = (long) all.cpuMillis() * CPU_OVERCOMMIT;
+        return requirements.cpuMillis() > all.cpuMillis() || cpuMillis + requirements.cpuMillis() > cpuLimit
                 ? UnschedulableReason.CPU
                 : null;
     }

@@ -56,16 +56,16 @@ public record VolumeAssignments(SecretUnsealer unsealer) implements AssignmentSo
                 new ReportRows(GuestItemBuilder.REPLICA, ObservedVolume.REPLICA_PREFIX, VolumeAssignments::observed));
     }
 
-    private static ObservedVolume observed(String node, ItemStatus said) {
-        String why = ObservedNode.cut(said.getWhy());
+    private static ObservedVolume observed(String node, ItemStatus reported) {
+        String why = ObservedNode.cut(reported.getWhy());
         return new ObservedVolume(
                 node,
-                ObservedNode.cut(said.getCopy()),
-                said.getGeneration(),
-                ObservedStatusRows.state(said),
+                ObservedNode.cut(reported.getCopy()),
+                reported.getGeneration(),
+                ObservedStatusRows.state(reported),
                 why,
-                said.getOpen(),
-                Optional.of(said.getReplicatedMillis())
+                reported.getOpen(),
+                Optional.of(reported.getReplicatedMillis())
                         .filter(millis -> millis > 0)
                         .map(Instant::ofEpochMilli));
     }

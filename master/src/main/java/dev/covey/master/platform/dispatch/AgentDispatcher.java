@@ -174,9 +174,9 @@ public final class AgentDispatcher implements StepLoop.Step, AgentStreamAcceptor
     }
 
     private void forget(AgentSession session) {
-        boolean spoke = context.sessions().of(session.node()).equals(Optional.of(session));
+        boolean wasCurrent = context.sessions().of(session.node()).equals(Optional.of(session));
         context.sessions().remove(session);
-        if (spoke) {
+        if (wasCurrent) {
             context.dependencies().metrics().remove(session.node());
         }
         context.barrier().forget(session.key(""));

@@ -25,10 +25,10 @@ public final class ObservedStatusRows {
     }
 
     /** Stores a node's report on an assignment, if agents report on its kind. */
-    void put(String node, ItemStatus said) {
-        rowsOf(said.getKey())
+    void put(String node, ItemStatus reported) {
+        rowsOf(reported.getKey())
                 .ifPresent(rows -> reports.write(new RowMutation.Put(
-                        row(rows, said.getKey()), Json.bytes(rows.parser().apply(node, said)))));
+                        row(rows, reported.getKey()), Json.bytes(rows.parser().apply(node, reported)))));
     }
 
     /** Deletes the report on an assignment. */
@@ -54,8 +54,8 @@ public final class ObservedStatusRows {
     }
 
     /** Converts the state in a report. */
-    public static ReportedState state(ItemStatus said) {
-        return switch (said.getState()) {
+    public static ReportedState state(ItemStatus reported) {
+        return switch (reported.getState()) {
             case FAILED, UNRECOGNIZED -> ReportedState.FAILED;
             case ACTIVE -> ReportedState.ACTIVE;
             case PREPARING -> ReportedState.PREPARING;

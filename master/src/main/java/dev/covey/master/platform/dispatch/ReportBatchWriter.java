@@ -65,15 +65,15 @@ public final class ReportBatchWriter {
         rows.values().removeIf(mutation -> isSo(view, mutation));
         List<RowMutation> changes = rows.values().stream().limit(MAX_CHANGES).toList();
         boolean last = changes.size() == rows.size();
-        Map<String, Runnable> told = last ? new LinkedHashMap<>(after) : Map.of();
+        Map<String, Runnable> callbacks = last ? new LinkedHashMap<>(after) : Map.of();
         changes.forEach(c -> rows.remove(c.key()));
         if (last) {
             after.clear();
         }
         if (changes.isEmpty()) {
-            told.values().forEach(Runnable::run);
+            callbacks.values().forEach(Runnable::run);
         } else {
-            commit(changes, told, nanos);
+            commit(changes, callbacks, nanos);
         }
     }
 
@@ -86,25 +86,25 @@ public final class ReportBatchWriter {
         };
     }
 
-    private void commit(List<RowMutation> changes, Map<String, Runnable> told, long nanos) {
+    private void commit(List<RowMutation> changes, Map<String, Runnable> callbacks, long nanos) {
         asking = true;
         String reason = changes.size() + " reports";
         store.commit(StoreTransaction.of(List.of(), changes, "dispatch", reason).under(epoch))
-                .whenComplete((outcome, failure) -> mailbox.post(() -> ended(changes, told, outcome, nanos)));
+                .whenComplete((outcome, failure) -> mailbox.post(() -> ended(changes, callbacks, outcome, nanos)));
     }
 
     private void ended(
-            List<RowMutation> changes, Map<String, Runnable> told, @Nullable CommitOutcome outcome, long nanos) {
+            List<RowMutation> changes, Map<String, Runnable> callbacks, @Nullable CommitOutcome outcome, long nanos) {
         asking = false;
         if (outcome instanceof CommitOutcome.Done) {
             failures = 0;
-            told.values().forEach(Runnable::run);
+            callbacks.values().forEach(Runnable::run);
             return;
         }
         LOG.info("reports are not written yet: {}", outcome);
         notBefore = nanos + AGAIN.after(failures++, ids).toNanos();
         changes.forEach(c -> rows.putIfAbsent(c.key(), c));
-        told.forEach(after::putIfAbsent);
+        callbacks.forEach(after::putIfAbsent);
     }
 
     /** Returns the delay until the next commit; empty if none can be scheduled. */

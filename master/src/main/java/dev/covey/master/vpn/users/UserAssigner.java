@@ -67,11 +67,11 @@ public final class UserAssigner implements DispatchFeature {
         for (AgentSession session : context.sessions().open()) {
             NodeAssignments set = context.catalog().node(session.node());
             if (before != null && (now == null || before.number() != now.number())) {
-                tell(session, before.number(), before.shareOf(set), SetHash.EMPTY);
+                recordShareChange(session, before.number(), before.shareOf(set), SetHash.EMPTY);
             }
             if (now != null) {
                 SetHash had = before != null && before.number() == now.number() ? before.shareOf(set) : SetHash.EMPTY;
-                tell(session, now.number(), had, now.shareOf(set));
+                recordShareChange(session, now.number(), had, now.shareOf(set));
             }
         }
         if (before != null && now == null && resources.get(Type.USER, id).isEmpty()) {
@@ -79,7 +79,7 @@ public final class UserAssigner implements DispatchFeature {
         }
     }
 
-    private void tell(AgentSession session, long number, SetHash had, SetHash has) {
+    private void recordShareChange(AgentSession session, long number, SetHash had, SetHash has) {
         if (!had.equals(has)) {
             context.sessions().touch(session).sharedChanged(number, had);
         }

@@ -54,7 +54,7 @@ class DnsNameControllerTest {
         return (DnsPublishEffect) bench.started.getLast().effect();
     }
 
-    private void told() {
+    private void confirmUpdate() {
         bench.started.getLast().end().complete("told");
         bench.settle();
     }
@@ -63,19 +63,19 @@ class DnsNameControllerTest {
     void theNameResolvesToTheReadyMasters() {
         threeMastersAndAWorker();
         assertThat(last().addresses()).containsExactly("10.0.0.1", "10.0.0.2");
-        told();
+        confirmUpdate();
         assertThat(bench.started).hasSize(1);
 
         is("m3", NodeStatus.State.READY);
         is("m1", NodeStatus.State.LOST);
         assertThat(last().addresses()).containsExactly("10.0.0.2", "10.0.0.3");
-        told();
+        confirmUpdate();
         int before = bench.started.size();
         is("m2", NodeStatus.State.LOST);
-        told();
+        confirmUpdate();
         is("m3", NodeStatus.State.LOST);
         assertThat(bench.started).as("rather somewhere than nowhere").hasSize(before + 1);
-        bench.reign();
+        bench.newTerm();
         assertThat(bench.started).as("the server knows").hasSize(before + 1);
     }
 
@@ -83,7 +83,7 @@ class DnsNameControllerTest {
     void anUnconfirmedUpdateIsResentWithAHigherNumber() {
         threeMastersAndAWorker();
         long first = last().number();
-        bench.reign();
+        bench.newTerm();
         assertThat(last().number()).isGreaterThan(first);
         long second = last().number();
         bench.started
@@ -94,7 +94,7 @@ class DnsNameControllerTest {
         bench.pass(DnsNameController.AGAIN.plusSeconds(1));
         assertThat(last().number()).isGreaterThan(second);
         assertThat(bench.resources().list(Type.EVENT)).hasSize(1);
-        told();
+        confirmUpdate();
         bench.pass(DnsNameController.AGAIN.multipliedBy(2));
         assertThat(bench.started).hasSize(3);
     }

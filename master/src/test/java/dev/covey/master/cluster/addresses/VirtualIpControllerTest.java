@@ -59,16 +59,16 @@ class VirtualIpControllerTest {
         bench.seed.cluster("c");
         wanted(Optional.of(IP));
         bench.started.getLast().scope().reportProgress(HoldVirtualIpEffect.HELD, "");
-        bench.settle().reign();
+        bench.settle().newTerm();
         assertThat(last().waits()).as("it had it itself").isFalse();
 
         HeldAddress elsewhere = new HeldAddress(Optional.of(IP), "m2", "0.1", false, 0, true, "");
         byte[] value = Json.bytes(elsewhere);
         bench.store.commit(
                 StoreTransaction.of(List.of(), List.of(new RowMutation.Put(HeldAddress.ROW, value)), "test", "test"));
-        bench.reign();
+        bench.newTerm();
         assertThat(last().waits()).isTrue();
-        bench.reign();
+        bench.newTerm();
         assertThat(last().waits()).as("it may not have waited to the end").isTrue();
     }
 

@@ -171,7 +171,7 @@ class ZoneServerTest {
 
     @Test
     void malformedPacketsAreIgnoredAndFloodsAreRateLimited() throws IOException {
-        SeededIdGenerator chance = new SeededIdGenerator(7);
+        SeededIdGenerator randomness = new SeededIdGenerator(7);
         byte[] good = Message.newQuery(Record.newRecord(Name.fromString(ZONE + "."), org.xbill.DNS.Type.A, DClass.IN))
                 .toWire();
         int answered = 0;
@@ -180,7 +180,7 @@ class ZoneServerTest {
             client.setSoTimeout(200);
             for (int i = 0; i < 400; i++) {
                 byte[] packet = good.clone();
-                for (byte each : chance.secret(1 + i % 3)) {
+                for (byte each : randomness.secret(1 + i % 3)) {
                     packet[(each & 0xff) % packet.length] ^= (byte) (1 << (i % 8));
                 }
                 client.send(new DatagramPacket(packet, packet.length, LOOPBACK, port));

@@ -94,7 +94,7 @@ class BackupsTest {
     }
 
     /** Carries out what the controllers have begun last. */
-    private void carryOut() {
+    private void perform() {
         EngineFixture.Started begun = bench.started.getLast();
         jobs.effector(Runnable::run, bench.store)
                 .start(begun.effect(), begun.scope())
@@ -121,7 +121,7 @@ class BackupsTest {
     @Test
     void theFirstBackupRunsAtOnceAndContainsStateAndKeys() throws IOException {
         schedule(24, 7);
-        carryOut();
+        perform();
         assertThat(record().lastGood()).isPresent();
         assertThat(record().next()).hasValue(record().lastGood().orElseThrow().plus(DAY));
         Path file = files().getFirst();
@@ -140,13 +140,13 @@ class BackupsTest {
         schedule(24, 2);
         for (int day = 0; day < 4; day++) {
             assertThat(bench.started).hasSize(day + 1);
-            carryOut();
+            perform();
             bench.clock.advance(DAY);
             bench.settle();
         }
         assertThat(files()).hasSize(2);
         Files.writeString(place.resolve("notes.txt"), "not ours");
-        carryOut();
+        perform();
         assertThat(files()).hasSize(3).contains(place.resolve("notes.txt"));
     }
 
@@ -154,13 +154,13 @@ class BackupsTest {
     void aFailedBackupLeavesNoFileRecordsTheReasonAndIsRetriedWithinAnHour() throws IOException {
         Files.writeString(place, "a file where the directory should be");
         schedule(24, 7);
-        carryOut();
+        perform();
         assertThat(record().failure().orElseThrow()).contains(": FileAlreadyExistsException " + place);
         assertThat(disk.resolve("backup.new")).doesNotExist();
         Files.delete(place);
         bench.clock.advance(Duration.ofHours(1));
         bench.settle();
-        carryOut();
+        perform();
         assertThat(record().failure()).isEmpty();
         assertThat(files()).hasSize(1);
     }
@@ -192,7 +192,7 @@ class BackupsTest {
             Map<String, String> to = Map.of("to", elsewhere.toString());
             bench.seed.create("o" + i, OperationSpec.of(BackupSchedule.OPERATION, "", "anna", to));
             bench.settle();
-            carryOut();
+            perform();
             bench.clock.advance(DAY);
             assertThat(bench.resources()
                             .require(Type.OPERATION, "o" + i)

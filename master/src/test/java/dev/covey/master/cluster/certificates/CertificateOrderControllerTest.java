@@ -36,7 +36,7 @@ final class CertificateOrderControllerTest {
 
     private static final String ISSUER = "019a0000-0000-7000-8000-000000000001";
 
-    private final RandomSource chance = new SeededIdGenerator(1)::secret;
+    private final RandomSource randomness = new SeededIdGenerator(1)::secret;
     private final EngineFixture bench = new EngineFixture(new OperationScheduler(new PublicCertificateOrders()));
 
     @BeforeEach
@@ -69,7 +69,7 @@ final class CertificateOrderControllerTest {
     /** It lives for ten days. */
     private void issued(String... names) {
         Instant now = bench.clock.instant();
-        CertificateAuthority service = CertificateAuthority.create(ISSUER, now, chance);
+        CertificateAuthority service = CertificateAuthority.create(ISSUER, now, randomness);
         CertificateTemplate order = new CertificateTemplate(
                 PeerName.server(ISSUER, "masters"),
                 P256Key.generate().publicKey(),
@@ -79,7 +79,7 @@ final class CertificateOrderControllerTest {
         PublicCertificate certificate = new PublicCertificate(
                 SERVICE,
                 List.of(names),
-                PemCodec.text(service.issue(order, now, chance)),
+                PemCodec.text(service.issue(order, now, randomness)),
                 ResourceSeeder.sealed("key"));
         bench.seed.commit(new TransactionBuilder(bench.store.view()).put(certificate.put()));
         end(State.SUCCEEDED);

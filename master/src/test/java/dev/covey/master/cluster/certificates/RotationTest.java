@@ -125,7 +125,7 @@ final class RotationTest {
         assertThatThrownBy(this::run).hasStackTraceContaining("this master ends");
         String successor = trust().successor().orElseThrow().certificate();
 
-        bench.reign();
+        bench.newTerm();
         run();
 
         assertThat(trust().issuing().certificate()).isEqualTo(successor);

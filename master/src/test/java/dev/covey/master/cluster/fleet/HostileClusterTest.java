@@ -27,7 +27,7 @@ final class HostileClusterTest {
     private static final byte[] BLOCK = "x".repeat(64 * 1024).getBytes(java.nio.charset.StandardCharsets.US_ASCII);
 
     private final Clock clock = Clock.system();
-    private final ServerCertificates papers = ServerCertificates.make("theirs", clock);
+    private final ServerCertificates serverCertificates = ServerCertificates.make("theirs", clock);
     private final RemoteClient client = new RemoteClient(clock, Thread::startVirtualThread, Duration.ofSeconds(2));
 
     private Problem refusal(HostileServer server, String digest) {
@@ -38,8 +38,8 @@ final class HostileClusterTest {
     }
 
     private Problem refusal(HostileServer.Script script) {
-        try (HostileServer server = new HostileServer(papers, script)) {
-            return refusal(server, papers.digest());
+        try (HostileServer server = new HostileServer(serverCertificates, script)) {
+            return refusal(server, serverCertificates.digest());
         }
     }
 
@@ -81,7 +81,7 @@ final class HostileClusterTest {
 
     @Test
     void aRedirectIsNotFollowed() {
-        try (HostileServer other = new HostileServer(papers, HostileServer.text(""))) {
+        try (HostileServer other = new HostileServer(serverCertificates, HostileServer.text(""))) {
             String to = "https://" + other.address() + "/v1/clusters/self";
             Problem refusal =
                     refusal(HostileServer.text("HTTP/1.1 302 Found\nContent-Length: 0\nLocation: " + to + "\n\n"));
@@ -92,7 +92,7 @@ final class HostileClusterTest {
 
     @Test
     void nothingIsSentToAServerWithAnotherCa() {
-        try (HostileServer server = new HostileServer(papers, HostileServer.text(""))) {
+        try (HostileServer server = new HostileServer(serverCertificates, HostileServer.text(""))) {
             Problem refusal = refusal(server, "ab".repeat(32));
             assertThat(refusal.message()).contains("its CA does not have the SHA-256");
             assertThat(server.heard).isEmpty();
@@ -108,9 +108,9 @@ final class HostileClusterTest {
                 .formatted("n".repeat(5000))
                 .replace('\'', '"');
         try (HostileServer server =
-                new HostileServer(papers, HostileServer.text(nonsense.formatted(body.length(), body)))) {
+                new HostileServer(serverCertificates, HostileServer.text(nonsense.formatted(body.length(), body)))) {
             LinkedClusterSnapshot snapshot =
-                    client.fetchStatus(new RemoteClusterAccess(List.of(server.address()), papers.digest(), TOKEN));
+                    client.fetchStatus(new RemoteClusterAccess(List.of(server.address()), serverCertificates.digest(), TOKEN));
             assertThat(snapshot.name()).hasSizeLessThan(400);
             assertThat(snapshot.status().why()).isEqualTo("a [2Jb");
             assertThat(server.heard).singleElement().asString().contains("Bearer " + TOKEN);
@@ -121,20 +121,20 @@ final class HostileClusterTest {
     void theNextMasterIsTriedIfOneIsUnreachable() {
         String body = "{\"id\":\"c\",\"status\":{\"state\":\"Active\"}}";
         try (HostileServer server = new HostileServer(
-                papers,
+                serverCertificates,
                 HostileServer.text("HTTP/1.1 200 OK\nContent-Length: %d\n\n%s".formatted(body.length(), body)))) {
             RemoteClusterAccess access = new RemoteClusterAccess(
-                    List.of(new HostPort("127.0.0.1", 1), server.address()), papers.digest(), TOKEN);
+                    List.of(new HostPort("127.0.0.1", 1), server.address()), serverCertificates.digest(), TOKEN);
             assertThat(client.fetchStatus(access).cluster()).isEqualTo("c");
         }
     }
 
     private RemoteClusterAccess knowing(HostPort given, HostPort master, HostPort node) {
         String authorities =
-                TrustBundle.of(papers.keys().authority().certificate()).pem();
+                TrustBundle.of(serverCertificates.keys().authority().certificate()).pem();
         return new RemoteClusterAccess(
                 List.of(given),
-                papers.digest(),
+                serverCertificates.digest(),
                 TOKEN,
                 Optional.of(new ClusterAddresses(List.of(master), List.of(node), authorities)));
     }
@@ -143,7 +143,7 @@ final class HostileClusterTest {
     void aWorkerRefersToTheMastersAndNeverSeesTheToken() {
         String body = "{\"masters\":[{\"host\":\"192.0.2.7\",\"port\":8443}]}";
         var answer = HostileServer.text("HTTP/1.1 200 OK\nContent-Length: %d\n\n%s".formatted(body.length(), body));
-        try (var worker = new HostileServer(papers.tls(PeerName.node("theirs", "w1")), answer)) {
+        try (var worker = new HostileServer(serverCertificates.tls(PeerName.node("theirs", "w1")), answer)) {
             var access = knowing(worker.address(), worker.address(), worker.address());
 
             assertThatThrownBy(() -> client.fetchStatus(access)).hasMessageContaining("not a master");
@@ -154,7 +154,7 @@ final class HostileClusterTest {
 
     @Test
     void aClusterCannotNameAnAddressOfThisMachine() {
-        try (var local = new HostileServer(papers, HostileServer.text(""))) {
+        try (var local = new HostileServer(serverCertificates, HostileServer.text(""))) {
             var access = knowing(new HostPort("127.0.0.2", 1), local.address(), local.address());
 
             assertThatThrownBy(() -> client.fetchStatus(access)).hasMessageContaining("local to this machine");
@@ -165,8 +165,8 @@ final class HostileClusterTest {
 
     @Test
     void aWriteWithALostResponseHasAnUnknownOutcomeAndKeepsItsRequestId() {
-        try (HostileServer server = new HostileServer(papers, _ -> {})) {
-            RemoteClusterAccess access = new RemoteClusterAccess(List.of(server.address()), papers.digest(), TOKEN);
+        try (HostileServer server = new HostileServer(serverCertificates, _ -> {})) {
+            RemoteClusterAccess access = new RemoteClusterAccess(List.of(server.address()), serverCertificates.digest(), TOKEN);
             RemoteRequest write = new RemoteRequest("POST", "/v1/x", Map.of(), new byte[0], "request-7");
             ProblemException refused = catchThrowableOfType(ProblemException.class, () -> client.ask(access, write));
             assertThat(refused.problem()).isEqualTo(new Problem.Unknown("request-7"));

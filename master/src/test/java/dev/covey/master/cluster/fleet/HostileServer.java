@@ -27,8 +27,8 @@ final class HostileServer implements AutoCloseable {
     private final SSLServerSocket serverSocket;
     private final Script script;
 
-    HostileServer(ServerCertificates papers, Script script) {
-        this(papers.tls(), script);
+    HostileServer(ServerCertificates serverCertificates, Script script) {
+        this(serverCertificates.tls(), script);
     }
 
     HostileServer(SSLContext tls, Script script) {

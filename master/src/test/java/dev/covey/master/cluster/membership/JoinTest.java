@@ -81,12 +81,12 @@ final class JoinTest {
     void aMachineJoinsWithItsOwnKeyAndUsesUpTheJoinString() {
         JoinString string = invite("{\"role\":\"worker\"}");
         ObjectNode body = request(string, key, "192.0.2.9", "worker");
-        JsonNode papers = nobody.post("/v1/join", Json.text(body)).json();
-        assertThat(papers.path("clusterId").asString()).isEqualTo(ApiFixture.CLUSTER);
-        assertThat(papers.has("sealedKeys")).isFalse();
-        byte[] leaf = Base64.getDecoder().decode(papers.path("chain").get(0).asString());
+        JsonNode granted = nobody.post("/v1/join", Json.text(body)).json();
+        assertThat(granted.path("clusterId").asString()).isEqualTo(ApiFixture.CLUSTER);
+        assertThat(granted.has("sealedKeys")).isFalse();
+        byte[] leaf = Base64.getDecoder().decode(granted.path("chain").get(0).asString());
         var certificate = PemCodec.certificate(leaf);
-        String node = papers.path("nodeId").asString();
+        String node = granted.path("nodeId").asString();
         assertThat(PeerName.of(certificate)).contains(PeerName.node(ApiFixture.CLUSTER, node));
         assertThat(certificate.getPublicKey()).isEqualTo(key.publicKey());
         JsonNode joined = root.get("/v1/clusters/self/nodes/" + node).json();
@@ -223,8 +223,8 @@ final class JoinTest {
     void aMasterIsGivenTheMastersKeysForItsOwnKeyOnly() {
         JoinString string = invite("{\"role\":\"master\"}");
         ObjectNode body = request(string, key, "192.0.2.9", "master");
-        JsonNode papers = nobody.post("/v1/join", Json.text(body)).json();
-        byte[] box = Base64.getDecoder().decode(papers.path("sealedKeys").asString());
+        JsonNode granted = nobody.post("/v1/join", Json.text(body)).json();
+        byte[] box = Base64.getDecoder().decode(granted.path("sealedKeys").asString());
         TrustBundle known = TrustBundle.of(fixture.keys.authority().certificate());
         assertThat(MasterKeys.unwrap(box, key, known).authority().clusterId()).isEqualTo(ApiFixture.CLUSTER);
     }

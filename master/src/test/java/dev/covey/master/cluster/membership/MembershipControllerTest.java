@@ -94,10 +94,10 @@ class MembershipControllerTest {
                 .toList();
     }
 
-    private void newReign() {
+    private void startNewTerm() {
         heard.clear();
         since = bench.clock.nanos();
-        bench.reign();
+        bench.newTerm();
     }
 
     @Test
@@ -157,7 +157,7 @@ class MembershipControllerTest {
         bench.settle();
         bench.clock.step(Duration.ofDays(1));
         bench.pass(Duration.ofMinutes(1));
-        newReign();
+        startNewTerm();
         bench.pass(AbandonedJoinCleanup.WITHIN.minusSeconds(1));
 
         assertThat(status().state()).isEqualTo(State.JOINING);
@@ -181,7 +181,7 @@ class MembershipControllerTest {
         bench.seed.node("w1", NodeRole.WORKER);
         wake();
         bench.pass(Duration.ofSeconds(10));
-        newReign();
+        startNewTerm();
         bench.pass(Duration.ofSeconds(10));
         assertThat(status().state()).isEqualTo(State.READY);
 
@@ -195,7 +195,7 @@ class MembershipControllerTest {
         bench.seed.node("w1", NodeRole.WORKER);
         wake();
         bench.pass(Duration.ofSeconds(20));
-        newReign();
+        startNewTerm();
         bench.pass(Duration.ofSeconds(5));
 
         assertThat(status().state()).isEqualTo(State.LOST);

@@ -50,7 +50,7 @@ class AlarmsControllerTest {
         bench.settle();
     }
 
-    private List<String> told() {
+    private List<String> eventLines() {
         return bench.resources().list(Type.EVENT).stream()
                 .map(Resource<EventSpec, NoStatus>::spec)
                 .filter(event -> event.reason().equals("mail_failed"))
@@ -97,11 +97,11 @@ class AlarmsControllerTest {
         EmailMessage first = last();
         assertThat(first.subject()).isEqualTo("Covey 'c': node x is lost");
         happens(Severity.ALARM, "another");
-        bench.reign();
+        bench.newTerm();
         assertThat(bench.started).hasSize(2);
         assertThat(last()).isEqualTo(first);
         sent();
-        bench.reign();
+        bench.newTerm();
         assertThat(bench.started).hasSize(2);
     }
 
@@ -115,7 +115,7 @@ class AlarmsControllerTest {
             failed();
             bench.pass(PACING.retryDelays().getFirst().plusSeconds(1));
         }
-        assertThat(told()).containsExactly("Alarms cannot be mailed. no route");
+        assertThat(eventLines()).containsExactly("Alarms cannot be mailed. no route");
         assertThat(last().text()).contains("node x is lost");
         sent();
     }

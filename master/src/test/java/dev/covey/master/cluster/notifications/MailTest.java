@@ -60,7 +60,7 @@ final class MailTest {
     }
 
     @Test
-    void aPasswordIsNeverShownAndGoesToNoOtherServer() {
+    void aPasswordIsNeverShownOrSentToAnotherServer() {
         assertThat(root.put(MAIL, login("")).status()).isEqualTo(400);
         assertThat(root.put(MAIL, login(password(SECRET))).text()).doesNotContain(SECRET);
         assertThat(root.put(MAIL, login("")).status()).as("it is kept").isEqualTo(200);

@@ -104,11 +104,11 @@ class WebhookControllerTest {
         happens(Severity.ALARM, "node x is lost");
         bench.pass(NotificationController.SETTLED.plusSeconds(1));
         WebhookMessage first = last();
-        bench.reign();
+        bench.newTerm();
         assertThat(bench.started).hasSize(2);
         assertThat(last()).isEqualTo(first);
         taken();
-        bench.reign();
+        bench.newTerm();
         assertThat(bench.started).hasSize(2);
     }
 }

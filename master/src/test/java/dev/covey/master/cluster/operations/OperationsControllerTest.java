@@ -135,14 +135,14 @@ class OperationsControllerTest {
     @Test
     void theNextLeaderResumesResumableOperationsAndFailsOthers() {
         start("resumable");
-        bench.reign();
+        bench.newTerm();
         assertThat(bench.started).hasSize(2);
         assertThat(status().state()).isEqualTo(State.RUNNING);
         assertThat(status().log()).contains("taken over in epoch 1.2");
 
         bench.seed.create("p", OperationSpec.of("single", "x", "a", Map.of()));
         bench.settle();
-        bench.reign();
+        bench.newTerm();
         OperationStatus other =
                 bench.resources().require(Type.OPERATION, "p").status().orElseThrow();
         assertThat(other.state()).isEqualTo(State.FAILED);
@@ -198,7 +198,7 @@ class OperationsControllerTest {
     @Test
     void anOperationThatNeedsACodeStartsOnceItIsEntered() {
         startWithCode();
-        bench.reign();
+        bench.newTerm();
         tried(false);
         assertThat(status().state()).isEqualTo(State.AWAITING_CODE);
         tried(true);
@@ -237,7 +237,7 @@ class OperationsControllerTest {
         bench.pass(Duration.ofSeconds(10));
         assertThat(bench.started).hasSize(1);
 
-        bench.reign();
+        bench.newTerm();
         assertThat(bench.started).hasSize(2);
         assertThat(mailed(last())).isEqualTo(mailed(bench.started.getFirst()));
         last().end().complete("250 queued");
@@ -245,7 +245,7 @@ class OperationsControllerTest {
         assertThat(status().log().getLast()).isEqualTo("the code was mailed to ops@example.org");
 
         tried(false);
-        bench.reign();
+        bench.newTerm();
         assertThat(bench.started).hasSize(2);
         tried(true);
         last().end().complete("moved");

@@ -141,8 +141,8 @@ final class StreamTest {
         try (EventReader events = root.events(SELF + "/watch?kinds=nodes")) {
             events.next(e -> e.name().equals("synced"));
             fixture.quorum.standby("m2");
-            EventReader.Event told = events.next(e -> e.name().equals("nodes.put"));
-            assertThat(told.data().path("id").asString()).isEqualTo(ApiFixture.NODE);
+            EventReader.Event put = events.next(e -> e.name().equals("nodes.put"));
+            assertThat(put.data().path("id").asString()).isEqualTo(ApiFixture.NODE);
         }
     }
 

@@ -89,10 +89,10 @@ final class FakeStack {
         Part old = parts.get(each.getKey());
         JsonNode properties = each.getValue().path("properties");
         boolean isBad = properties.path("image").stringValue("").endsWith("-bad");
-        boolean isAnew = old != null && old.status().equals("CHECK_FAILED");
-        condemned += isAnew ? 1 : 0;
+        boolean isRecreated = old != null && old.status().equals("CHECK_FAILED");
+        condemned += isRecreated ? 1 : 0;
         String first = id + "-" + each.getKey();
-        String number = old == null ? first : isAnew ? first + "-" + condemned : old.id();
+        String number = old == null ? first : isRecreated ? first + "-" + condemned : old.id();
         return new Part(
                 number,
                 each.getValue().path("type").stringValue(""),

@@ -106,7 +106,7 @@ class HeatClientTest {
     }
 
     /** The user data that a server was given. */
-    private String told(String name) {
+    private String describe(String name) {
         return all().stream()
                 .flatMap(all -> all.path("servers").valueStream())
                 .filter(server -> server.path("name").asString("").equals(name))
@@ -156,7 +156,7 @@ class HeatClientTest {
         ObservedStack made = awaited("three", seen -> seen.state() == State.SETTLED, order);
         assertThat(serverOf(made, "d-1").state()).isEqualTo(ObservedStack.Server.State.RUNNING);
         assertThat(made.balancer()).isEmpty();
-        assertThat(told("web-d-1")).contains("echo hi 203.0.113.");
+        assertThat(describe("web-d-1")).contains("echo hi 203.0.113.");
         awaited("one", seen -> seen.state() == State.SETTLED, scattered(NAME, one));
     }
 

@@ -206,7 +206,7 @@ class StackControllerTest {
         pass(Duration.ofMinutes(1));
         assertThat(images()).isEmpty();
         assertThat(HeldStack.all(bench.store.view())).hasSize(1);
-        bench.reign();
+        bench.newTerm();
         mute = false;
         pass(Duration.ofMinutes(1));
         assertThat(HeldStack.all(bench.store.view())).isEmpty();

@@ -81,7 +81,7 @@ final class ListFilterTest {
     }
 
     @Test
-    void mistakesAreRefused() {
+    void invalidListParametersAreRefused() {
         assertThat(list("filter", "name=nobody,status.stat=active").text()).contains("Did you mean 'status.state'?");
         assertThat(list("sort", "usedByte").text()).contains("Did you mean 'usedBytes'?");
         for (String filter :

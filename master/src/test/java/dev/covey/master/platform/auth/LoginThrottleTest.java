@@ -29,7 +29,7 @@ class LoginThrottleTest {
     }
 
     @Test
-    void guessesFromManyNetworksLockNobodyElseOut() {
+    void guessesFromManyNetworksLockOutNoOtherClient() {
         for (int i = 0; i < 2000; i++) {
             throttle.failed("anna", new ClientNetwork("203.0.113." + i % 200));
         }

@@ -137,17 +137,17 @@ class DispatchFeedTest {
             bench.activeUser("u" + n, n);
         }
         FakeAgent agent = bench.agent("w1");
-        agent.jammed = true;
+        agent.blocked = true;
         agent.register();
         bench.settle();
-        agent.jammed = false;
+        agent.blocked = false;
         bench.dispatch.step(bench.clock.nanos());
-        agent.jammed = true;
+        agent.blocked = true;
         bench.status("u3", UserStatus.State.EXPIRED).status("u1100", UserStatus.State.EXPIRED);
         bench.activeUser("late", 1300);
         bench.seed.inbound("i2", "w1", "");
         bench.settle();
-        agent.unjam();
+        agent.unblock();
         bench.settle();
 
         assertThat(agent.items).hasSize(2 + 1199).doesNotContainKey("user/3");
@@ -165,13 +165,13 @@ class DispatchFeedTest {
         bench.seed.inbound("i1", "w1", "a").inbound("i2", "w1", "");
         FakeAgent agent = registered("w1");
         for (int round = 0; round < 300; round++) {
-            agent.jammed = random.nextInt(3) == 0;
+            agent.blocked = random.nextInt(3) == 0;
             disturb(random);
             if (random.nextInt(4) > 0) {
                 bench.settle();
             }
         }
-        agent.unjam();
+        agent.unblock();
         bench.settle();
         FakeAgent fresh = bench.agent("w1").register();
         bench.settle();

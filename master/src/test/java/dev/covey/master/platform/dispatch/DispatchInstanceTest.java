@@ -56,7 +56,7 @@ class DispatchInstanceTest {
         Heartbeat.Builder beat = Heartbeat.newBuilder().setSeq(++beats).addSingletons("db");
         agent.say(FromAgent.newBuilder().setHeartbeat(beat));
         bench.settle();
-        return agent.told.getLast().getHeartbeat().getSingletonsList();
+        return agent.received.getLast().getHeartbeat().getSingletonsList();
     }
 
     @Test

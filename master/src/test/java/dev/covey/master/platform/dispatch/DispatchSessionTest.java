@@ -34,7 +34,7 @@ class DispatchSessionTest {
     void anAgentThatRegistersIsWelcomedWithTheEpochAndTheMasters() {
         FakeAgent agent = registered("w1");
 
-        var welcome = agent.told.getFirst().getWelcome();
+        var welcome = agent.received.getFirst().getWelcome();
         assertThat(welcome.getEpoch().getTerm()).isEqualTo(1);
         assertThat(welcome.getMasters().getMastersList())
                 .extracting(m -> m.getId() + " " + m.getAddresses(0) + " " + m.getActive())
@@ -45,11 +45,11 @@ class DispatchSessionTest {
     }
 
     @Test
-    void nobodyIsWelcomedWhileLeadershipCannotBeConfirmed() {
+    void noSessionIsAcceptedWhileLeadershipCannotBeConfirmed() {
         bench.settle();
         bench.cluster.cut("m1");
         FakeAgent agent = registered("w1");
-        assertThat(agent.told).isEmpty();
+        assertThat(agent.received).isEmpty();
 
         bench.cluster.heal("m1");
         bench.pass(Duration.ofSeconds(1));
@@ -69,7 +69,7 @@ class DispatchSessionTest {
         agent.beat(2);
         bench.pass(Duration.ofSeconds(1));
 
-        assertThat(agent.told.getLast().getHeartbeat().getSeq()).isEqualTo(2);
+        assertThat(agent.received.getLast().getHeartbeat().getSeq()).isEqualTo(2);
         assertThat(bench.dispatch.heartbeats().lastHeard("w1")).isPresent();
     }
 
@@ -121,7 +121,7 @@ class DispatchSessionTest {
 
         assertThat(stranger.refusals()).containsExactly("removed");
         assertThat(stranger.closed).isTrue();
-        assertThat(agent.told.getLast().getRefused().getForEver()).isTrue();
+        assertThat(agent.received.getLast().getRefused().getForEver()).isTrue();
         assertThat(agent.closed).isTrue();
     }
 
@@ -183,7 +183,7 @@ class DispatchSessionTest {
         bench.cluster.release();
         bench.settle();
 
-        assertThat(agent.told.getLast().getReport().getSeq()).isEqualTo(6);
+        assertThat(agent.received.getLast().getReport().getSeq()).isEqualTo(6);
         assertThat(ObservedInbound.of(bench.store.view(), "i1")).contains(new ObservedInbound("w1", 1, true, ""));
         assertThat(ObservedInbound.of(bench.store.view(), "i2")).isEmpty();
         assertThat(ObservedNode.of(bench.store.view(), "w1").version()).isEqualTo("0.1.0");
@@ -221,7 +221,7 @@ class DispatchSessionTest {
         agent.say(FromAgent.newBuilder().setRenewal(Renewal.getDefaultInstance()));
         bench.settle();
 
-        assertThat(agent.told.getLast().getRenewed().getChain(0).toStringUtf8()).isEqualTo("w1");
+        assertThat(agent.received.getLast().getRenewed().getChain(0).toStringUtf8()).isEqualTo("w1");
     }
 
     @Test
@@ -230,7 +230,7 @@ class DispatchSessionTest {
         bench.seed.node("m2", NodeRole.MASTER);
         bench.settle();
 
-        assertThat(agent.told.getLast().getMasters().getMastersCount()).isEqualTo(2);
+        assertThat(agent.received.getLast().getMasters().getMastersCount()).isEqualTo(2);
     }
 
     @Test
@@ -260,7 +260,7 @@ class DispatchSessionTest {
     }
 
     private static List<String> roleAssignments(FakeAgent agent) {
-        return agent.told.stream()
+        return agent.received.stream()
                 .filter(FromMaster::hasRoles)
                 .map(FromMaster::getRoles)
                 .map(roles -> Stream.of(roles.getMaster() ? "master" : "", roles.getMember() ? "member" : "")
@@ -271,10 +271,10 @@ class DispatchSessionTest {
 
     @Test
     void aNewLeaderTermSendsANewerMastersListEvenWithoutChanges() {
-        long before = registered("w1").told.getFirst().getWelcome().getMasters().getRevision();
+        long before = registered("w1").received.getFirst().getWelcome().getMasters().getRevision();
         bench.cluster.elect("m1");
         bench.dispatch = bench.start();
-        long after = registered("w1").told.getFirst().getWelcome().getMasters().getRevision();
+        long after = registered("w1").received.getFirst().getWelcome().getMasters().getRevision();
 
         assertThat(after).isGreaterThan(before);
     }
@@ -300,6 +300,6 @@ class DispatchSessionTest {
 
         assertThat(agent.refusals()).containsExactly("not_active");
         assertThat(late.refusals()).containsExactly("not_active");
-        assertThat(agent.told).last().extracting(FromMaster::hasRefused).isEqualTo(true);
+        assertThat(agent.received).last().extracting(FromMaster::hasRefused).isEqualTo(true);
     }
 }

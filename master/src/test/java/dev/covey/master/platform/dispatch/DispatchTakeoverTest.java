@@ -128,7 +128,7 @@ class DispatchTakeoverTest {
             assertThat(UsageCounter.of(bench.store.view(), USERS - seq).weighted())
                     .isEqualTo(100);
         }
-        assertThat(agent.told.getLast().getUsage().getCommitted().getSeq()).isEqualTo(16);
+        assertThat(agent.received.getLast().getUsage().getCommitted().getSeq()).isEqualTo(16);
     }
 
     @Test

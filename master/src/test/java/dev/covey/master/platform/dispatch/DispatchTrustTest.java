@@ -33,8 +33,8 @@ final class DispatchTrustTest {
     private final DispatchFixture bench = new DispatchFixture();
     private final FakeAgent agent = bench.agent("w1").register();
 
-    private List<Trust> told() {
-        return agent.told.stream()
+    private List<Trust> sentTrust() {
+        return agent.received.stream()
                 .filter(FromMaster::hasTrust)
                 .map(FromMaster::getTrust)
                 .toList();
@@ -62,15 +62,15 @@ final class DispatchTrustTest {
     @Test
     void aNodeIsSentTheTrustedAuthoritiesOnceTheyAreStored() {
         bench.settle();
-        assertThat(told()).isEmpty();
+        assertThat(sentTrust()).isEmpty();
         var chosen = ClusterTrust.in(Anchor.bootstrap(authority.certificate())).put();
         put(chosen.key(), chosen.value());
         aSecondLater();
         aSecondLater();
-        assertThat(told())
+        assertThat(sentTrust())
                 .singleElement()
                 .satisfies(trust -> assertThat(trust.getAuthoritiesCount()).isOne());
-        assertThat(bench.agent("w2").register().told).isEmpty();
+        assertThat(bench.agent("w2").register().received).isEmpty();
     }
 
     @Test
@@ -80,7 +80,7 @@ final class DispatchTrustTest {
         aSecondLater();
         bench.seed.commit(new TransactionBuilder(bench.store.view()).delete(change.key()));
         aSecondLater();
-        assertThat(told()).extracting(Trust::getReplaceKey).containsExactly(ResourceSeeder.pin("w1"), "");
+        assertThat(sentTrust()).extracting(Trust::getReplaceKey).containsExactly(ResourceSeeder.pin("w1"), "");
     }
 
     @Test

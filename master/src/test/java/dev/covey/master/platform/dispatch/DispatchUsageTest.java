@@ -49,7 +49,7 @@ class DispatchUsageTest {
 
         assertThat(counted(1)).isEqualTo(150);
         assertThat(bench.store.view().revision()).isEqualTo(before + 1);
-        assertThat(agent.told.getLast().getUsage().getCommitted().getSeq()).isEqualTo(2);
+        assertThat(agent.received.getLast().getUsage().getCommitted().getSeq()).isEqualTo(2);
         assertThat(UsageMark.of(bench.store.view(), "w1").bytes()).isEqualTo(150);
     }
 
@@ -73,7 +73,7 @@ class DispatchUsageTest {
         bench.pass(FLUSH);
         FakeAgent again = registered("w1");
 
-        assertThat(again.told.getFirst().getWelcome().getCommitted(0).getSeq()).isEqualTo(1);
+        assertThat(again.received.getFirst().getWelcome().getCommitted(0).getSeq()).isEqualTo(1);
         again.usage("e1", 1, 1, 100).usage("e1", 2, 1, 7);
         bench.pass(FLUSH);
 
@@ -88,7 +88,7 @@ class DispatchUsageTest {
         bench.cluster.elect("m1");
         bench.dispatch = bench.start();
         FakeAgent again = registered("w1");
-        assertThat(again.told.getFirst().getWelcome().getCommittedCount()).isZero();
+        assertThat(again.received.getFirst().getWelcome().getCommittedCount()).isZero();
         again.usage("e1", 1, 1, 100);
         bench.pass(FLUSH);
 
@@ -103,7 +103,7 @@ class DispatchUsageTest {
         agent.usage("e1", 1, 1, 100);
         bench.pass(FLUSH);
         assertThat(counted(1)).isEqualTo(100);
-        assertThat(agent.told.getLast().getUsage().getCommitted().getSeq()).isEqualTo(1);
+        assertThat(agent.received.getLast().getUsage().getCommitted().getSeq()).isEqualTo(1);
 
         bench.cluster.hold();
         agent.usage("e1", 2, 1, 1);
@@ -204,7 +204,7 @@ class DispatchUsageTest {
         bench.pass(FLUSH);
 
         assertThat(counted(1)).isEqualTo(20);
-        assertThat(registered("w1").told.getFirst().getWelcome().getCommittedList())
+        assertThat(registered("w1").received.getFirst().getWelcome().getCommittedList())
                 .extracting(m -> m.getCoreEpoch() + " " + m.getSeq())
                 .containsExactly("e1 1", "e2 1");
     }
@@ -242,8 +242,8 @@ class DispatchUsageTest {
 
         assertThat(counted(1)).isEqualTo(2);
         assertThat(counted(3000)).isEqualTo(2);
-        assertThat(one.told.getLast().getUsage().getCommitted().getSeq()).isEqualTo(3);
-        assertThat(two.told.getLast().getUsage().getCommitted().getSeq()).isEqualTo(3);
+        assertThat(one.received.getLast().getUsage().getCommitted().getSeq()).isEqualTo(3);
+        assertThat(two.received.getLast().getUsage().getCommitted().getSeq()).isEqualTo(3);
     }
 
     private static FromAgent.Builder batch(int seq, int from) {

@@ -30,12 +30,12 @@ final class FakeAgent implements AgentStream {
     private final AgentStreamAcceptor.Listener listener;
     private final Map<String, Item> arriving = new HashMap<>();
 
-    final List<FromMaster> told = new ArrayList<>();
+    final List<FromMaster> received = new ArrayList<>();
     final Map<String, Item> items = new TreeMap<>();
     String pin;
     SetHash hash = SetHash.EMPTY;
     boolean closed;
-    boolean jammed;
+    boolean blocked;
     int mayHear;
     int gaps;
 
@@ -55,7 +55,7 @@ final class FakeAgent implements AgentStream {
         if (closed) {
             return;
         }
-        told.add(message);
+        received.add(message);
         if (message.hasAssignments()) {
             apply(message.getAssignments());
         }
@@ -88,11 +88,11 @@ final class FakeAgent implements AgentStream {
 
     @Override
     public boolean ready() {
-        return !jammed;
+        return !blocked;
     }
 
-    void unjam() {
-        jammed = false;
+    void unblock() {
+        blocked = false;
         listener.ready();
     }
 
@@ -158,7 +158,7 @@ final class FakeAgent implements AgentStream {
 
     /** The codes of what it was refused with. */
     List<String> refusals() {
-        return told.stream()
+        return received.stream()
                 .filter(FromMaster::hasRefused)
                 .map(m -> m.getRefused().getCode())
                 .toList();
@@ -166,6 +166,6 @@ final class FakeAgent implements AgentStream {
 
     /** How many messages of a kind it was told. */
     long count(FromMaster.MessageCase kind) {
-        return told.stream().filter(m -> m.getMessageCase() == kind).count();
+        return received.stream().filter(m -> m.getMessageCase() == kind).count();
     }
 }

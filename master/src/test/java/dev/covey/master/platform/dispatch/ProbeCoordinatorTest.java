@@ -235,7 +235,7 @@ final class ProbeCoordinatorTest {
 
     private void answer(String node, FakeAgent agent) {
         for (FromMaster message :
-                agent.told.stream().filter(FromMaster::hasProbes).toList()) {
+                agent.received.stream().filter(FromMaster::hasProbes).toList()) {
             ProbeReport.Builder report =
                     ProbeReport.newBuilder().setRound(message.getProbes().getRound());
             for (ProbeTarget target : message.getProbes().getTargetsList()) {
@@ -246,7 +246,7 @@ final class ProbeCoordinatorTest {
             }
             agent.say(FromAgent.newBuilder().setProbes(report));
         }
-        agent.told.clear();
+        agent.received.clear();
         agent.beat(1);
     }
 }

@@ -99,7 +99,7 @@ class UserLimitControllerTest {
     }
 
     @Test
-    void aClockThatStepsADayExpiresNobody() {
+    void aClockThatStepsADayExpiresNoUser() {
         user(0, Optional.of(bench.clock.instant().plusSeconds(7200)));
         bench.clock.step(Duration.ofDays(1));
         bench.pass(Duration.ofMinutes(10));

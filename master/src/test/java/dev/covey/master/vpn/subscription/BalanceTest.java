@@ -79,7 +79,7 @@ class BalanceTest {
     }
 
     @Test
-    void aShortBurstMovesNobody() {
+    void aShortBurstMovesNoUser() {
         carry(10, 10, 10);
         Map<Long, String> before = servers();
         fixture.clock.advance(Duration.ofSeconds(5));

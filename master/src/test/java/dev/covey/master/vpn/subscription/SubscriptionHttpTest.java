@@ -96,7 +96,7 @@ final class SubscriptionHttpTest {
     }
 
     @Test
-    void aRevokedLinkEndsAndTheNewOneWorks() {
+    void aRevokedLinkStopsWorkingAndTheNewOneWorks() {
         String old = path(links());
         root.post(SELF + "/users/ann:revoke", "{}");
         String now = path(links());

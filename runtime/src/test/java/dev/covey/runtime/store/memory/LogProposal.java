@@ -20,13 +20,13 @@ final class LogProposal {
     final CompletableFuture<CommitOutcome> answer = new CompletableFuture<>();
 
     /** Whether the answer is given, or about to be. */
-    boolean told;
+    boolean answered;
 
     LogProposal(String proposer, long term, @Nullable PreparedTransaction write) {
         this.proposer = proposer;
         this.term = term;
         this.write = write;
-        this.told = write == null;
+        this.answered = write == null;
     }
 
     KvTransaction txn(KeySpace keys) {

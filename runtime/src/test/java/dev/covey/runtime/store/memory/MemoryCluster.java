@@ -159,8 +159,8 @@ public final class MemoryCluster {
             for (LogProposal proposal : own) {
                 if (proposal.term == term) {
                     pending.add(proposal);
-                } else if (!proposal.told) {
-                    tell(proposal, proposal.unknown());
+                } else if (!proposal.answered) {
+                    deliverOutcome(proposal, proposal.unknown());
                 }
             }
             bringUpToDate(replica);
@@ -211,7 +211,7 @@ public final class MemoryCluster {
     /** Discards all pending proposals and reports their outcome as unknown. */
     public void dropPending() {
         act(() -> {
-            pending.stream().filter(proposal -> !proposal.told).forEach(proposal -> tell(proposal, proposal.unknown()));
+            pending.stream().filter(proposal -> !proposal.answered).forEach(proposal -> deliverOutcome(proposal, proposal.unknown()));
             pending.clear();
         });
     }
@@ -219,8 +219,8 @@ public final class MemoryCluster {
     /** Times out a member's pending proposals with an unknown outcome. They may still commit later. */
     public void expire(String name) {
         act(() -> Stream.concat(pending.stream(), stranded.stream())
-                .filter(proposal -> proposal.proposer.equals(name) && !proposal.told)
-                .forEach(proposal -> tell(proposal, proposal.unknown())));
+                .filter(proposal -> proposal.proposer.equals(name) && !proposal.answered)
+                .forEach(proposal -> deliverOutcome(proposal, proposal.unknown())));
     }
 
     /** Reports the outcome of the next {@code count} committed proposals as unknown. */
@@ -264,11 +264,11 @@ public final class MemoryCluster {
         Optional<KeySpace> next = committed.execute(proposal.txn(committed));
         committed = next.orElse(committed);
         reached().forEach(this::bringUpToDate);
-        if (proposal.write != null && !proposal.told) {
+        if (proposal.write != null && !proposal.answered) {
             CommitOutcome outcome = next.isPresent()
                     ? new CommitOutcome.Done(committed.revision(), false)
                     : proposal.write.explainFailure(committed);
-            tell(proposal, answersToLose > 0 ? proposal.unknown() : outcome);
+            deliverOutcome(proposal, answersToLose > 0 ? proposal.unknown() : outcome);
             answersToLose = Math.max(0, answersToLose - 1);
         }
         return true;
@@ -282,8 +282,8 @@ public final class MemoryCluster {
         outbox.add(replica.standings::changed);
     }
 
-    private void tell(LogProposal proposal, CommitOutcome answer) {
-        proposal.told = true;
+    private void deliverOutcome(LogProposal proposal, CommitOutcome answer) {
+        proposal.answered = true;
         outbox.add(() -> proposal.answer.complete(answer));
     }
 
@@ -334,18 +334,18 @@ public final class MemoryCluster {
 
     /** Runs an action under the lock, then runs the callbacks that it queued. */
     private <T> T step(Supplier<T> action) {
-        List<Runnable> told = List.of();
+        List<Runnable> answered = List.of();
         lock.lock();
         try {
             T result = action.get();
             if (lock.getHoldCount() == 1) {
-                told = List.copyOf(outbox);
+                answered = List.copyOf(outbox);
                 outbox.clear();
             }
             return result;
         } finally {
             lock.unlock();
-            told.forEach(Runnable::run);
+            answered.forEach(Runnable::run);
         }
     }
 }

@@ -219,7 +219,7 @@ class MemoryClusterTest {
     }
 
     @Test
-    void aWatcherThatFailsIsCutOffAndHarmsNobody() {
+    void aWatcherThatFailsIsClosedWithoutAffectingOthers() {
         cluster.elect("a");
         RecordingWatcher watcher = new RecordingWatcher();
         a.watch(0, "", batch -> {

@@ -94,9 +94,9 @@ record HaproxyRuntimeApi(Path socket) {
         }
     }
 
-    private static String address(String said) throws UnknownHostException {
-        int colon = said.lastIndexOf(':');
-        return HaproxyLoadBalancer.address(said.substring(0, colon), Integer.parseInt(said.substring(colon + 1)));
+    private static String address(String printed) throws UnknownHostException {
+        int colon = printed.lastIndexOf(':');
+        return HaproxyLoadBalancer.address(printed.substring(0, colon), Integer.parseInt(printed.substring(colon + 1)));
     }
 
     /** Returns all servers of the backend by name. */

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 record SelfSignedCertificate(String certificate, String key) {
 
     static SelfSignedCertificate of(String name) throws IOException, InterruptedException {
-        String both = said("openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days"
+        String both = outputOf("openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days"
                 + " 2"
                 + " -subj /CN=%1$s -addext subjectAltName=DNS:%1$s -keyout - -out -".formatted(name));
         int end = both.indexOf("-----BEGIN CERTIFICATE-----");
@@ -18,17 +18,17 @@ record SelfSignedCertificate(String certificate, String key) {
 
     /** Whose certificate is shown to who asks for a name. */
     static String shown(int port, String name) throws IOException, InterruptedException {
-        return said(
+        return outputOf(
                 "openssl s_client -connect 127.0.0.1:%d -servername %s -alpn h2 </dev/null | openssl x509 -noout -subject -nameopt rfc2253"
                         .formatted(port, name));
     }
 
-    private static String said(String command) throws IOException, InterruptedException {
+    private static String outputOf(String command) throws IOException, InterruptedException {
         Process process = new ProcessBuilder("sh", "-c", command)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String outputOf = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(command).isZero();
-        return said;
+        return outputOf;
     }
 }

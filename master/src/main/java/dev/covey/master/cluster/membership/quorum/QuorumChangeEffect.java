@@ -41,13 +41,13 @@ public final class QuorumChangeEffect implements Effect {
             QuorumChange change = ((QuorumChangeEffect) effect).change;
             return scope.confirm()
                     .thenCompose(ok -> change.on(quorum))
-                    .whenComplete((ok, why) -> tell(change, why))
+                    .whenComplete((ok, why) -> logOutcome(change, why))
                     .thenApply(ok -> "");
         };
     }
 
     /** Logs the outcome, since it affects fault tolerance. */
-    private static void tell(QuorumChange change, @Nullable Throwable why) {
+    private static void logOutcome(QuorumChange change, @Nullable Throwable why) {
         if (why == null) {
             LOG.info("masters: {}", change.description());
         } else {

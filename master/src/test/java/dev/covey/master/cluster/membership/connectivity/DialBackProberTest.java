@@ -45,17 +45,17 @@ final class DialBackProberTest {
     }
 
     /** What a visitor meets. */
-    private interface Manners {
+    private interface Behavior {
         void meet(Socket visitor) throws IOException;
     }
 
-    private int serverSocket(Manners manners) throws IOException {
+    private int serverSocket(Behavior behavior) throws IOException {
         ServerSocket serverSocket = new ServerSocket(0, 10, HERE);
         serverSockets.add(serverSocket);
         tasks.execute(() -> {
             try (Socket visitor = serverSocket.accept()) {
                 visits.incrementAndGet();
-                manners.meet(visitor);
+                behavior.meet(visitor);
             } catch (IOException e) {
                 // The dialler hung up, or the test is over.
             }

@@ -287,7 +287,7 @@ class QuorumControllerTest {
     @Test
     void theNextLeaderRepeatsAPendingChange() {
         master("m2");
-        bench.reign();
+        bench.newTerm();
 
         assertThat(asked()).containsExactly("admit m2", "admit m2");
         assertThat(bench.started.getLast().scope().epoch().term()).isEqualTo(2);

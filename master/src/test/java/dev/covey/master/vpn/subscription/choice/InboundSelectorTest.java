@@ -105,18 +105,18 @@ class InboundSelectorTest {
         RoutePool before = pool(algorithm, 5, 0);
         InboundCandidate victim = before.candidates().get(2);
         RoutePool after = with(before, dead(victim));
-        Map<String, Integer> refuges = new HashMap<>();
+        Map<String, Integer> fallbacks = new HashMap<>();
         for (long user = 1; user <= USERS; user++) {
             String old = given(before, user, Set.of());
             String now = given(after, user, Set.of());
             if (old.equals(victim.inbound())) {
-                refuges.merge(now, 1, Integer::sum);
+                fallbacks.merge(now, 1, Integer::sum);
             } else {
                 assertThat(now).isEqualTo(old);
             }
         }
-        assertThat(refuges).hasSize(4);
-        assertThat(refuges.values()).allMatch(n -> n > USERS / 5 / 4 * 0.7);
+        assertThat(fallbacks).hasSize(4);
+        assertThat(fallbacks.values()).allMatch(n -> n > USERS / 5 / 4 * 0.7);
     }
 
     @Test
@@ -154,7 +154,7 @@ class InboundSelectorTest {
     }
 
     @Test
-    void aNewInboundTakesUsersFromAllAndMovesNobodyElse() {
+    void aNewInboundTakesUsersFromAllAndMovesNoOtherUser() {
         RoutePool before = pool(Algorithm.LEAST_LOADED, 4, 0);
         List<InboundCandidate> more = new ArrayList<>(before.candidates());
         InboundCandidate added = candidate(true);

@@ -6,7 +6,7 @@ import { State } from "~/ui/State";
 import { hostPort } from "~/ui/hostPort";
 
 /** Shows how to reach an elastic cluster: its domains and its bastion. */
-export function ElasticDoors(props: { elastic: Elastic }) {
+export function ElasticAccess(props: { elastic: Elastic }) {
   const { domains, bastion, instances } = props.elastic;
   const inside = instances.find(({ address }) => address !== "")?.address;
   return (

@@ -9,10 +9,10 @@ const MOST_CHARACTERS = 400_000;
 const ESCAPES = /\u001b(\[[0-?]*[ -/]*[@-~]|\][^\u0007]*\u0007|[@-Z\\-_])|\r(?=\n)/g;
 
 /** Accumulates an instance's log stream as plain text. */
-export class Speech {
+export class LogText {
   private readonly parser = new SseParser();
   private readonly events = new TextDecoder();
-  private readonly said = new TextDecoder();
+  private readonly decoder = new TextDecoder();
   text = "";
   /** Why the log ended; undefined while it is open. */
   end: string | undefined;
@@ -27,7 +27,7 @@ export class Speech {
         this.end = item.why ?? "";
       } else if (item.data !== undefined) {
         const bytes = Uint8Array.from(atob(item.data), (c) => c.charCodeAt(0));
-        const more = this.text + this.said.decode(bytes, { stream: true });
+        const more = this.text + this.decoder.decode(bytes, { stream: true });
         this.text = more.replace(ESCAPES, "").slice(-MOST_CHARACTERS);
       }
     }
@@ -38,7 +38,7 @@ export class Speech {
 export async function listen(
   path: string,
   signal: AbortSignal,
-  heard: (speech: Speech) => void,
+  onUpdate: (log: LogText) => void,
 ): Promise<void> {
   const headers = { Accept: "text/event-stream" };
   const response = await fetch(path, { headers, credentials: "same-origin", signal }).catch(() => {
@@ -47,14 +47,14 @@ export async function listen(
   if (!response.ok || response.body === null) {
     throw problemOf(response.status, await response.json().catch(() => undefined));
   }
-  const speech = new Speech();
+  const log = new LogText();
   const reader = response.body.getReader();
   for (;;) {
     const { done, value } = await reader.read();
     if (done) {
       return;
     }
-    speech.feed(value);
-    heard(speech);
+    log.feed(value);
+    onUpdate(log);
   }
 }
