@@ -73,7 +73,9 @@ affected_by_path() {
             tools/test/generated-client/*) echo GeneratedClientTest ;;
             docs/*/*) ;;
             docs/upgrading.md) echo DocumentedCommandsTest UpgradeTest UpgradeUnderLoadTest ;;
-            README.md | docs/*.md) echo DocumentedCommandsTest PainsTest StableAddressTest ;;
+            README.md | docs/*.md)
+                echo DocumentedCommandsTest ProxmoxProblemsTest StableAddressTest
+                ;;
             covey | dev | tools/* | node/src/main/package/*)
                 basename -s .java e2e/src/test/java/dev/covey/e2e/checkout/*Test.java \
                     node/src/test/java/dev/covey/node/bundle/*Test.java

@@ -83,7 +83,7 @@ public final class SimulatedRecovery {
     }
 
     /** Tells what only a master has that was left outside. */
-    public void tellDiverged(String master) {
+    public void traceDiverged(String master) {
         String active = world.group().leader().orElseThrow();
         RecoveryRecord recovery = RecoveryRecord.without(
                         world.group().cluster().store(active).view(), master)

@@ -29,14 +29,14 @@ final class StoriesTest {
     @Test
     @Tag("long")
     void aWorkerServesForAMonthWithoutMasters() {
-        tell(LONGEST);
+        runStory(LONGEST);
     }
 
     @TestFactory
     Stream<DynamicTest> everyStoryProducesItsExpectedLog() throws IOException {
         try (Stream<Path> all = Files.list(STORIES)) {
             return all.filter(story -> !story.equals(LONGEST)).sorted().toList().stream()
-                    .map(story -> DynamicTest.dynamicTest(name(story), () -> tell(story)));
+                    .map(story -> DynamicTest.dynamicTest(name(story), () -> runStory(story)));
         }
     }
 
@@ -44,7 +44,7 @@ final class StoriesTest {
         return String.valueOf(story.getFileName());
     }
 
-    private static void tell(Path story) {
+    private static void runStory(Path story) {
         assertThat(lines(story.resolve("README"))).as("what it shows").isNotEmpty();
         List<String> log = StoryRunner.play(lines(story.resolve("script")));
         Path expected = story.resolve("log");

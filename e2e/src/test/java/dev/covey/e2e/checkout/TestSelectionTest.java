@@ -34,7 +34,7 @@ final class TestSelectionTest {
     @Test
     void aClassIsLeftOutOnlyIfAllOfItIsLong() {
         assertThat(lines("test_classes long | only DockerTest RandomStoryTest"))
-                .containsExactly("scenarios/simulation simulation" + " dev.covey.simulation.chance.RandomStoryTest");
+                .containsExactly("scenarios/simulation simulation" + " dev.covey.simulation.random.RandomStoryTest");
     }
 
     @Test

@@ -197,11 +197,11 @@ public final class SimulatedConnection {
             }
             SimulatedProcess there = master;
             if (onTheWay == WINDOW - 1 && there != null) {
-                there.later(Duration.ZERO, this::tellReady);
+                there.later(Duration.ZERO, this::notifyReady);
             }
         }
 
-        private void tellReady() {
+        private void notifyReady() {
             if (masterOpen && toMaster != null) {
                 toMaster.ready();
             }
@@ -227,14 +227,14 @@ public final class SimulatedConnection {
                 masterOpen = false;
                 SimulatedProcess there = master;
                 if (there != null) {
-                    there.later(Duration.ZERO, this::tellClosed);
+                    there.later(Duration.ZERO, this::notifyClosed);
                 }
                 down.send(() -> agentHears("the master hung up"));
                 down.end();
             }
         }
 
-        private void tellClosed() {
+        private void notifyClosed() {
             if (toMaster != null) {
                 toMaster.closed();
             }

@@ -266,8 +266,8 @@ public final class SimulatedRaftGroup {
     private void welcome() {
         Set<String> able = able();
         for (String member : new TreeSet<>(target())) {
-            boolean told = able.contains(member) || hasMissedNothing(member);
-            if (told && reached.add(member)) {
+            boolean notified = able.contains(member) || hasMissedNothing(member);
+            if (notified && reached.add(member)) {
                 cluster.heal(member);
             }
         }

@@ -58,7 +58,7 @@ final class StoryFaults {
             case "recover" -> simulation.rescue().recover(machine(line));
             case "save" -> simulation.rescue().save();
             case "restore" -> simulation.rescue().restore(machine(line));
-            case "diverged" -> simulation.rescue().tellDiverged(line.at(1));
+            case "diverged" -> simulation.rescue().traceDiverged(line.at(1));
             case "copy-disk" -> machine(line).disk().copy();
             case "old-disk" -> machine(line).disk().restore();
             case "chores" -> simulation.chores().fail(line.at(2), line.has("fail"));

@@ -12,12 +12,12 @@ import java.util.stream.IntStream;
 /** How many instances clients of each port find, at every moment. For one thread. */
 public final class AvailabilityTracker {
 
-    private final List<SimulatedBalancers> porters = new ArrayList<>();
+    private final List<SimulatedBalancers> allBalancers = new ArrayList<>();
     private final Set<String> running = new HashSet<>();
     private final Map<Integer, Integer> fewest = new HashMap<>();
 
     void add(SimulatedBalancers balancers) {
-        porters.add(balancers);
+        allBalancers.add(balancers);
     }
 
     void now(String machine, String instance, boolean runs) {
@@ -37,7 +37,7 @@ public final class AvailabilityTracker {
 
     /** How many there are now behind the load balancer that leads to the fewest; 0 without any. */
     public int now(int port) {
-        return porters.stream()
+        return allBalancers.stream()
                 .filter(balancers -> balancers.has(port))
                 .flatMapToInt(balancers -> IntStream.of(balancers.led(port)))
                 .min()

@@ -59,7 +59,7 @@ public final class SimulatedAgent {
     private final MasterConnector connector;
     private final DesiredState desired = new DesiredState();
     private final List<Epoch> obeyed = new ArrayList<>();
-    private final Set<String> told = new HashSet<>();
+    private final Set<String> traced = new HashSet<>();
     private Optional<TrafficMeter> meter = Optional.empty();
     private MasterConnector.ConnectionStatus before = new MasterConnector.ConnectionStatus(false, "", UNDIALLED);
 
@@ -189,9 +189,9 @@ public final class SimulatedAgent {
         String left = before.master();
         before = now;
         if (now.live()) {
-            told.clear();
+            traced.clear();
             say("has a session with " + now.master() + ", epoch " + epoch);
-        } else if (another && told.add(now.why())) {
+        } else if (another && traced.add(now.why())) {
             say("has no session with " + left + ": " + now.why());
         }
     }

@@ -4,6 +4,6 @@
  * every step, what must hold in the end after every calm.
  */
 @NullMarked
-package dev.covey.simulation.chance;
+package dev.covey.simulation.random;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package dev.covey.simulation.chance;
+package dev.covey.simulation.random;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -46,7 +46,7 @@ final class RandomStoryTest {
     /** Each JVM has its own order of {@code Map.of} and {@code Set.of}; no decision may depend on it. */
     @Test
     void anotherJvmProducesTheSameStory(@TempDir Path directory) throws Exception {
-        Path told = directory.resolve("story");
+        Path storyFile = directory.resolve("story");
         Path log = directory.resolve("log");
         Process other = new ProcessBuilder(
                         System.getProperty("java.home") + "/bin/java",
@@ -55,13 +55,13 @@ final class RandomStoryTest {
                         "-cp",
                         System.getProperty("java.class.path"),
                         OtherJvm.class.getName(),
-                        told.toString())
+                        storyFile.toString())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
         try {
             assertThat(other.waitFor(Duration.ofMinutes(5))).isTrue();
-            assertThat(told).as(Files.readString(log)).hasContent(OtherJvm.story());
+            assertThat(storyFile).as(Files.readString(log)).hasContent(OtherJvm.story());
         } finally {
             other.destroyForcibly();
         }

@@ -1,4 +1,4 @@
-package dev.covey.simulation.chance;
+package dev.covey.simulation.random;
 
 import dev.covey.model.Problem;
 import dev.covey.simulation.ClusterSimulation;

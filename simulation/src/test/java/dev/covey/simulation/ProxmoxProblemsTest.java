@@ -12,9 +12,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What the documentation says does not hurt here must be shown by a story that says so, too. */
-final class PainsTest {
+final class ProxmoxProblemsTest {
 
-    private static final int PAINS = 22;
+    private static final int PROBLEMS = 22;
     private static final Path DOCS = Path.of(System.getProperty("covey.root", ".."), "docs");
     private static final Pattern ROW =
             Pattern.compile("(?m)^\\| (\\d+) \\| [^|]+ \\| \\[[^]]+]\\((\\S+)/README\\) \\|$");
@@ -27,7 +27,7 @@ final class PainsTest {
         assertThat(rows)
                 .extracting(row -> Integer.valueOf(row.group(1)))
                 .containsExactlyElementsOf(
-                        IntStream.rangeClosed(1, PAINS).boxed().toList());
+                        IntStream.rangeClosed(1, PROBLEMS).boxed().toList());
         for (MatchResult row : rows) {
             Path story = DOCS.resolve(row.group(2));
             assertThat(story.resolve("script")).isRegularFile();

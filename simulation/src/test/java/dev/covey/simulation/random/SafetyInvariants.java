@@ -1,4 +1,4 @@
-package dev.covey.simulation.chance;
+package dev.covey.simulation.random;
 
 import dev.covey.model.Resource;
 import dev.covey.model.Type;

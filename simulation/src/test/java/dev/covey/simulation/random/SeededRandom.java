@@ -1,4 +1,4 @@
-package dev.covey.simulation.chance;
+package dev.covey.simulation.random;
 
 import java.time.Duration;
 import java.util.List;

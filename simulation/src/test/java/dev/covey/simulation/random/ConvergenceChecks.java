@@ -1,4 +1,4 @@
-package dev.covey.simulation.chance;
+package dev.covey.simulation.random;
 
 import dev.covey.master.vpn.limits.UsageCounter;
 import dev.covey.model.InboundSpec;
