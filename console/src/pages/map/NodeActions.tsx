@@ -26,7 +26,10 @@ function RoleButton(props: { node: Node; reason: string | undefined }) {
   const done = useCallback(
     (next: Node) => {
       store.put("nodes", next);
-      showToast(`${next.name} becomes a master`, "It votes once that keeps the number of votes odd.");
+      showToast(
+        `${next.name} becomes a master`,
+        "It votes once that keeps the number of votes odd.",
+      );
     },
     [store],
   );

@@ -10,7 +10,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The active master is frozen until another reigns, and goes on as if nothing had happened. */
+/** The active master is frozen until another is active, and goes on as if nothing had happened. */
 @Tag("acceptance")
 @Tag("shared")
 final class DeposedMasterTest {
@@ -34,7 +34,7 @@ final class DeposedMasterTest {
         cluster.process(old).signal("STOP");
         // It takes this in as soon as it runs again, still in the belief that it leads.
         RunningProcess late = old.start("late", post(token, "late"));
-        until("another is active", () -> cluster.masters().stream().anyMatch(h -> reigns(h, old)));
+        until("another is active", () -> cluster.masters().stream().anyMatch(h -> isActiveInsteadOf(h, old)));
         until("it writes", () -> machines.writes(other, "meanwhile"));
         cluster.process(old).signal("CONT");
 
@@ -66,7 +66,7 @@ final class DeposedMasterTest {
                 .asString();
     }
 
-    private static boolean reigns(LabHost host, LabHost old) {
+    private static boolean isActiveInsteadOf(LabHost host, LabHost old) {
         return !host.equals(old) && active(host);
     }
 
