@@ -101,6 +101,8 @@ run_checks() {
 run_java() {
     local affected queue
     run_job build/java . "$maven" -B -ntp -q "${build_for_tests[@]}" || return
+    ! is_chosen console || [ "$page_built" = no ] || in_background run_console
+    [ -n "$classes" ] || return 0
     ln -sf "$etcd" node/target/app/bin/covey-etcd
     ln -sf "$fs" node/target/app/bin/covey-fs
     if [ ${#changed[@]} != 0 ]; then
@@ -120,11 +122,13 @@ run_java() {
 }
 
 run_layers() {
+    local page_built=no
     # The program serves the console, so acceptance tests need its build, too.
     if is_chosen console || [ ${#changed[@]} != 0 ] || grep -q '^acceptance/' <<<"$classes"; then
-        build_page && is_chosen console && in_background run_console
+        build_page && page_built=yes
     fi
-    [ -z "$classes" ] || run_java
+    # The console's tests run against the simulation, so they need the Java build.
+    if [ -n "$classes" ] || [ $page_built = yes ]; then run_java; fi
     wait
 }
 
@@ -136,20 +140,27 @@ need_heat() {
     start_heat || { fail_job build/heat "Heat did not start: see build/heat/run." && return 1; }
 }
 
-# Sets $long, $heat, $since, $properties and $chosen, the names of layers and classes.
+# Sets $part, $long, $heat, $since, $properties and $chosen, the names of layers and classes.
 parse_test_arguments() {
     local word
     for word; do
         case "$word" in
+            --e2e | --all) part=${word#--} ;;
             --long) long=yes ;;
             --heat) heat=yes ;;
             --changed) since=origin/main ;;
             --changed=?*) since=${word#*=} ;;
             -D?*) properties+=("$word") ;;
-            -*) die "Unknown option $word. Use --long, --heat, --changed or -Dname=value." ;;
+            -*) die "Unknown option $word. Run ./dev to see the options." ;;
             *) chosen+=("$word") ;;
         esac
     done
+    if [ "$part" = e2e ]; then
+        excluded_tags+='|journey'
+        [ ${#chosen[@]} != 0 ] || chosen=(acceptance)
+    elif [[ -z $part$since${chosen[*]} && $long = no && $heat = no ]]; then
+        excluded_tags+='|e2e'
+    fi
     [ $long = yes ] || excluded_tags+='|long'
     [ $heat = yes ] || excluded_tags+='|heat'
     for word in "${chosen[@]}"; do
@@ -160,9 +171,9 @@ parse_test_arguments() {
     done
 }
 
-# dev_test [--long] [--heat] [--changed[=REVISION]] [-Dname=value...] [LAYER|CLASS...]
+# dev_test [--e2e|--all] [--long] [--heat] [--changed[=REVISION]] [-Dname=value...] [LAYER|CLASS...]
 dev_test() {
-    local long=no heat=no since='' excluded_tags=bench properties=() chosen=() changed=()
+    local part='' long=no heat=no since='' excluded_tags=bench properties=() chosen=() changed=()
     local files classes etcd fs slots=${COVEY_TEST_SLOTS:-$(job_slots)}
     [[ $slots =~ ^[1-9][0-9]*$ ]] || die "COVEY_TEST_SLOTS must be 1 or more, not $slots."
     parse_test_arguments "$@"
@@ -179,13 +190,14 @@ dev_test() {
     flock -n 8 || die "Tests are already running in this checkout. Wait, or use a worktree."
     rm -rf "$results" && mkdir -p "$results" "$(cache_dir)" || exit 1
     install_test_packages
-    [ -z "$classes" ] || { need_java && export_go_programs; }
+    need_java
+    [ -z "$classes" ] || export_go_programs
     export_client_generator
     export_guest_images
     [ $heat = no ] || need_heat || excluded_tags+='|heat'
     trap stop_jobs INT TERM HUP
     in_background run_layers
     wait $!
-    [ $# != 0 ] || job_results >"$(cache_dir)/test-results"
+    [[ -n $* && $* != @(--e2e|--all) ]] || remember_results "$(cache_dir)/test-results"
     summary $SECONDS
 }

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Guests run on workers, whatever becomes of agents and masters, and go when they are deleted. */
 @Tag("acceptance")
+@Tag("journey")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class InstancesTest {
 

@@ -34,13 +34,9 @@ public final class NetworkKind {
     public static ResourceKind<NetworkSpec, NoStatus> declare() {
         return ResourceKind.of(Type.NETWORK, NetworkView.class)
                 .settings(ResourceSettings.of(NetworkSpec.class)
-                        .computing(NetworkKind::freeRange)
+                        .computing((_, resources) -> freeRange(resources))
                         .check(NetworkKind::check))
-                .write(
-                        "delete",
-                        "Deletes a network that no instance uses.",
-                        write -> new DeleteUnused<>(
-                                Type.NETWORK, each -> each.setting().network(), write.target()))
+                .delete("Deletes a network that no instance uses.")
                 .columns(
                         "Manages private networks for instances.",
                         Column.of("Range", "range"),

@@ -160,7 +160,7 @@ public final class MemoryCluster {
                 if (proposal.term == term) {
                     pending.add(proposal);
                 } else if (!proposal.answered) {
-                    deliverOutcome(proposal, proposal.unknown());
+                    deliverOutcome(proposal, new CommitOutcome.Unknown());
                 }
             }
             bringUpToDate(replica);
@@ -211,7 +211,7 @@ public final class MemoryCluster {
     /** Discards all pending proposals and reports their outcome as unknown. */
     public void dropPending() {
         act(() -> {
-            pending.stream().filter(proposal -> !proposal.answered).forEach(proposal -> deliverOutcome(proposal, proposal.unknown()));
+            pending.stream().filter(proposal -> !proposal.answered).forEach(proposal -> deliverOutcome(proposal, new CommitOutcome.Unknown()));
             pending.clear();
         });
     }
@@ -220,7 +220,7 @@ public final class MemoryCluster {
     public void expire(String name) {
         act(() -> Stream.concat(pending.stream(), stranded.stream())
                 .filter(proposal -> proposal.proposer.equals(name) && !proposal.answered)
-                .forEach(proposal -> deliverOutcome(proposal, proposal.unknown())));
+                .forEach(proposal -> deliverOutcome(proposal, new CommitOutcome.Unknown())));
     }
 
     /** Reports the outcome of the next {@code count} committed proposals as unknown. */
@@ -268,7 +268,7 @@ public final class MemoryCluster {
             CommitOutcome outcome = next.isPresent()
                     ? new CommitOutcome.Done(committed.revision(), false)
                     : proposal.write.explainFailure(committed);
-            deliverOutcome(proposal, answersToLose > 0 ? proposal.unknown() : outcome);
+            deliverOutcome(proposal, answersToLose > 0 ? new CommitOutcome.Unknown() : outcome);
             answersToLose = Math.max(0, answersToLose - 1);
         }
         return true;
