@@ -16,6 +16,9 @@ import java.util.Optional;
 /** A domain's certificate and its past orders. */
 public record DomainOrderHistory(Resource<DomainSpec, NoStatus> domain, OperationHistory attempts) {
 
+    /** The name of the parameter below, for readers of operations of any type. */
+    public static final String DOMAIN = "domain";
+
     /** The domain's id. */
     record Parameters(String domain) {}
 
