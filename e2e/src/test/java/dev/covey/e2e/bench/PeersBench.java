@@ -102,11 +102,11 @@ record PeersBench(BenchReport report) {
             String name, String unit, BenchTarget aim, List<Product> products, ToDoubleFunction<Product> figure) {
         double ours = figure.applyAsDouble(products.getFirst());
         if (products.size() == 1) {
-            report.tell(BenchResult.alone(name, ours, unit, aim));
+            report.publish(BenchResult.alone(name, ours, unit, aim));
         }
         for (Product peer : products.subList(1, products.size())) {
             OptionalDouble theirs = OptionalDouble.of(figure.applyAsDouble(peer));
-            report.tell(new BenchResult(name + "/" + peer.name(), ours, theirs, unit, Optional.of(aim)));
+            report.publish(new BenchResult(name + "/" + peer.name(), ours, theirs, unit, Optional.of(aim)));
         }
     }
 
@@ -154,6 +154,6 @@ record PeersBench(BenchReport report) {
         String answer = api.send("POST", USERS + ":bulk", "{\"action\":\"create\",\"items\":[" + items + "]}");
         double seconds = (System.nanoTime() - began) / 1e9;
         int created = Json.readTree(Json.utf8(answer)).path("changed").asInt();
-        report.tell(BenchResult.alone("bulk/" + created + "-users", seconds, "s", BenchTarget.atMost(3)));
+        report.publish(BenchResult.alone("bulk/" + created + "-users", seconds, "s", BenchTarget.atMost(3)));
     }
 }

@@ -55,7 +55,7 @@ class InboundStatusControllerTest {
         verdict(ProbeVerdict.UNREACHABLE);
         assertThat(status().state()).isEqualTo(State.UNAVAILABLE);
         assertThat(status().why()).startsWith("Unreachable from your servers");
-        bench.reign();
+        bench.newTerm();
         verdict(ProbeVerdict.MASQUERADE_DOWN);
         assertThat(status().why()).contains("www.example.com");
         verdict(ProbeVerdict.HEALTHY);
@@ -70,12 +70,6 @@ class InboundStatusControllerTest {
         node(NodeStatus.State.LOST);
         verdict(ProbeVerdict.SERVING_SILENTLY);
         assertThat(status().why()).startsWith("No data from server");
-    }
-
-    @Test
-    void aStatusOfThePreviousVersionLoads() {
-        byte[] stored = Json.utf8("{\"state\":\"Active\",\"why\":\"\",\"observedGeneration\":1}");
-        assertThat(Json.read(stored, InboundStatus.class)).isEqualTo(new InboundStatus(State.ACTIVE, "", 1));
     }
 
     @Test

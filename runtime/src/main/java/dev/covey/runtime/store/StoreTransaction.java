@@ -45,8 +45,8 @@ public record StoreTransaction(
     }
 
     /** Returns a copy fenced by the epoch. */
-    public StoreTransaction under(Epoch reign) {
-        return new StoreTransaction(conditions, changes, reign, requests, actor, reason);
+    public StoreTransaction under(Epoch leaderEpoch) {
+        return new StoreTransaction(conditions, changes, leaderEpoch, requests, actor, reason);
     }
 
     /** Returns a copy with the request id. */
