@@ -8,6 +8,11 @@ import { FormDialog } from "./FormDialog";
 import { changed, useFields } from "./useFields";
 import { useRollout } from "./useRollout";
 
+const EFFECTS = {
+  rolling: "Changing the network or key replaces running instances one at a time.",
+  lazy: "Running instances keep their network and key until the next rollout replaces them.",
+};
+
 /** Edits an elastic cluster's private network, keypair and bastion. */
 export default function AccessElastic(props: { item: Cluster; onClose(): void }) {
   return props.item.elastic === undefined ? null : <Form {...props} elastic={props.item.elastic} />;
@@ -39,7 +44,7 @@ function Form(props: { item: Cluster; elastic: Elastic; onClose(): void }) {
   return (
     <FormDialog
       title={`Network and keys of ${item.name}`}
-      description="Changing the network or key replaces running instances one at a time."
+      description={EFFECTS[props.elastic.rollout.mode]}
       submit="Save"
       action={action}
       fields={["backendNetwork", "keypair", "bastionImage"]}
