@@ -72,6 +72,7 @@
       <dependency><groupId>dev.covey</groupId><artifactId>covey-store</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.covey</groupId><artifactId>covey-wire</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.covey</groupId><artifactId>covey-master</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.covey</groupId><artifactId>covey-master</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       <dependency><groupId>dev.covey</groupId><artifactId>covey-agent</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.covey</groupId><artifactId>covey-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.covey</groupId><artifactId>covey-node</artifactId><version>${project.version}</version></dependency>

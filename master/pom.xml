@@ -35,5 +35,15 @@
       <resource><directory>src/main/resources</directory></resource>
       <resource><directory>../docs</directory><includes><include>openapi.json</include></includes></resource>
     </resources>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <!-- The fakes of a cloud and a worker, for the console's simulated clusters. -->
+          <execution><id>fakes</id><goals><goal>test-jar</goal></goals></execution>
+        </executions>
+      </plugin>
+    </plugins>
   </build>
 </project>

@@ -9,6 +9,7 @@
 
   <dependencies>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-master</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.covey</groupId><artifactId>covey-master</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-agent</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-runtime</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>

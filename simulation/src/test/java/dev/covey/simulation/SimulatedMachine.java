@@ -36,6 +36,7 @@ public final class SimulatedMachine {
     private final SimulatedWorld world;
     private final String name;
     private Set<NodeRole> roles;
+    private SimulatedMaster.Jobs jobs;
     private final SimulatedHardware body;
     private final SimulatedDisk disk = new SimulatedDisk();
     private final SimulatedCore core;
@@ -51,6 +52,7 @@ public final class SimulatedMachine {
         this.world = world;
         this.name = name;
         this.roles = Set.copyOf(roles);
+        this.jobs = new SimulatedMaster.Jobs(world.jobs(), Optional.empty());
         this.clock = new NodeClock(world.scheduler(), name);
         this.core = new SimulatedCore(name, world.trace(), world.names());
         this.containers = new SimulatedContainers(
@@ -133,10 +135,15 @@ public final class SimulatedMachine {
         world.group().review();
     }
 
+    /** Replaces the jobs of its master, from the next start on. */
+    public void useJobs(SimulatedMaster.Jobs others) {
+        jobs = others;
+    }
+
     private SimulatedMaster master(SimulatedProcess now) {
         MasterStore store = new MasterStore(name, world.group(), now, world.trace(), world.checker());
         SimulatedQuorum quorum = new SimulatedQuorum(name, world.group());
-        return new SimulatedMaster(body, store, quorum, world.jobs(), now);
+        return new SimulatedMaster(body, store, quorum, jobs, now);
     }
 
     /** The active master says what this node is to be; it takes a moment to be so. */

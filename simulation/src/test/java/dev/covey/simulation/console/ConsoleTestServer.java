@@ -60,6 +60,9 @@ public final class ConsoleTestServer {
             case "play" -> body.path("lines").forEach(line -> cluster(name).play(line.asString()));
             case "cut-streams" -> cluster(name).streams().cutAll();
             case "close-stream" -> cluster(name).streams().cut(body.path("id").asString());
+            case "guests" -> {
+                return cluster(name).guests().control(body);
+            }
             case "delete" -> {
                 try (ServedCluster cluster = cluster(name)) {
                     clusters.remove(name);

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** A simulated cluster whose first master serves the real API. Thread-safe. */
 final class ServedCluster implements AutoCloseable {
@@ -28,8 +29,9 @@ final class ServedCluster implements AutoCloseable {
      * What a cluster has before the API can be called.
      *
      * @param masters ids of nodes; the first is active, and may be among the workers too
+     * @param guests whether it needs {@link ServedGuests}
      */
-    record Setup(Instant now, List<String> masters, List<String> workers, List<Admin> admins) {}
+    record Setup(Instant now, List<String> masters, List<String> workers, List<Admin> admins, boolean guests) {}
 
     /** An account with the common password. The API would spend most of a seed's time on hashing it. */
     record Admin(String name, AccessRole role, boolean mustChangePassword) {}
@@ -42,6 +44,7 @@ final class ServedCluster implements AutoCloseable {
     private final Clock realTime = Clock.system();
     private final ServedStore store;
     private final MasterApi api;
+    private final Optional<ServedGuests> guests;
     private boolean paced;
     private long pacedNanos;
 
@@ -57,15 +60,20 @@ final class ServedCluster implements AutoCloseable {
                     new AdminSpec(admin.role(), SimulatedApi.PASSWORD_HASH, admin.mustChangePassword()));
         }
         simulation.seed().commit(rows);
-        simulation.start();
         String self = setup.masters().getFirst();
+        guests = setup.guests() ? Optional.of(new ServedGuests(simulation, self, tasks)) : Optional.empty();
+        simulation.start();
         store = new ServedStore(simulation.group().cluster().store(self), simulation);
-        api = SimulatedApi.start(simulation, self, store, tasks);
+        api = SimulatedApi.start(simulation, self, store, tasks, guests);
         tasks.every(PACE, this::keepPace);
     }
 
     ApiResponse answer(ApiRequest request) {
         return streams.follow(request, api.answer(request));
+    }
+
+    ServedGuests guests() {
+        return guests.orElseThrow(() -> new IllegalStateException("Set 'guests' in the cluster's seed."));
     }
 
     ServedStreams streams() {
@@ -120,5 +128,6 @@ final class ServedCluster implements AutoCloseable {
         streams.cutAll();
         api.close();
         tasks.close();
+        guests.ifPresent(ServedGuests::close);
     }
 }

@@ -49,7 +49,7 @@ final class SimulatedApi {
 
     private SimulatedApi() {}
 
-    static MasterApi start(ClusterSimulation simulation, String self, Store store, TaskRunner tasks) {
+    static MasterApi start(ClusterSimulation simulation, String self, Store store, TaskRunner tasks, Optional<ServedGuests> guests) {
         SimulatedMaster master = simulation.machine(self).master().orElseThrow();
         Clock clock = simulation.machine(self).clock();
         IdGenerator ids = new SeededIdGenerator(0);
@@ -68,20 +68,20 @@ final class SimulatedApi {
                         () -> "cGlu",
                         new LocalRoot(ROOT_TOKEN, self, InetAddress.getLoopbackAddress())),
                 new ApiDependencies.External(
-                        new AnyServer(),
+                        new AnyServer(guests),
                         new NoPackages(),
                         _ -> SiteProbe.Finding.GOOD,
                         _ -> ActiveMasterForwarder.NONE,
                         _ -> {},
                         HostAddresses.FIXED,
-                        new NodeRequestBroker(
+                        guests.map(ServedGuests::broker).orElseGet(() -> new NodeRequestBroker(
                                 (_, _, _) -> {
                                     throw notSimulated("Requests to nodes");
                                 },
                                 tasks,
                                 ids,
                                 store::view,
-                                NodeRequestBroker.RECONNECT_TIMEOUT),
+                                NodeRequestBroker.RECONNECT_TIMEOUT)),
                         _ -> {},
                         (_, link, _) -> link.address()));
         var listen = new EmbeddedHttpServer.Listen("127.0.0.1", 0, Optional.empty(), HttpLimits.PUBLIC);
@@ -109,7 +109,7 @@ final class SimulatedApi {
                 new Problem.Failed("not_simulated", what + " are not simulated. Use a real cluster."));
     }
 
-    private static final class AnyServer implements ServerProvisioner {
+    private record AnyServer(Optional<ServedGuests> guests) implements ServerProvisioner {
 
         @Override
         public String hostKey(String host, int port) {
@@ -120,7 +120,9 @@ final class SimulatedApi {
         public void remember(String operation, Access access) {}
 
         @Override
-        public void remember(String operation, String password) {}
+        public void remember(String operation, String password) {
+            guests.ifPresent(each -> each.remember(operation, password));
+        }
     }
 
     private static final class NoPackages implements PackageSource, ReleaseRepository {

@@ -18,6 +18,7 @@ import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.simulation.store.MasterStore;
 import dev.covey.simulation.store.SimulatedQuorum;
 import dev.covey.simulation.time.SimulatedProcess;
+import dev.covey.simulation.time.SimulatedThreads;
 import dev.covey.simulation.worker.SimulatedCertificates;
 import dev.covey.simulation.worker.SimulatedHardware;
 import dev.covey.wire.server.AgentStreamAcceptor;
@@ -27,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 
 /** A master's store and management. For one thread. */
 public final class SimulatedMaster {
@@ -41,18 +43,26 @@ public final class SimulatedMaster {
     private final StoreReader reader;
     private final ClusterMetrics metrics = new ClusterMetrics();
 
+    /**
+     * The jobs that a master can run.
+     *
+     * @param threads lets jobs pause; without it they run inline and must not block
+     */
+    public record Jobs(JobRegistry registry, Optional<SimulatedThreads> threads) {}
+
     /** Starts the management on a store. */
     public SimulatedMaster(
             SimulatedHardware body,
             MasterStore store,
             SimulatedQuorum group,
-            JobRegistry jobs,
+            Jobs jobs,
             SimulatedProcess process) {
         this.store = store;
         this.time = new ClusterTime(body.clock());
         ResourceCache cache = new ResourceCache();
         this.commands = new CommandRunner(store, time::now, body.ids(), cache);
         this.reader = new StoreReader(store, cache, body.clock());
+        BiConsumer<Duration, Runnable> later = (delay, work) -> process.later(delay, () -> store.withoutWaiting(work));
         this.plane = new ControlPlane(
                         new MasterContext(
                                 body.machine(),
@@ -61,8 +71,9 @@ public final class SimulatedMaster {
                                 body.ids(),
                                 secrets(),
                                 metrics,
-                                jobs,
-                                job -> process.later(SPAWN, () -> store.withoutWaiting(job))),
+                                jobs.registry(),
+                                job -> later.accept(SPAWN, () -> jobs.threads()
+                                        .ifPresentOrElse(threads -> threads.run(job, later), job))),
                         process)
                 .start();
     }

@@ -34,6 +34,7 @@ import dev.covey.runtime.task.StepLoop;
 import dev.covey.simulation.time.SimulatedProcess;
 import dev.covey.simulation.trace.SimulationTrace;
 import dev.covey.wire.client.MasterDialer;
+import dev.covey.wire.v1.Capacity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -58,8 +59,10 @@ public final class SimulatedAgent {
     private final SimulationTrace trace;
     private final MasterConnector connector;
     private final DesiredState desired = new DesiredState();
+    private final StatusReporter report = new StatusReporter();
     private final List<Epoch> obeyed = new ArrayList<>();
     private final Set<String> told = new HashSet<>();
+    private Capacity capacity = SimulatedContainers.CAPACITY;
     private Optional<TrafficMeter> meter = Optional.empty();
     private MasterConnector.ConnectionStatus before = new MasterConnector.ConnectionStatus(false, "", UNDIALLED);
 
@@ -83,7 +86,6 @@ public final class SimulatedAgent {
         this.end = end;
         this.trace = trace;
         ClusterTimeEstimate time = new ClusterTimeEstimate(body.clock());
-        StatusReporter report = new StatusReporter();
         UsageJournal journal = open(UsageJournal::new, "journal");
         HeartbeatMetrics metrics = new HeartbeatMetrics();
         SingletonLeases leases = new SingletonLeases(body.clock()::nanos, body.containers());
@@ -109,7 +111,7 @@ public final class SimulatedAgent {
             VpnReconciler works = new VpnReconciler(desired, log, body.core(), time, report);
             StepScheduler.StepHandle working = process.start("worker", works);
             desired.onChange(working::wake);
-            StepScheduler.StepHandle keeping = process.start("instances", keeper(leases, report));
+            StepScheduler.StepHandle keeping = process.start("instances", keeper(leases));
             desired.onChange(keeping::wake);
             leases.onChange(talking::wake, keeping::wake);
             StepScheduler.StepHandle leading =
@@ -123,13 +125,23 @@ public final class SimulatedAgent {
         }
     }
 
-    private InstanceReconciler keeper(SingletonLeases leases, StatusReporter report) {
+    /** Reports that capacity, and the virtual machines and volumes of the hypervisor, until the agent ends. */
+    public void equip(Capacity more, SimulatedHypervisor hypervisor) {
+        capacity = more;
+        report.capacity(more);
+        var _ = process.start("hypervisor", _ -> {
+            report.items("hypervisor", hypervisor.statuses(desired));
+            return Duration.ofMillis(100);
+        });
+    }
+
+    private InstanceReconciler keeper(SingletonLeases leases) {
         return new InstanceReconciler(
                 desired,
                 new InstanceReconciler.Dependencies(
                         body.containers(),
                         body.containers(),
-                        () -> SimulatedContainers.CAPACITY,
+                        () -> capacity,
                         () -> connector.status().live(),
                         new RestartRequests(),
                         leases,

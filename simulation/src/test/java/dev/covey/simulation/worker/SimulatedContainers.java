@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -57,6 +58,7 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
     private final Map<String, Boolean> containers = new TreeMap<>();
     private final Set<String> tied = new HashSet<>();
     private final Map<String, Long> until = new HashMap<>();
+    private final Map<String, List<String>> startedWith = new HashMap<>();
     private Duration delay = Duration.ZERO;
 
     /** The containers of a machine, of which there are none yet. */
@@ -100,6 +102,11 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
         detector.none(machine);
         tied.clear();
         until.clear();
+    }
+
+    /** Gives a container its present environment, as a restart does. */
+    public void applySettings(String instance) {
+        startedWith.remove(instance);
     }
 
     private void put(String instance, boolean runs, String what) {
@@ -204,7 +211,10 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
 
     @Override
     public Details update(InstanceItem instance) {
-        return Details.NONE;
+        List<String> environment = instance.getEnvironmentList();
+        return startedWith.computeIfAbsent(instance.getId(), _ -> environment).equals(environment)
+                ? Details.NONE
+                : new Details(List.of("environment"), List.of());
     }
 
     @Override
@@ -217,6 +227,7 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
 
     @Override
     public void start(InstanceItem instance) {
+        startedWith.put(instance.getId(), instance.getEnvironmentList());
         put(instance.getId(), true, "starts");
         evaluate();
     }

@@ -1,0 +1,133 @@
+package dev.covey.simulation.console;
+
+import com.google.protobuf.ByteString;
+import dev.covey.pki.Sha256Digests;
+import dev.covey.simulation.ClusterSimulation;
+import dev.covey.simulation.time.SimulatedThreads;
+import dev.covey.simulation.worker.SimulatedHypervisor;
+import dev.covey.wire.v1.ArchiveReply;
+import dev.covey.wire.v1.ArchiveRequest;
+import dev.covey.wire.v1.Content;
+import dev.covey.wire.v1.MigrationProgress;
+import dev.covey.wire.v1.NodeReply;
+import dev.covey.wire.v1.NodeRequest;
+import dev.covey.wire.v1.RepositoryRequest;
+import dev.covey.wire.v1.StoredBackup;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * Answers the masters' requests about guests, as workers would. Jobs ask on the simulation's turn, and the API on its
+ * own threads.
+ */
+final class GuestRequests {
+
+    /** Long enough for a test to see and cancel a migration. */
+    private static final Duration MIGRATION_TIME = Duration.ofSeconds(3);
+
+    private static final String IMAGE = "an image";
+
+    private record Saved(String location, StoredBackup backup, ArchiveRequest.InstanceSource source) {}
+
+    private final ClusterSimulation simulation;
+    private final SimulatedHypervisor hypervisor;
+    private final SimulatedThreads threads;
+    private final InstantSource time;
+    private final List<Saved> saved = new CopyOnWriteArrayList<>();
+
+    GuestRequests(
+            ClusterSimulation simulation, SimulatedHypervisor hypervisor, SimulatedThreads threads, InstantSource time) {
+        this.simulation = simulation;
+        this.hypervisor = hypervisor;
+        this.threads = threads;
+        this.time = time;
+    }
+
+    List<NodeReply.Builder> answer(NodeRequest request) {
+        List<NodeReply.Builder> replies = new ArrayList<>();
+        if (request.hasAttachment()) {
+            replies.add(NodeReply.newBuilder().setAcknowledged(0));
+        }
+        replies.addAll(perform(request));
+        // A console ends with 1 when another viewer takes it over.
+        replies.add(NodeReply.newBuilder().setExitCode(request.hasOpenConsole() ? 1 : 0));
+        return replies;
+    }
+
+    private List<NodeReply.Builder> perform(NodeRequest request) {
+        if (request.hasRestart()) {
+            restart(request.getInstance());
+        } else if (request.getVolume().hasReplicate()) {
+            hypervisor.replicate(request.getVolume().getVolume(), time.instant());
+        }
+        return switch (request.getTaskCase()) {
+            case READ_LOG -> List.of(output("\033[32mnginx\033[0m listens on port 80\n"));
+            case OPEN_CONSOLE -> List.of(output("debian login: "));
+            case PULL, SNAPSHOT -> List.of(content(), output(IMAGE));
+            case MIGRATION -> migrate();
+            case REPOSITORY -> list(request.getRepository());
+            case ARCHIVE -> copy(request.getArchive());
+            default -> List.of();
+        };
+    }
+
+    private void restart(String instance) {
+        synchronized (simulation) {
+            hypervisor.restart(instance);
+            simulation.machines().forEach(machine -> machine.dock().applySettings(instance));
+        }
+    }
+
+    private List<NodeReply.Builder> migrate() {
+        threads.pause(MIGRATION_TIME);
+        return List.of(
+                NodeReply.newBuilder().setMigration(MigrationProgress.newBuilder().setStage(MigrationProgress.Stage.DISKS)),
+                NodeReply.newBuilder()
+                        .setMigration(MigrationProgress.newBuilder().setStage(MigrationProgress.Stage.HANDED_OVER)));
+    }
+
+    private List<NodeReply.Builder> list(RepositoryRequest request) {
+        List<StoredBackup> backups = saved.reversed().stream()
+                .filter(each -> each.location().equals(request.getRepository().getLocation()))
+                .map(Saved::backup)
+                .toList();
+        return List.of(archive(ArchiveReply.newBuilder().addAllBackups(backups)));
+    }
+
+    /** Saves, restores or clones an instance, with source and sink on one worker. */
+    private List<NodeReply.Builder> copy(ArchiveRequest request) {
+        if (request.hasSave()) {
+            StoredBackup backup = request.getSave().getBackup().toBuilder()
+                    .setSavedMillis(time.millis())
+                    .build();
+            saved.add(new Saved(request.getSave().getRepository().getLocation(), backup, request.getInstance()));
+            return List.of(archive(ArchiveReply.newBuilder()));
+        }
+        ArchiveRequest.InstanceSource source = saved.stream()
+                .filter(each -> each.backup().getId().equals(request.getBackup().getId()))
+                .map(Saved::source)
+                .findFirst()
+                .orElseGet(request::getInstance);
+        return List.of(
+                archive(ArchiveReply.newBuilder().setManifest(source.getManifest())),
+                archive(ArchiveReply.newBuilder().setFilledDisks(source.getVolumesCount())),
+                content(),
+                output(IMAGE));
+    }
+
+    private static NodeReply.Builder archive(ArchiveReply.Builder reply) {
+        return NodeReply.newBuilder().setArchive(reply);
+    }
+
+    private static NodeReply.Builder content() {
+        return NodeReply.newBuilder()
+                .setContent(Content.newBuilder().setDigest(Sha256Digests.hex(IMAGE)).setLength(IMAGE.length()));
+    }
+
+    private static NodeReply.Builder output(String text) {
+        return NodeReply.newBuilder().setOutput(ByteString.copyFromUtf8(text));
+    }
+}

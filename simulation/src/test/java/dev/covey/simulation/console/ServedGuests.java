@@ -1,0 +1,177 @@
+package dev.covey.simulation.console;
+
+import dev.covey.master.cluster.membership.ssh.PendingSshCredentials;
+import dev.covey.master.cluster.membership.ssh.SshCredentials;
+import dev.covey.master.elastic.RolloutJob;
+import dev.covey.master.elastic.openstack.CloudStub;
+import dev.covey.master.guests.archives.InstanceCopyJob;
+import dev.covey.master.guests.backups.RepositoryJob;
+import dev.covey.master.guests.instances.ImageDownloadJob;
+import dev.covey.master.guests.instances.ImagePullJob;
+import dev.covey.master.guests.instances.ImageReceiver;
+import dev.covey.master.guests.instances.NodeRequestBroker;
+import dev.covey.master.guests.instances.SnapshotJob;
+import dev.covey.master.guests.migration.MigrationJob;
+import dev.covey.master.guests.volumes.PoolJob;
+import dev.covey.master.guests.volumes.VolumeAction;
+import dev.covey.master.guests.volumes.VolumeJob;
+import dev.covey.master.platform.command.CommandRunner;
+import dev.covey.master.platform.operations.JobCommandRunner;
+import dev.covey.master.platform.operations.JobContext;
+import dev.covey.master.platform.operations.JobRegistry;
+import dev.covey.master.platform.operations.OperationJob;
+import dev.covey.master.wiring.FakeRequestWorker;
+import dev.covey.model.DomainSpec;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.json.Json;
+import dev.covey.pki.Sha256Digests;
+import dev.covey.runtime.blob.BlobStore;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.ids.SeededIdGenerator;
+import dev.covey.runtime.resource.ResourceCache;
+import dev.covey.runtime.store.Store;
+import dev.covey.runtime.task.TaskRunner;
+import dev.covey.runtime.time.Clock;
+import dev.covey.simulation.ClusterSimulation;
+import dev.covey.simulation.client.ScriptCommandParser;
+import dev.covey.simulation.master.SimulatedMaster;
+import dev.covey.simulation.time.SimulatedThreads;
+import dev.covey.simulation.worker.SimulatedContainers;
+import dev.covey.simulation.worker.SimulatedHypervisor;
+import dev.covey.wire.v1.Capacity;
+import dev.covey.wire.v1.MachineCapacity;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Lets a served cluster have virtual machines, volumes, backups and a cloud. Its master runs the real jobs for guests
+ * and elastic clusters, and no others. Thread-safe.
+ */
+final class ServedGuests implements AutoCloseable {
+
+    private final ClusterSimulation simulation;
+    private final SimulatedHypervisor hypervisor = new SimulatedHypervisor();
+    private final NodeRequestBroker broker;
+    private final Store store;
+    private final PendingSshCredentials passwords = new PendingSshCredentials(() -> 0);
+    private @Nullable CloudStub cloud;
+
+    /** Must be called before the simulation starts. */
+    ServedGuests(ClusterSimulation simulation, String self, TaskRunner tasks) {
+        this.simulation = simulation;
+        this.store = simulation.group().cluster().store(self);
+        Clock clock = simulation.machine(self).clock();
+        IdGenerator ids = new SeededIdGenerator(2);
+        var threads = new SimulatedThreads(tasks);
+        var worker = new FakeRequestWorker();
+        worker.says = new GuestRequests(simulation, hypervisor, threads, clock::instant)::answer;
+        broker = new NodeRequestBroker(worker, tasks, IdGenerator.secure(), store::view, NodeRequestBroker.RECONNECT_TIMEOUT);
+        worker.answersTo(broker);
+        var commands = new JobCommandRunner(new CommandRunner(store, clock::instant, ids, new ResourceCache()));
+        var images = new ImageReceiver(broker, commands, new BlobStore(Path.of("target", "images", IdGenerator.secure().id())));
+        List<OperationJob> jobs = new ArrayList<>(List.of(
+                new SnapshotJob(images),
+                new ImagePullJob(images, passwords),
+                new ImageDownloadJob(commands, images.images(), passwords, clock),
+                new PoolJob(broker, commands),
+                new MigrationJob(broker, commands, clock, threads::pause),
+                new RolloutJob(clock, threads::pause),
+                new FailingOrder()));
+        Stream.of(VolumeAction.values()).forEach(action -> jobs.add(new VolumeJob(action, broker, commands)));
+        jobs.addAll(InstanceCopyJob.all(images, ScriptCommandParser.SEALS, tasks));
+        jobs.addAll(RepositoryJob.all(images, ScriptCommandParser.SEALS, tasks));
+        simulation.machine(self).useJobs(new SimulatedMaster.Jobs(new JobRegistry(jobs), Optional.of(threads)));
+    }
+
+    NodeRequestBroker broker() {
+        return broker;
+    }
+
+    /** Keeps a password of a registry for its job. */
+    void remember(String operation, String password) {
+        passwords.keep(operation, new SshCredentials.Password(password));
+    }
+
+    /** Runs one of the controls that {@code console/simulated/guests.ts} describes. */
+    Object control(ObjectNode body) {
+        String id = body.path("id").asString("");
+        synchronized (simulation) {
+            switch (body.path("action").asString()) {
+                case "equip" -> equip(id, body.path("accelerator").asString());
+                case "shut-down" -> hypervisor.shutDown(id);
+                case "replicate" -> hypervisor.replicate(id, Instant.parse(body.path("dataFrom").asString()));
+                case "merge-row" -> merge(id, (ObjectNode) body.path("fields"));
+                case "open-cloud" -> {
+                    cloud = new CloudStub();
+                    return Map.of("authUrl", cloud.login().authUrl());
+                }
+                default -> throw new IllegalArgumentException("There is no control for guests like " + body + ".");
+            }
+        }
+        return Map.of();
+    }
+
+    private void equip(String node, String accelerator) {
+        Capacity capacity = SimulatedContainers.CAPACITY.toBuilder()
+                .setDiskBytes(1L << 40)
+                .setTunnelKey(Base64.getEncoder().encodeToString(HexFormat.of().parseHex(Sha256Digests.hex(node))))
+                .setMachines(MachineCapacity.newBuilder()
+                        .setAccelerator(accelerator)
+                        .setVersion("10.0")
+                        .setCpuModel("x86-64-v3")
+                        .setUefi(true))
+                .build();
+        simulation.machine(node).agent().orElseThrow().equip(capacity, hypervisor);
+    }
+
+    private void merge(String row, ObjectNode fields) {
+        ObjectNode value = store.view()
+                .get(row)
+                .map(old -> (ObjectNode) Json.readTree(old.value()))
+                .orElseGet(Json::object);
+        simulation.seed().commit(simulation.draft().put(row, Json.bytes(value.setAll(fields))));
+    }
+
+    @Override
+    public void close() {
+        synchronized (simulation) {
+            if (cloud != null) {
+                cloud.close();
+            }
+        }
+    }
+
+    /** No ACME service can reach a simulated cluster. */
+    private static final class FailingOrder implements OperationJob {
+
+        @Override
+        public String type() {
+            return DomainSpec.OPERATION;
+        }
+
+        @Override
+        public List<String> stages() {
+            return List.of();
+        }
+
+        @Override
+        public boolean resumable() {
+            return true;
+        }
+
+        @Override
+        public String run(JobContext context) {
+            throw new ProblemException(new Problem.Failed("acme", "The ACME service cannot reach 192.0.2.7."));
+        }
+    }
+}
