@@ -1,4 +1,16 @@
-import { dialogOf, expect, test } from "./test";
+import { PHONE, WIDE } from "../playwright.browser";
+import { Guests } from "../simulated/guests";
+import { dialogOf, expect, test } from "./app";
+import { checkThemes } from "./axe";
+import { sideways } from "./page";
+
+test.use({ seed: "elastic" });
+
+const HISTORY = [
+  { minutes: 260, from: 2, to: 4, why: "From 08:00 to 18:00 there are at least 4." },
+  { minutes: 52, from: 4, to: 3, why: "Its instances are 11 % busy, less than 20 %." },
+  { minutes: 4, from: 3, to: 2, why: "Its instances are 11 % busy, less than 20 %." },
+];
 
 test("an elastic cluster is created, gets another image, and is deleted", async ({
   page,
@@ -7,7 +19,7 @@ test("an elastic cluster is created, gets another image, and is deleted", async 
   await enter("/");
   // The form picks its default image from the data that is loaded when it opens.
   await expect(page.getByText(/^\d+ clusters$/)).toBeVisible();
-  const web = page.getByRole("article").filter({ hasText: "web" });
+  const web = page.getByRole("article").filter({ hasText: /^web/ });
   await page.getByRole("button", { name: "New elastic cluster" }).click();
   await page.getByLabel("Name").fill("web");
   await page.getByLabel("Load balancer port").fill("0");
@@ -15,13 +27,13 @@ test("an elastic cluster is created, gets another image, and is deleted", async 
   await expect(dialogOf(page)).toContainText("a number from 1 to 65535");
   await page.getByLabel("Load balancer port").fill("8000");
   await page.getByRole("button", { name: "Create cluster" }).click();
-  await expect(dialogOf(page)).toContainText("The instances are healthy");
+  await expect(dialogOf(page)).toContainText(/instances are healthy/);
   await page.getByRole("button", { name: "Close" }).click();
   await expect(web).toContainText(":8000");
   await page.getByRole("button", { name: "Actions for web" }).click();
   await page.getByRole("menuitem", { name: "New image…" }).click();
   await page.getByRole("button", { name: "Roll out" }).click();
-  await expect(dialogOf(page)).toContainText("The instances are healthy");
+  await expect(dialogOf(page)).toContainText(/instances are healthy/);
   await page.getByRole("button", { name: "Close" }).click();
   await page.getByRole("button", { name: "Actions for web" }).click();
   await page.getByRole("menuitem", { name: "Delete…" }).click();
@@ -30,13 +42,42 @@ test("an elastic cluster is created, gets another image, and is deleted", async 
   await expect(web).toHaveCount(0);
 });
 
-test("an elastic cluster's card explains its scaling decisions", async ({ page, enter }) => {
+test("an elastic cluster's card explains its scaling decisions", async ({
+  page,
+  enter,
+  cluster,
+}) => {
+  await new Guests(cluster).recordDecisions("shop", HISTORY);
   await enter("/");
   const shop = page.getByRole("article").filter({ hasText: "shop" });
-  const latest = shop.getByRole("button", { name: /^From 3 to 4, \d+ min ago: / });
+  const latest = shop.getByRole("button", { name: /^From 3 to 2, \d+ min ago: / });
   await latest.focus();
   await latest.press("ArrowLeft");
   await expect(shop.getByRole("button", { name: /^From 4 to 3/ })).toBeFocused();
   await expect(shop.getByRole("paragraph").filter({ hasText: "From 4 to 3" })).toBeVisible();
-  await expect(shop).toContainText("ssh -J root@198.51.100.10:30004");
+  await expect(shop).toContainText(/ssh -J root@\S+:\d+/);
+});
+
+test("the pages of guests and elastic clusters pass axe and fit a phone", async ({
+  page,
+  enter,
+  cluster,
+}) => {
+  await new Guests(cluster).recordDecisions("shop", HISTORY);
+  await cluster.pace(false);
+  const devtools = await page.context().newCDPSession(page);
+  const emulatePhone = async (enabled: boolean) => {
+    await devtools.send("Emulation.setTouchEmulationEnabled", { enabled });
+    await page.setViewportSize(enabled ? PHONE : WIDE);
+    await page.waitForFunction((on) => matchMedia("(pointer: coarse)").matches === on, enabled);
+  };
+  for (const path of ["/", "/?dialog=new-elastic", "/settings/instances"]) {
+    await enter(path);
+    await expect(dialogOf(page)).toHaveCount(path.includes("dialog=") ? 1 : 0);
+    await expect(page.getByRole("status", { name: "Loading", includeHidden: true })).toHaveCount(0);
+    await checkThemes(page, path);
+    await emulatePhone(true);
+    expect.soft(await page.evaluate(sideways), path).toBe(0);
+    await emulatePhone(false);
+  }
 });

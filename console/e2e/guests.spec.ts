@@ -1,9 +1,9 @@
 import { PHONE } from "../playwright.browser";
 import { check, checkThemes } from "./axe";
 import { sideways } from "./page";
-import { dialogOf, expect, test } from "./test";
+import { dialogOf, expect, test } from "./app";
 
-test.use({ world: "guests" });
+test.use({ seed: "guests" });
 
 test("a virtual machine links to its volume, and both pass axe", async ({ page, enter }) => {
   await enter("/clusters/self/instances");
@@ -36,7 +36,7 @@ test("a displaced serial console keeps its text and frees the keyboard", async (
   const status = page.getByRole("main").getByRole("status");
   const terminal = page.getByRole("group", { name: "Serial terminal" });
   await expect(status).toContainText("Another viewer has taken over");
-  await expect(terminal).toContainText("database login:");
+  await expect(terminal).toContainText("debian login:");
   await terminal.click();
   await page.keyboard.press("Control+]");
   await expect(status).toBeFocused();

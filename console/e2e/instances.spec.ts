@@ -1,4 +1,6 @@
-import { dialogOf, expect, expectToast, test } from "./test";
+import { dialogOf, expect, expectToast, test } from "./app";
+
+test.use({ seed: "noGuests" });
 
 test("an instance is created, stopped and deleted", async ({ page, enter }) => {
   await enter("/clusters/self/instances");
@@ -18,7 +20,7 @@ test("an instance is created, stopped and deleted", async ({ page, enter }) => {
   await expectToast(page, "blog is restarting");
   await page.getByRole("button", { name: "Actions for blog" }).click();
   await page.getByRole("menuitem", { name: "Log" }).click();
-  await expect(dialogOf(page)).toContainText("blog listens on port 80");
+  await expect(dialogOf(page)).toContainText("nginx listens on port 80");
   await page.getByRole("button", { name: "Close" }).click();
   await page.getByRole("button", { name: "Actions for blog" }).click();
   await page.getByRole("menuitem", { name: "Make an image…" }).click();

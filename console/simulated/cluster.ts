@@ -12,6 +12,8 @@ export interface Setup {
   workers: string[];
   /** All have the password of {@link ACCOUNT}. */
   admins: { name: string; role: "admin" | "viewer"; mustChangePassword: boolean }[];
+  /** Needed for virtual machines, volumes, and the jobs of guests and elastic clusters. */
+  guests?: boolean;
 }
 
 export interface Seed extends Setup {
@@ -62,6 +64,7 @@ export class Cluster {
       masters: seed.masters.map(idOf),
       workers: seed.workers.map(idOf),
       admins: seed.admins,
+      guests: seed.guests ?? false,
     });
     await cluster.advance(1000);
     for (const name of new Set([...seed.masters, ...seed.workers])) {

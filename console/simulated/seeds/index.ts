@@ -1,5 +1,7 @@
 import type { Seed } from "../cluster.ts";
 import { ADMINS, empty, usual } from "./usual.ts";
+import { elastic } from "./elastic.ts";
+import { guests, noGuests } from "./guests.ts";
 import { addManyUsers } from "./users.ts";
 
 /** The clusters that a test can start from. */
@@ -12,6 +14,9 @@ export const SEEDS = {
     admins: [{ name: "admin", role: "viewer", mustChangePassword: false }, ...ADMINS.slice(1)],
   },
   manyUsers: { ...empty, populate: addManyUsers },
+  noGuests,
+  guests,
+  elastic,
 } satisfies Record<string, Seed>;
 
 export type SeedName = keyof typeof SEEDS;

@@ -1,19 +1,36 @@
-import { expect, guestsTest as test } from "~/test/harness";
+import { expect, test } from "~/test/app";
+
+test.override({ seed: "guests" });
 
 const PAGE = "/clusters/self/backups";
+const NIGHTLY = { name: "nightly", to: "/mnt/nightly", passphrase: "correct horse", shared: true };
 
-test("instances are backed up, and a deleted one is restored", async ({ page, enter, network }) => {
+test("instances are backed up, and a deleted one is restored", async ({
+  page,
+  enter,
+  network,
+  cluster,
+}) => {
+  await cluster.api("POST", "backup-repositories", NIGHTLY);
+  await cluster.api("POST", "backup-repositories/nightly/backups", {});
+  await cluster.advance(1000);
+  await cluster.api("DELETE", "instances/builder");
   await enter(PAGE);
   await page.getByRole("button", { name: "Back up now" }).click();
   await page.getByRole("button", { name: "Done" }).click();
-  await expect(page.getByRole("row", { name: /^database/ })).toHaveCount(3);
-  await page.getByRole("button", { name: "Restore 5e02b7c4d913" }).click();
+  await expect(page.getByRole("row", { name: /^database/ })).toHaveCount(2);
+  await page
+    .getByRole("row", { name: /^builder/ })
+    .getByRole("button", { name: /^Restore/ })
+    .click();
   await page.getByRole("button", { name: "Restore", exact: true }).click();
   await page.getByRole("button", { name: "Done" }).click();
-  expect(network.bodies("POST").at(-1)).toEqual({ name: "forum" });
+  expect(network.bodies("POST").at(-1)).toEqual({ name: "builder" });
+  expect(await cluster.api("GET", "instances/builder")).toMatchObject({ running: true });
 });
 
-test("a repository is scheduled, removed and added", async ({ page, enter }) => {
+test("a repository is scheduled, removed and added", async ({ page, enter, cluster }) => {
+  await cluster.api("POST", "backup-repositories", NIGHTLY);
   await enter(PAGE);
   await page.getByRole("button", { name: "Schedule…" }).click();
   await page.getByLabel("Hours between backups").fill("6");

@@ -1,4 +1,8 @@
-import { type Page, choose, dialogOf, expect, test } from "~/test/harness";
+import { execFileSync } from "node:child_process";
+import { type Page, choose, dialogOf, expect, test } from "~/test/app";
+import { Guests } from "../../../simulated/guests";
+
+test.override({ seed: "elastic" });
 
 test("an elastic cluster is created with a network, a bastion and a scaling metric", async ({
   page,
@@ -24,10 +28,10 @@ test("an elastic cluster is created with a network, a bastion and a scaling metr
   await bastion.click();
   await choose(page, "Image of the bastion", "web");
   await page.getByRole("button", { name: "Create cluster" }).click();
-  await expect(dialogOf(page)).toContainText("The instances are healthy");
+  await expect(dialogOf(page)).toContainText(/instances are healthy/);
   await page.getByRole("button", { name: "Close" }).click();
   const chat = page.getByRole("article").filter({ hasText: "chat" });
-  await expect(chat).toContainText("10.200.0.11");
+  await expect(chat).toContainText(/10\.200\.\d+\.\d+/);
 });
 
 test("rebalancing can be turned off", async ({ page, enter }) => {
@@ -72,17 +76,21 @@ test("a load can be simulated before saving", async ({ page, enter }) => {
   await page.getByLabel("At first").fill("1");
   await page.getByLabel("After ten minutes").fill("2.5");
   await page.getByRole("button", { name: "Simulate" }).click();
-  await expect(dialogOf(page)).toContainText(/After 10:30.*6: They are busy/);
+  await expect(dialogOf(page)).toContainText(
+    /After 10:00.*4: Its instances are 100 % busy.*After 10:40.*5: /,
+  );
 });
 
 test("an elastic cluster is given another network and no bastion", async ({ page, enter }) => {
   await enter("/");
   const shop = page.getByRole("article").filter({ hasText: "shop" });
+  await expect(shop).toContainText("ssh -J");
   await open(page, "Network and keys…");
+  await expect(dialogOf(page)).toContainText("Running instances keep their network and key");
   await choose(page, "Private network", "None");
   await expect(page.getByRole("switch", { name: "Bastion" })).toBeDisabled();
   await page.getByRole("button", { name: "Save" }).click();
-  await expect(dialogOf(page)).toContainText("The instances are healthy");
+  await expect(dialogOf(page)).toContainText("Only instances created from now on");
   await page.getByRole("button", { name: "Close" }).click();
   await expect(shop).not.toContainText("ssh -J");
 });
@@ -99,7 +107,13 @@ test("the settings of a load balancer are saved", async ({ page, enter }) => {
   await expect(page.getByLabel("Trusted proxies")).toHaveValue("192.0.2.0/24\n2001:db8::/32");
 });
 
-test("an elastic cluster's domains are removed and added", async ({ page, enter }) => {
+test("an elastic cluster's domains are removed and added", async ({ page, enter, cluster }) => {
+  const { id } = await new Guests(cluster).elastic("shop");
+  for (const name of ["shop.example.org", "www.example.org"]) {
+    await cluster.api("POST", `/v1/clusters/shop/${id}/domains`, { name, agree: true });
+  }
+  await cluster.advance(1000);
+  const own = selfSigned("own.example.org");
   await enter("/");
   await open(page, "Domains…");
   const add = page.getByRole("button", { name: "Add domain" });
@@ -115,13 +129,20 @@ test("an elastic cluster's domains are removed and added", async ({ page, enter 
   await page.getByLabel("Name").fill("own.example.org");
   await choose(page, "Certificate", "I have one");
   await page.getByRole("textbox", { name: "Certificate" }).fill("nonsense");
+  await page.getByLabel("Its key").fill(own.key);
   await add.click();
-  await expect(dialogOf(page)).toContainText("a certificate in PEM");
-  await page.getByRole("textbox", { name: "Certificate" }).fill("-----BEGIN CERTIFICATE-----");
-  await page.getByLabel("Its key").fill("-----BEGIN PRIVATE KEY-----");
+  await expect(dialogOf(page)).toContainText("it contains no readable certificate");
+  await page.getByRole("textbox", { name: "Certificate" }).fill(own.certificate);
   await add.click();
   await expect(domains).toContainText("own.example.org");
 });
+
+function selfSigned(name: string): { key: string; certificate: string } {
+  const request = `req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout - -subj /CN=${name} -addext subjectAltName=DNS:${name}`;
+  const pem = execFileSync("openssl", request.split(" "), { encoding: "utf8", stdio: "pipe" });
+  const split = pem.indexOf("-----BEGIN CERTIFICATE-----");
+  return { key: pem.slice(0, split), certificate: pem.slice(split) };
+}
 
 async function open(page: Page, item: string): Promise<void> {
   await page.getByRole("button", { name: "Actions for shop" }).click();

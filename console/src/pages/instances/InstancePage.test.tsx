@@ -1,4 +1,7 @@
-import { type Page, choose, dialogOf, expect, guestsTest as test } from "~/test/harness";
+import { type Page, choose, dialogOf, expect, test } from "~/test/app";
+import { Guests } from "../../../simulated/guests";
+
+test.override({ seed: "guests" });
 
 const LIST = "/clusters/self/instances";
 
@@ -49,7 +52,13 @@ test("an edit sends only what changed, and a restart applies it", async ({
   await expect(docs).not.toContainText("Restart needed");
 });
 
-test("a guest that shut itself down is started by a restart", async ({ page, enter, network }) => {
+test("a guest that shut itself down is started by a restart", async ({
+  page,
+  enter,
+  network,
+  cluster,
+}) => {
+  await new Guests(cluster).shutDown("builder");
   await enter(`${LIST}/builder`);
   await expect(page.getByText("lon-1 has no KVM")).toBeVisible();
   await page.getByRole("button", { name: "Actions for builder" }).first().click();
@@ -58,13 +67,8 @@ test("a guest that shut itself down is started by a restart", async ({ page, ent
   expect(network.requests.filter(({ path }) => path.endsWith(":restart"))).toHaveLength(1);
 });
 
-test("a migration is refused with its reason, cancelled, and done", async ({
-  page,
-  enter,
-  bend,
-}) => {
+test("a migration is refused with its reason, cancelled, and done", async ({ page, enter }) => {
   await enter(LIST);
-  await bend({ paused: true });
   const database = page.getByRole("row", { name: "database" });
   await act(page, "database", "Migrate…");
   await choose(page, "Target", "lon-1");
@@ -78,7 +82,6 @@ test("a migration is refused with its reason, cancelled, and done", async ({
   await page.getByRole("button", { name: "Cancel the operation" }).click();
   await page.getByRole("button", { name: "Done" }).click();
   await expect(database).not.toContainText("ams-2");
-  await bend({ paused: false });
   await act(page, "database", "Migrate…");
   await page.getByRole("button", { name: "Migrate", exact: true }).click();
   await page.getByRole("button", { name: "Done" }).click();

@@ -1,6 +1,17 @@
-import { choose, dialogOf, expect, test } from "~/test/harness";
+import { createHash } from "node:crypto";
+import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { choose, dialogOf, expect, test } from "~/test/app";
+import { Guests } from "../../../simulated/guests";
 
-test("a keypair and a network are created, and an instance gets both", async ({ page, enter }) => {
+test.override({ seed: "noGuests" });
+
+test("a keypair and a network are created, and an instance gets both", async ({
+  page,
+  enter,
+  cluster,
+}) => {
   await enter("/settings/instances");
   const keypairs = page.getByRole("table", { name: "Keypairs" });
   await page.getByRole("button", { name: "New keypair" }).click();
@@ -8,7 +19,9 @@ test("a keypair and a network are created, and an instance gets both", async ({ 
   await page.getByLabel("Public key").fill("-----BEGIN OPENSSH PRIVATE KEY-----");
   await page.getByRole("button", { name: "Create keypair" }).click();
   await expect(page.getByLabel("Public key")).toHaveAccessibleDescription(/\.pub/);
-  await page.getByLabel("Public key").fill(`ssh-ed25519 ${"A".repeat(68)} ben@desk`);
+  await page
+    .getByLabel("Public key")
+    .fill(`ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAI${"A".repeat(43)} ben@desk`);
   await page.getByRole("button", { name: "Create keypair" }).click();
   await expect(keypairs).toContainText("ben@desk");
   await page.getByRole("button", { name: "New network" }).click();
@@ -26,28 +39,40 @@ test("a keypair and a network are created, and an instance gets both", async ({ 
   await choose(page, "Runs on", "fra-2");
   await page.getByLabel("Environment").fill("MODE=production");
   await page.getByRole("button", { name: "Create instance" }).click();
-  await expect(page.getByRole("row", { name: "den" })).toContainText("10.201.0.2");
+  await expect(page.getByRole("row", { name: "den" })).toContainText(/10\.201\.\d+\.\d+/);
+  const { address } = await cluster.api<{ address: string }>("GET", "instances/den");
 
   await page.getByRole("link", { name: "Settings" }).click();
   await page.getByRole("link", { name: "For instances" }).click();
   await yard.getByText("1 instance").click();
-  await expect(yard).toContainText("10.201.0.2");
+  await expect(yard).toContainText(address);
   await page.getByRole("button", { name: "Remove yard" }).click();
   await expect(page.getByText("yard is kept").first()).toBeVisible();
-  await page.getByRole("button", { name: "Remove anna" }).click();
-  await expect(page.getByText("anna is kept").first()).toBeVisible();
+  await page.getByRole("button", { name: "Remove ben" }).click();
+  await expect(page.getByText("ben is kept").first()).toBeVisible();
 });
 
-test("an image is downloaded from a URL with its checksum", async ({ page, enter }) => {
+test("an image is downloaded from a URL with its checksum", async ({
+  page,
+  enter,
+  onTestFinished,
+}) => {
+  const disk = Buffer.from("QFI\u00fb and the rest of a disk", "latin1");
+  const server = createServer((_, answer) => answer.end(disk)).listen(0, "127.0.0.1");
+  onTestFinished(() => void server.close());
+  await once(server, "listening");
+  const { port } = server.address() as AddressInfo;
   await enter("/settings/instances");
   await page.getByRole("button", { name: "Get an image" }).click();
   await page.getByLabel("Name").fill("trixie");
-  await page.getByLabel("From").fill("https://example.com/trixie.qcow2");
+  await page.getByLabel("From").fill(`http://127.0.0.1:${port}/trixie.qcow2`);
   await page.getByRole("button", { name: "Get image" }).click();
   await expect(page.getByLabel("Checksum")).toHaveAccessibleDescription(/64 hexadecimal digits/);
-  await page.getByLabel("Checksum").fill(`sha512:${"0".repeat(128)}`);
+  await page
+    .getByLabel("Checksum")
+    .fill(`sha512:${createHash("sha512").update(disk).digest("hex")}`);
   await page.getByRole("button", { name: "Get image" }).click();
-  await expect(dialogOf(page)).toContainText("Check and store it");
+  await expect(dialogOf(page)).toContainText("image trixie");
   await page.getByRole("button", { name: "Close" }).click();
   await expect(page.getByRole("table", { name: "Images" })).toContainText("trixie");
 });
@@ -90,14 +115,19 @@ test("an image is pulled, a flavor is created, and an instance uses both", async
   await page.getByRole("link", { name: "For instances" }).click();
   await page.getByRole("button", { name: "Remove nginx" }).click();
   await page.getByRole("button", { name: "Delete image" }).click();
-  await expect(dialogOf(page)).toContainText("in use by front");
+  await expect(dialogOf(page)).toContainText("in use by 'front'");
   await page.getByRole("button", { name: "Keep it" }).click();
   await page.getByRole("button", { name: "Remove web" }).click();
   await page.getByRole("button", { name: "Delete image" }).click();
   await expect(page.getByRole("row", { name: /^web/ })).toHaveCount(0);
 });
 
-test("a deleted instance that failed shows its reason and its log", async ({ page, enter }) => {
+test("a deleted instance that failed shows its reason and its log", async ({
+  page,
+  enter,
+  cluster,
+}) => {
+  await new Guests(cluster).recordFailure("shop-9", "fra-2", "It ended with code 1.");
   await enter("/clusters/self/instances");
   await page.getByText("Recent failures (1)").click();
   await expect(page.getByRole("row", { name: "shop-9" })).toContainText("code 1");

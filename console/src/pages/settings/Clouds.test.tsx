@@ -1,16 +1,19 @@
-import { dialogOf, expect, test } from "~/test/harness";
+import { dialogOf, expect, test } from "~/test/app";
+import { Guests } from "../../../simulated/guests";
 
-test("a cloud is added, and a cluster runs in it", async ({ page, enter }) => {
+test.override({ seed: "noGuests" });
+
+test("a cloud is added, and a cluster runs in it", async ({ page, enter, cluster }) => {
   await enter("/settings/clouds");
   await page.getByRole("button", { name: "Add a cloud" }).click();
   await page.getByLabel("Name").fill("north");
-  await page.getByLabel("Keystone").fill("https://cloud.example.org:5000/v3");
+  await page.getByLabel("Keystone").fill(await new Guests(cluster).openCloud());
   await page.getByLabel("User").fill("covey");
-  await page.getByLabel("Password").fill("secret");
+  await page.getByLabel("Password").fill("right");
   await page.getByLabel("Project").fill("shop");
   await page.getByLabel("Network", { exact: true }).fill("moon");
   await page.getByRole("button", { name: "Add cloud" }).click();
-  await expect(dialogOf(page)).toContainText("what the cloud has");
+  await expect(dialogOf(page)).toContainText("one that exists in the cloud");
   await page.getByLabel("Network", { exact: true }).fill("backend");
   await page.getByRole("button", { name: "Add cloud" }).click();
   await expect(page.getByRole("table", { name: "Clouds" })).toContainText("north");
@@ -23,14 +26,14 @@ test("a cloud is added, and a cluster runs in it", async ({ page, enter }) => {
   await page.getByLabel("Image").click();
   await page.getByRole("option", { name: "app-v1" }).click();
   await page.getByLabel("Flavor").click();
-  await page.getByRole("option", { name: "m1.small" }).click();
+  await page.getByRole("option", { name: "small" }).click();
   await expect(page.getByLabel("Min")).toHaveValue("2");
   await page.getByLabel("Scaling metric").click();
   await page.getByRole("option", { name: "Connections", exact: true }).click();
   await page.getByLabel("Capacity per instance").fill("500");
   await page.getByLabel("Max").fill("4");
   await page.getByRole("button", { name: "Create cluster" }).click();
-  await expect(dialogOf(page)).toContainText("The instances are healthy");
+  await expect(dialogOf(page)).toContainText(/instances are healthy/);
   await page.getByRole("button", { name: "Close" }).click();
   await expect(page.getByRole("article").filter({ hasText: "mail" })).toContainText("north");
   await page.getByRole("button", { name: "Actions for mail" }).click();

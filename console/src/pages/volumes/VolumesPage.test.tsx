@@ -1,4 +1,7 @@
-import { type Page, choose, dialogOf, expect, guestsTest as test } from "~/test/harness";
+import { type Page, choose, dialogOf, expect, test } from "~/test/app";
+import { Guests } from "../../../simulated/guests";
+
+test.override({ seed: "guests" });
 
 const LIST = "/clusters/self/volumes";
 
@@ -7,7 +10,7 @@ async function act(page: Page, volume: string, entry: string): Promise<void> {
   await page.getByRole("menuitem", { name: entry }).click();
 }
 
-test("a used volume is deleted only after a confirmation", async ({ page, enter }) => {
+test("a used volume is deleted only after a confirmation", async ({ page, enter, cluster }) => {
   await enter(`${LIST}?dialog=new-volume`);
   await page.getByLabel("Name").fill("logs");
   await page.getByRole("button", { name: "Create volume" }).click();
@@ -15,7 +18,7 @@ test("a used volume is deleted only after a confirmation", async ({ page, enter 
   await act(page, "logs", "Grow…");
   await page.getByLabel("New size").fill("1G");
   await page.getByRole("button", { name: "Grow volume" }).click();
-  await expect(page.getByLabel("New size")).toHaveAccessibleDescription(/current size/);
+  await expect(page.getByLabel("New size")).toHaveAccessibleDescription(/at least 10240 MiB/);
   await page.getByLabel("New size").fill("20G");
   await page.getByRole("button", { name: "Grow volume" }).click();
   await expect(logs).toContainText("20 GiB");
@@ -26,6 +29,10 @@ test("a used volume is deleted only after a confirmation", async ({ page, enter 
   await expect(logs).toContainText("/var/log");
   await act(page, "logs", "Detach…");
   await page.getByRole("button", { name: "Detach volume" }).click();
+  await expect(dialogOf(page)).toContainText("is running and has the volume mounted");
+  await cluster.api("PATCH", "instances/wiki", { running: false });
+  await cluster.advance(3000);
+  await page.getByRole("button", { name: "Detach volume" }).click();
   await act(page, "logs", "Delete…");
   const confirm = page.getByRole("button", { name: "Delete volume" });
   await expect(confirm).toHaveAccessibleDescription(/Confirm that its data/);
@@ -34,7 +41,15 @@ test("a used volume is deleted only after a confirmation", async ({ page, enter 
   await expect(logs).toHaveCount(0);
 });
 
-test("replicas show their age, before and after a failover", async ({ page, enter, network }) => {
+test("replicas show their age, before and after a failover", async ({
+  page,
+  enter,
+  network,
+  cluster,
+}) => {
+  const guests = new Guests(cluster);
+  await guests.recordFailover("database-root", 4);
+  await guests.replicate("uploads", "fra-2", 130);
   await enter(LIST);
   const uploads = page.getByRole("row", { name: /^uploads/ });
   await expect(page.getByRole("row", { name: "database-root" })).toContainText("was 4 min old");
