@@ -56,12 +56,19 @@ public final class ConsoleTestServer {
         switch (action) {
             case "create" -> clusters.put(name, new ServedCluster(Json.read(body, ServedCluster.Setup.class)));
             case "advance" -> cluster(name).advance(Duration.ofMillis(body.path("millis").asLong()));
+            case "load" -> cluster(name).load(Json.read(body, ServedCluster.NodeLoad.class));
+            case "unreachable" -> cluster(name).markUnreachable(body.path("inbound").asString());
+            case "prepare-master" -> cluster(name).prepareMaster(body.path("node").asString());
             case "pace" -> cluster(name).pace(body.path("on").asBoolean());
             case "play" -> body.path("lines").forEach(line -> cluster(name).play(line.asString()));
             case "cut-streams" -> cluster(name).streams().cutAll();
             case "close-stream" -> cluster(name).streams().cut(body.path("id").asString());
             case "guests" -> {
                 return cluster(name).guests().control(body);
+            }
+            case "lower-feature-level" -> cluster(name).lowerFeatureLevel();
+            case "join" -> {
+                return Map.of("result", cluster(name).join(Json.read(body, JoiningMachines.Machine.class)));
             }
             case "delete" -> {
                 try (ServedCluster cluster = cluster(name)) {

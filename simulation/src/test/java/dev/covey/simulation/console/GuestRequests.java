@@ -3,7 +3,7 @@ package dev.covey.simulation.console;
 import com.google.protobuf.ByteString;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.simulation.ClusterSimulation;
-import dev.covey.simulation.time.SimulatedThreads;
+import dev.covey.simulation.master.JobUnfinishedError;
 import dev.covey.simulation.worker.SimulatedHypervisor;
 import dev.covey.wire.v1.ArchiveReply;
 import dev.covey.wire.v1.ArchiveRequest;
@@ -14,13 +14,16 @@ import dev.covey.wire.v1.NodeRequest;
 import dev.covey.wire.v1.RepositoryRequest;
 import dev.covey.wire.v1.StoredBackup;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Answers the masters' requests about guests, as workers would. Jobs ask on the simulation's turn, and the API on its
+ * Answers the masters' requests about guests, as workers would. Jobs ask under the simulation's lock, and the API on its
  * own threads.
  */
 final class GuestRequests {
@@ -34,15 +37,14 @@ final class GuestRequests {
 
     private final ClusterSimulation simulation;
     private final SimulatedHypervisor hypervisor;
-    private final SimulatedThreads threads;
     private final InstantSource time;
     private final List<Saved> saved = new CopyOnWriteArrayList<>();
+    private final Map<String, Instant> migratingSince = new HashMap<>();
 
     GuestRequests(
-            ClusterSimulation simulation, SimulatedHypervisor hypervisor, SimulatedThreads threads, InstantSource time) {
+            ClusterSimulation simulation, SimulatedHypervisor hypervisor, InstantSource time) {
         this.simulation = simulation;
         this.hypervisor = hypervisor;
-        this.threads = threads;
         this.time = time;
     }
 
@@ -58,6 +60,10 @@ final class GuestRequests {
     }
 
     private List<NodeReply.Builder> perform(NodeRequest request) {
+        // Only a migration is left unfinished, and attached to again.
+        if (request.hasMigration() || request.getAttachment().getStarted()) {
+            return migrate(request.getAttachment().getKey());
+        }
         if (request.hasRestart()) {
             restart(request.getInstance());
         } else if (request.getVolume().hasReplicate()) {
@@ -67,7 +73,6 @@ final class GuestRequests {
             case READ_LOG -> List.of(output("\033[32mnginx\033[0m listens on port 80\n"));
             case OPEN_CONSOLE -> List.of(output("debian login: "));
             case PULL, SNAPSHOT -> List.of(content(), output(IMAGE));
-            case MIGRATION -> migrate();
             case REPOSITORY -> list(request.getRepository());
             case ARCHIVE -> copy(request.getArchive());
             default -> List.of();
@@ -81,8 +86,11 @@ final class GuestRequests {
         }
     }
 
-    private List<NodeReply.Builder> migrate() {
-        threads.pause(MIGRATION_TIME);
+    private List<NodeReply.Builder> migrate(String key) {
+        Instant since = migratingSince.computeIfAbsent(key, _ -> time.instant());
+        if (time.instant().isBefore(since.plus(MIGRATION_TIME))) {
+            throw new JobUnfinishedError();
+        }
         return List.of(
                 NodeReply.newBuilder().setMigration(MigrationProgress.newBuilder().setStage(MigrationProgress.Stage.DISKS)),
                 NodeReply.newBuilder()

@@ -1,13 +1,17 @@
 package dev.covey.simulation.console;
 
+import dev.covey.agent.platform.host.HostMetrics;
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.version.FeatureLevel;
+import dev.covey.master.vpn.ProbeVerdict;
+import dev.covey.master.platform.version.ReleaseVersion;
 import dev.covey.master.wiring.MasterApi;
 import dev.covey.model.AccessRole;
 import dev.covey.model.AdminSpec;
 import dev.covey.model.ResourceMeta;
 import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.simulation.ClusterSimulation;
@@ -43,6 +47,7 @@ final class ServedCluster implements AutoCloseable {
     private final ServedStreams streams = new ServedStreams(tasks);
     private final Clock realTime = Clock.system();
     private final ServedStore store;
+    private final JoiningMachines machines;
     private final MasterApi api;
     private final Optional<ServedGuests> guests;
     private boolean paced;
@@ -61,10 +66,16 @@ final class ServedCluster implements AutoCloseable {
         }
         simulation.seed().commit(rows);
         String self = setup.masters().getFirst();
-        guests = setup.guests() ? Optional.of(new ServedGuests(simulation, self, tasks)) : Optional.empty();
-        simulation.start();
         store = new ServedStore(simulation.group().cluster().store(self), simulation);
-        api = SimulatedApi.start(simulation, self, store, tasks, guests);
+        machines = new JoiningMachines(simulation, self, store);
+        SimulatedSshServers servers = new SimulatedSshServers(machines);
+        simulation.chores().add(List.of(servers));
+        simulation.chores().add(MaintenanceJobs.all());
+        guests = setup.guests()
+                ? Optional.of(new ServedGuests(simulation, self, store, servers.credentials(), tasks))
+                : Optional.empty();
+        simulation.start();
+        api = SimulatedApi.start(simulation, self, store, servers, guests, tasks);
         tasks.every(PACE, this::keepPace);
     }
 
@@ -84,6 +95,30 @@ final class ServedCluster implements AutoCloseable {
         synchronized (simulation) {
             simulation.runUntil(time.plusNanos(simulation.network().agenda().now()));
             store.wakeWatchers();
+        }
+    }
+
+    /** What a worker reports: its host's metrics, and the users online at each of its inbounds. */
+    record NodeLoad(String node, HostMetrics host, int online) {}
+
+    void load(NodeLoad load) {
+        synchronized (simulation) {
+            simulation.machine(load.node()).core().load(load.host(), load.online());
+        }
+    }
+
+    /** Records that an inbound fails its probes. Simulated agents do not probe, so the verdict stays. */
+    void markUnreachable(String inbound) {
+        synchronized (simulation) {
+            RowMutation verdict = ProbeVerdict.UNREACHABLE.change(inbound);
+            simulation.seed().commit(simulation.draft().addAll(List.of(), List.of(verdict)));
+        }
+    }
+
+    /** Gives a worker the empty database that it needs to become a master. */
+    void prepareMaster(String node) {
+        synchronized (simulation) {
+            simulation.votingRole(node);
         }
     }
 
@@ -111,6 +146,21 @@ final class ServedCluster implements AutoCloseable {
             if (!new StoryFaults(simulation).done(ScriptLine.of(line))) {
                 throw new IllegalArgumentException("StoryFaults has no verb for '" + line + "'.");
             }
+        }
+    }
+
+    /** Runs the join command once. Returns {@code joined}, or the code of the refusal. */
+    String join(JoiningMachines.Machine machine) {
+        synchronized (simulation) {
+            return machines.join(machine);
+        }
+    }
+
+    /** Puts the cluster into the state after an upgrade that has not been finalized. */
+    void lowerFeatureLevel() {
+        synchronized (simulation) {
+            FeatureLevel lower = new FeatureLevel(FeatureLevel.latest().number() - 1, new ReleaseVersion(0, 0, 0), "");
+            simulation.seed().commit(simulation.draft().put(lower.row()));
         }
     }
 

@@ -1,7 +1,6 @@
 package dev.covey.simulation.console;
 
 import dev.covey.master.cluster.membership.ssh.PendingSshCredentials;
-import dev.covey.master.cluster.membership.ssh.SshCredentials;
 import dev.covey.master.elastic.RolloutJob;
 import dev.covey.master.elastic.openstack.CloudStub;
 import dev.covey.master.guests.archives.InstanceCopyJob;
@@ -18,7 +17,6 @@ import dev.covey.master.guests.volumes.VolumeJob;
 import dev.covey.master.platform.command.CommandRunner;
 import dev.covey.master.platform.operations.JobCommandRunner;
 import dev.covey.master.platform.operations.JobContext;
-import dev.covey.master.platform.operations.JobRegistry;
 import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.master.wiring.FakeRequestWorker;
 import dev.covey.model.DomainSpec;
@@ -35,27 +33,27 @@ import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.simulation.ClusterSimulation;
 import dev.covey.simulation.client.ScriptCommandParser;
-import dev.covey.simulation.master.SimulatedMaster;
-import dev.covey.simulation.time.SimulatedThreads;
+import dev.covey.simulation.master.JobUnfinishedError;
 import dev.covey.simulation.worker.SimulatedContainers;
 import dev.covey.simulation.worker.SimulatedHypervisor;
 import dev.covey.wire.v1.Capacity;
 import dev.covey.wire.v1.MachineCapacity;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Lets a served cluster have virtual machines, volumes, backups and a cloud. Its master runs the real jobs for guests
- * and elastic clusters, and no others. Thread-safe.
+ * and elastic clusters. Thread-safe.
  */
 final class ServedGuests implements AutoCloseable {
 
@@ -63,18 +61,19 @@ final class ServedGuests implements AutoCloseable {
     private final SimulatedHypervisor hypervisor = new SimulatedHypervisor();
     private final NodeRequestBroker broker;
     private final Store store;
-    private final PendingSshCredentials passwords = new PendingSshCredentials(() -> 0);
     private @Nullable CloudStub cloud;
 
     /** Must be called before the simulation starts. */
-    ServedGuests(ClusterSimulation simulation, String self, TaskRunner tasks) {
+    ServedGuests(ClusterSimulation simulation, String self, Store store, PendingSshCredentials passwords, TaskRunner tasks) {
         this.simulation = simulation;
-        this.store = simulation.group().cluster().store(self);
+        this.store = store;
         Clock clock = simulation.machine(self).clock();
         IdGenerator ids = new SeededIdGenerator(2);
-        var threads = new SimulatedThreads(tasks);
+        Consumer<Duration> pause = _ -> {
+            throw new JobUnfinishedError();
+        };
         var worker = new FakeRequestWorker();
-        worker.says = new GuestRequests(simulation, hypervisor, threads, clock::instant)::answer;
+        worker.says = new GuestRequests(simulation, hypervisor, clock::instant)::answer;
         broker = new NodeRequestBroker(worker, tasks, IdGenerator.secure(), store::view, NodeRequestBroker.RECONNECT_TIMEOUT);
         worker.answersTo(broker);
         var commands = new JobCommandRunner(new CommandRunner(store, clock::instant, ids, new ResourceCache()));
@@ -84,22 +83,17 @@ final class ServedGuests implements AutoCloseable {
                 new ImagePullJob(images, passwords),
                 new ImageDownloadJob(commands, images.images(), passwords, clock),
                 new PoolJob(broker, commands),
-                new MigrationJob(broker, commands, clock, threads::pause),
-                new RolloutJob(clock, threads::pause),
+                new MigrationJob(broker, commands, clock, pause),
+                new RolloutJob(clock, pause),
                 new FailingOrder()));
         Stream.of(VolumeAction.values()).forEach(action -> jobs.add(new VolumeJob(action, broker, commands)));
         jobs.addAll(InstanceCopyJob.all(images, ScriptCommandParser.SEALS, tasks));
         jobs.addAll(RepositoryJob.all(images, ScriptCommandParser.SEALS, tasks));
-        simulation.machine(self).useJobs(new SimulatedMaster.Jobs(new JobRegistry(jobs), Optional.of(threads)));
+        simulation.chores().add(jobs);
     }
 
     NodeRequestBroker broker() {
         return broker;
-    }
-
-    /** Keeps a password of a registry for its job. */
-    void remember(String operation, String password) {
-        passwords.keep(operation, new SshCredentials.Password(password));
     }
 
     /** Runs one of the controls that {@code console/simulated/guests.ts} describes. */

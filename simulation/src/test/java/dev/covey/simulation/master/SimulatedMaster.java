@@ -18,7 +18,6 @@ import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.simulation.store.MasterStore;
 import dev.covey.simulation.store.SimulatedQuorum;
 import dev.covey.simulation.time.SimulatedProcess;
-import dev.covey.simulation.time.SimulatedThreads;
 import dev.covey.simulation.worker.SimulatedCertificates;
 import dev.covey.simulation.worker.SimulatedHardware;
 import dev.covey.wire.server.AgentStreamAcceptor;
@@ -28,13 +27,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiConsumer;
 
 /** A master's store and management. For one thread. */
 public final class SimulatedMaster {
 
     /** How long a job's thread takes to start. */
     private static final Duration SPAWN = Duration.ofMillis(10);
+
+    private static final Duration JOB_PAUSE = Duration.ofMillis(300);
 
     private final MasterStore store;
     private final ClusterTime time;
@@ -43,26 +43,18 @@ public final class SimulatedMaster {
     private final StoreReader reader;
     private final ClusterMetrics metrics = new ClusterMetrics();
 
-    /**
-     * The jobs that a master can run.
-     *
-     * @param threads lets jobs pause; without it they run inline and must not block
-     */
-    public record Jobs(JobRegistry registry, Optional<SimulatedThreads> threads) {}
-
     /** Starts the management on a store. */
     public SimulatedMaster(
             SimulatedHardware body,
             MasterStore store,
             SimulatedQuorum group,
-            Jobs jobs,
+            JobRegistry jobs,
             SimulatedProcess process) {
         this.store = store;
         this.time = new ClusterTime(body.clock());
         ResourceCache cache = new ResourceCache();
         this.commands = new CommandRunner(store, time::now, body.ids(), cache);
         this.reader = new StoreReader(store, cache, body.clock());
-        BiConsumer<Duration, Runnable> later = (delay, work) -> process.later(delay, () -> store.withoutWaiting(work));
         this.plane = new ControlPlane(
                         new MasterContext(
                                 body.machine(),
@@ -71,11 +63,18 @@ public final class SimulatedMaster {
                                 body.ids(),
                                 secrets(),
                                 metrics,
-                                jobs.registry(),
-                                job -> later.accept(SPAWN, () -> jobs.threads()
-                                        .ifPresentOrElse(threads -> threads.run(job, later), job))),
+                                jobs,
+                                job -> process.later(SPAWN, () -> run(job, process))),
                         process)
                 .start();
+    }
+
+    private void run(Runnable job, SimulatedProcess process) {
+        try {
+            store.withoutWaiting(job);
+        } catch (JobUnfinishedError e) {
+            process.later(JOB_PAUSE, () -> run(job, process));
+        }
     }
 
     private MasterContext.Secrets secrets() {

@@ -13,7 +13,6 @@ import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.desired.DesiredStateLog;
 import dev.covey.agent.platform.disk.AppendOnlyLog;
 import dev.covey.agent.platform.host.ControlGroups;
-import dev.covey.agent.platform.host.HostMetrics;
 import dev.covey.agent.platform.host.OomKillLog;
 import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.agent.platform.session.MasterAddressBook;
@@ -91,7 +90,7 @@ public final class SimulatedAgent {
         SingletonLeases leases = new SingletonLeases(body.clock()::nanos, body.containers());
         MasterSessionHandler.Dependencies dependencies = new MasterSessionHandler.Dependencies(
                 new MasterSessionHandler.AgentInfo(
-                        "0.1.0", body.ids().id(), List::of, metrics::metrics, body.clock(), body.ids()),
+                        "1.1.0", body.ids().id(), List::of, metrics::metrics, body.clock(), body.ids()),
                 desired,
                 report,
                 journal,
@@ -118,7 +117,7 @@ public final class SimulatedAgent {
                     process.start("balancers", new LoadBalancerReconciler(desired, body.balancers(), report));
             desired.onChange(leading::wake);
             body.core().onChange(working::wake);
-            TrafficMeter reading = new TrafficMeter(body.core(), journal, metrics, _ -> HostMetrics.NONE, report);
+            TrafficMeter reading = new TrafficMeter(body.core(), journal, metrics, _ -> body.core().hostMetrics(), report);
             reading.onChange(talking::wake);
             process.start("meter", reading);
             meter = Optional.of(reading);
