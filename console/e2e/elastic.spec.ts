@@ -37,7 +37,9 @@ test("an elastic cluster is created, gets another image, and is deleted", async 
   await page.getByRole("button", { name: "Close" }).click();
   await page.getByRole("button", { name: "Actions for web" }).click();
   await page.getByRole("menuitem", { name: "Delete…" }).click();
-  await expect(dialogOf(page)).toContainText("Its instances are stopped and their disks are deleted.");
+  await expect(dialogOf(page)).toContainText(
+    "Its instances are stopped and their disks are deleted.",
+  );
   await page.getByRole("button", { name: "Delete cluster" }).click();
   await expect(web).toHaveCount(0);
 });
