@@ -66,6 +66,9 @@ public final class ConsoleTestServer {
             case "play" -> body.path("lines").forEach(line -> cluster(name).play(line.asString()));
             case "cut-streams" -> cluster(name).streams().cutAll();
             case "close-stream" -> cluster(name).streams().cut(body.path("id").asString());
+            case "guests" -> {
+                return cluster(name).guests().control(body);
+            }
             case "lower-feature-level" -> cluster(name).lowerFeatureLevel();
             case "join" -> {
                 return Map.of("result", cluster(name).join(Json.read(body, JoiningMachines.Machine.class)));

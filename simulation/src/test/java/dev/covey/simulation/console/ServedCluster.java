@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** A simulated cluster whose first master serves the real API. Thread-safe. */
 final class ServedCluster implements AutoCloseable {
@@ -32,8 +33,9 @@ final class ServedCluster implements AutoCloseable {
      * What a cluster has before the API can be called.
      *
      * @param masters ids of nodes; the first is active, and may be among the workers too
+     * @param guests whether it needs {@link ServedGuests}
      */
-    record Setup(Instant now, List<String> masters, List<String> workers, List<Admin> admins) {}
+    record Setup(Instant now, List<String> masters, List<String> workers, List<Admin> admins, boolean guests) {}
 
     /** An account with the common password. The API would spend most of a seed's time on hashing it. */
     record Admin(String name, AccessRole role, boolean mustChangePassword) {}
@@ -47,6 +49,7 @@ final class ServedCluster implements AutoCloseable {
     private final ServedStore store;
     private final JoiningMachines machines;
     private final MasterApi api;
+    private final Optional<ServedGuests> guests;
     private boolean paced;
     private long pacedNanos;
 
@@ -68,13 +71,20 @@ final class ServedCluster implements AutoCloseable {
         SimulatedSshServers servers = new SimulatedSshServers(machines);
         simulation.chores().add(List.of(servers));
         simulation.chores().add(MaintenanceJobs.all());
+        guests = setup.guests()
+                ? Optional.of(new ServedGuests(simulation, self, store, servers.credentials(), tasks))
+                : Optional.empty();
         simulation.start();
-        api = SimulatedApi.start(simulation, self, store, servers, tasks);
+        api = SimulatedApi.start(simulation, self, store, servers, guests, tasks);
         tasks.every(PACE, this::keepPace);
     }
 
     ApiResponse answer(ApiRequest request) {
         return streams.follow(request, api.answer(request));
+    }
+
+    ServedGuests guests() {
+        return guests.orElseThrow(() -> new IllegalStateException("Set 'guests' in the cluster's seed."));
     }
 
     ServedStreams streams() {
@@ -168,5 +178,6 @@ final class ServedCluster implements AutoCloseable {
         streams.cutAll();
         api.close();
         tasks.close();
+        guests.ifPresent(ServedGuests::close);
     }
 }

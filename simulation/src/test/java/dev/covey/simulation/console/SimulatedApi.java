@@ -54,7 +54,7 @@ final class SimulatedApi {
     private SimulatedApi() {}
 
     static MasterApi start(
-            ClusterSimulation simulation, String self, Store store, ServerProvisioner servers, TaskRunner tasks) {
+            ClusterSimulation simulation, String self, Store store, ServerProvisioner servers, Optional<ServedGuests> guests, TaskRunner tasks) {
         SimulatedMaster master = simulation.machine(self).master().orElseThrow();
         Clock clock = simulation.machine(self).clock();
         IdGenerator ids = new SeededIdGenerator(0);
@@ -79,7 +79,7 @@ final class SimulatedApi {
                         _ -> ActiveMasterForwarder.NONE,
                         _ -> {},
                         HostAddresses.FIXED,
-                        broker(store, ids, tasks),
+                        guests.map(ServedGuests::broker).orElseGet(() -> broker(store, ids, tasks)),
                         _ -> {},
                         (_, link, _) -> link.address()));
         var listen = new EmbeddedHttpServer.Listen("127.0.0.1", 0, Optional.empty(), HttpLimits.PUBLIC);

@@ -3,6 +3,8 @@ package dev.covey.simulation.console;
 import dev.covey.master.cluster.membership.ServerProvisioner;
 import dev.covey.master.cluster.membership.SshConnectHandler;
 import dev.covey.master.cluster.membership.ssh.InstallStage;
+import dev.covey.master.cluster.membership.ssh.PendingSshCredentials;
+import dev.covey.master.cluster.membership.ssh.SshCredentials;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.model.NodeStatus;
@@ -26,6 +28,7 @@ final class SimulatedSshServers implements ServerProvisioner, OperationJob {
 
     private final JoiningMachines machines;
     private final Map<String, String> passwords = new ConcurrentHashMap<>();
+    private final PendingSshCredentials credentials = new PendingSshCredentials(() -> 0);
 
     SimulatedSshServers(JoiningMachines machines) {
         this.machines = machines;
@@ -44,6 +47,12 @@ final class SimulatedSshServers implements ServerProvisioner, OperationJob {
     @Override
     public void remember(String operation, String password) {
         passwords.put(operation, password);
+        credentials.keep(operation, new SshCredentials.Password(password));
+    }
+
+    /** Returns the passwords as the jobs for images read them. */
+    PendingSshCredentials credentials() {
+        return credentials;
     }
 
     @Override

@@ -34,8 +34,9 @@ public final class SimulatedJobs {
         this.names = names;
     }
 
-    /** Adds jobs for the masters that start from now on. */
+    /** Adds jobs, or replaces those of the same type, for the masters that start from now on. */
     public void add(List<OperationJob> more) {
+        more.forEach(job -> all.removeIf(old -> old.type().equals(job.type())));
         all.addAll(more);
     }
 
