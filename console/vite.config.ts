@@ -2,7 +2,6 @@ import { fileURLToPath } from "node:url";
 import react from "@vitejs/plugin-react";
 import type { Plugin } from "vite";
 import { defineConfig } from "vitest/config";
-import { mockApi } from "./mock/plugin.ts";
 import { simulatedApi } from "./simulated/plugin.ts";
 
 // What every page needs comes as one file.
@@ -13,7 +12,7 @@ const FIRST = new RegExp(
 
 // `--mode simulated` serves simulated clusters beside the console; else /v1 goes to a real master.
 export default defineConfig(({ mode }) => ({
-  plugins: [react(), withoutH264(), mode === "simulated" ? [simulatedApi(), mockApi()] : null],
+  plugins: [react(), withoutH264(), mode === "simulated" ? simulatedApi() : null],
   resolve: { alias: { "~": fileURLToPath(new URL("./src", import.meta.url)) } },
   build: {
     target: "es2022",
@@ -48,7 +47,7 @@ export default defineConfig(({ mode }) => ({
     reporters: ["default", ["junit", { outputFile: "target/unit.xml" }]],
     css: { include: [], modules: { classNameStrategy: "non-scoped" } },
     projects: [
-      { extends: true, test: { name: "unit", include: ["{src,mock}/**/*.test.ts"] } },
+      { extends: true, test: { name: "unit", include: ["src/**/*.test.ts"] } },
       {
         extends: true,
         // React's development build takes much longer to render.

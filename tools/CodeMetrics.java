@@ -64,7 +64,7 @@ void printLines(Path root) throws IOException {
             .collect(groupingBy(file -> root.relativize(file).subpath(0, 3).toString()));
     new TreeMap<>(modules).forEach((module, files) -> System.out.printf("lines in %s: %d%n", module, lines(files)));
     System.out.println("lines of Java, without tests: " + lines(find(root, "[a-z0-9]+/src/main/java/.*\\.java")));
-    List<Path> scripts = find(root, "console/(src|mock|simulated|e2e)/.*\\.tsx?");
+    List<Path> scripts = find(root, "console/(src|simulated|e2e)/.*\\.tsx?");
     System.out.println("lines of hand-written TypeScript: "
             + lines(scripts.stream().filter(file -> !file.endsWith("api/schema.ts")).toList()));
 }

@@ -24,7 +24,7 @@ function proxyTo(server: string): Connect.NextHandleFunction {
 
   return (req, res, next) => {
     const given = req.headers.cookie ?? "";
-    if (!/^\/(v1|sub|test)\//.test(req.url ?? "") || given.includes("covey_mock=")) {
+    if (!/^\/(v1|sub|test)\//.test(req.url ?? "")) {
       next();
       return;
     }

@@ -54,7 +54,7 @@ final class RecommendedCommandsTest {
         Map<String, Path> commands = new TreeMap<>();
         ParsedSources.MAIN.texts.forEach(text -> commandsIn(text.value()).forEach(c -> commands.put(c, text.file())));
         for (Path file : RepositoryFiles.files(".md", ".txt", ".html", ".ts", ".tsx", ".go", ".sh")) {
-            if (!file.toString().matches(".*(/src/test/|\\.test\\.|/e2e/|/mock/).*")) {
+            if (!file.toString().matches(".*(/src/test/|\\.test\\.|/e2e/|/simulated/).*")) {
                 commandsIn(RepositoryFiles.text(file)).forEach(c -> commands.put(c, file));
             }
         }
