@@ -96,7 +96,9 @@ public final class CliFactory {
         commands.put("time", () -> group.apply(new TimeCommands()));
         commands.put("standby", () -> group.apply(new StandbyCommands()));
         for (String kind : KindCommands.names()) {
-            commands.put(kind, () -> KindCommands.group(kind, handWritten(kind, clock).map(CommandGroup::new), wanted, clock));
+            commands.put(
+                    kind,
+                    () -> KindCommands.group(kind, handWritten(kind, clock).map(CommandGroup::new), wanted, clock));
         }
         commands.put("operation", () -> group.apply(new OperationCommands(clock)));
         commands.put(

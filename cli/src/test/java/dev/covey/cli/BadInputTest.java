@@ -132,7 +132,9 @@ final class BadInputTest {
                 .isEmpty();
         assertThat(ended.exit()).as(shown(words) + " said " + printed).isBetween(0, 7);
         if (ended.exit() != 0) {
-            assertThat(printed.lines().count()).as(shown(words) + " said " + printed).isEqualTo(1);
+            assertThat(printed.lines().count())
+                    .as(shown(words) + " said " + printed)
+                    .isEqualTo(1);
         }
     }
 

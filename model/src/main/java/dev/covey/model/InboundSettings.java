@@ -18,7 +18,9 @@ public record InboundSettings(
         @Setting(computed = true, min = 1, max = 65535) int port,
         @Setting(label = "HOST[:PORT]") String masquerade,
         @Setting(byDefault = "false") boolean blockTorrents,
-        @Setting(byDefault = "[]", option = "--allow-network", label = "CIDR") List<String> allowedNetworks) {
+
+        @Setting(byDefault = "[]", option = "--allow-network", label = "CIDR")
+        List<String> allowedNetworks) {
 
     public InboundSettings {
         FieldChecks.port("port", port);

@@ -253,7 +253,8 @@ public final class EtcdStore implements Store, AutoCloseable {
         return local.client
                 .txn(prepared.txn())
                 .thenCompose(response -> outcome(prepared, response))
-                .handleAsync((outcome, failure) -> failure == null ? outcome : new CommitOutcome.Unknown(), tasks::deliver);
+                .handleAsync(
+                        (outcome, failure) -> failure == null ? outcome : new CommitOutcome.Unknown(), tasks::deliver);
     }
 
     private CompletionStage<CommitOutcome> outcome(PreparedTransaction prepared, Rpc.TxnResponse response) {

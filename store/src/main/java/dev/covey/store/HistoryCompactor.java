@@ -14,7 +14,7 @@ final class HistoryCompactor {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryCompactor.class);
     private static final int REMEMBERED_REQUESTS = 65_536;
     private static final int PRUNE_BATCH = 4_096;
-    
+
     /** In revisions, each of which may hold a hundred requests. */
     private static final int PRUNE_INTERVAL = 64;
 

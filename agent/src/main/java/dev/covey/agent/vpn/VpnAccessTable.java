@@ -56,7 +56,9 @@ final class VpnAccessTable {
 
     /** Returns the cluster time of the next expiry. */
     OptionalLong nextExpiry() {
-        return expiries.isEmpty() ? OptionalLong.empty() : OptionalLong.of(expiries.first().expiresAtMillis());
+        return expiries.isEmpty()
+                ? OptionalLong.empty()
+                : OptionalLong.of(expiries.first().expiresAtMillis());
     }
 
     /** Rebuilds the expiry schedule. */

@@ -16,7 +16,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Sends the requests of planned changes. */
-record ApplyExecutor(ClusterInventory inventory, OutputPrinter output, InstantSource clock, Duration timeout, Supplier<Optional<ObjectNode>> sshLogin) {
+record ApplyExecutor(
+        ClusterInventory inventory,
+        OutputPrinter output,
+        InstantSource clock,
+        Duration timeout,
+        Supplier<Optional<ObjectNode>> sshLogin) {
 
     private static final int ACCEPTED = 202;
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
@@ -25,10 +30,8 @@ record ApplyExecutor(ClusterInventory inventory, OutputPrinter output, InstantSo
     /** Makes one change, and returns the id of the operation that goes on afterwards, if there is one. */
     Optional<String> execute(PlannedChange change) {
         return switch (change.action()) {
-            case PlannedChange.Create create
-            when change.kind().isReplaced() -> replace(change.kind(), create.values());
-            case PlannedChange.Update update
-            when change.kind().isReplaced() -> replace(change.kind(), update.patch());
+            case PlannedChange.Create create when change.kind().isReplaced() -> replace(change.kind(), create.values());
+            case PlannedChange.Update update when change.kind().isReplaced() -> replace(change.kind(), update.patch());
             case PlannedChange.Create create -> create(change, create);
             case PlannedChange.Update update -> operation(patch(change.kind(), update.view(), update.patch()));
             // No If-Match: deleting an instance changes its volumes, and the path's id says which resource is meant.

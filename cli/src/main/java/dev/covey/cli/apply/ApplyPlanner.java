@@ -86,8 +86,9 @@ final class ApplyPlanner {
                 var _ = change.kind().isReplaced() ? client.put(path, body) : client.post(path, body);
             } else if (change.action() instanceof PlannedChange.Update update) {
                 String path = inventory.path(change.kind(), update.view()) + DRY_RUN;
-                ApiReply reply =
-                        change.kind().isReplaced() ? client.put(path, update.patch()) : client.patch(path, update.patch());
+                ApiReply reply = change.kind().isReplaced()
+                        ? client.put(path, update.patch())
+                        : client.patch(path, update.patch());
                 if (wouldShow(change, update) && changesNothing(reply.json())) {
                     return new PlannedChange(
                             change.kind(), change.name(), new PlannedChange.Unchanged(), List.of(), change.notes());

@@ -34,7 +34,10 @@ final class ReferenceCheck {
     }
 
     boolean prunes(DeclaredKind kind) {
-        return prune && declared.containsKey(kind) && kind.isNamed() && !kind.createPaths().isEmpty();
+        return prune
+                && declared.containsKey(kind)
+                && kind.isNamed()
+                && !kind.createPaths().isEmpty();
     }
 
     private Set<String> declared(DeclaredKind kind) {

@@ -26,7 +26,8 @@ public record CommandGroup(Object commands) {
         return CommandLine.getCommandMethods(commands.getClass(), null).stream()
                 .filter(method -> method.getAnnotation(Command.class).name().equals(wanted))
                 .findFirst()
-                .map(method -> new CommandLine(CommandSpec.wrapWithoutInspection(commands).name(name))
+                .map(method -> new CommandLine(
+                                CommandSpec.wrapWithoutInspection(commands).name(name))
                         .addSubcommand(new CommandLine(method)));
     }
 }

@@ -115,7 +115,8 @@ public final class InstanceCommands {
             @Parameters(index = "0", paramLabel = "INSTANCE", description = "The instance's name or id.") String name,
             @Parameters(index = "1", paramLabel = "FILE", description = "File to create, or - for standard output.")
                     Path file) {
-        FileDownload.save(options, file, () -> options.client().events(ApiRequests.of(ALL, name) + ":export", Map.of()));
+        FileDownload.save(
+                options, file, () -> options.client().events(ApiRequests.of(ALL, name) + ":export", Map.of()));
     }
 
     @Command(name = "import", description = "Creates an instance from an exported file.")
@@ -130,7 +131,9 @@ public final class InstanceCommands {
         ObjectNode body = ApiRequests.body("target", target.body(name), "bytes", archive.bytes());
         JsonNode started =
                 options.client().post(ApiRequests.of("instance-imports"), body).json();
-        archive.send(options.client(), ApiRequests.of("instance-imports", started.path("id").asString("")) + "/content");
+        archive.send(
+                options.client(),
+                ApiRequests.of("instance-imports", started.path("id").asString("")) + "/content");
         follow.awaitResult(options, started, clock, "Created");
     }
 

@@ -127,9 +127,10 @@ abstract class InstanceWrites implements WriteHook {
         @Override
         public void confirm(GlobalOptions options, String name, ObjectNode body, ConfirmOption confirm) {
             String path = ApiRequests.of("instances", name);
-            if (body.has("image") && !options.client().get(path).json().at("/guest/vm").asBoolean(false)) {
-                confirm.ask(
-                        "Replace the disk of container '%s' at its next start, keeping only its volumes".formatted(name));
+            if (body.has("image")
+                    && !options.client().get(path).json().at("/guest/vm").asBoolean(false)) {
+                confirm.ask("Replace the disk of container '%s' at its next start, keeping only its volumes"
+                        .formatted(name));
             }
         }
 
@@ -137,15 +138,16 @@ abstract class InstanceWrites implements WriteHook {
         public void checkBulk(ObjectNode body) {
             if (restart == RestartTime.NOW || body.has("image")) {
                 throw new CliException(
-                        ExitCode.USAGE, "--image and --restart now work on one instance. Name it instead of using --filter.");
+                        ExitCode.USAGE,
+                        "--image and --restart now work on one instance. Name it instead of using --filter.");
             }
         }
 
         @Override
         public void finish(GlobalOptions options, JsonNode written, String sentence) {
             InstanceWaiter waiter = new InstanceWaiter(options, waitOptions, clock);
-            Predicate<JsonNode> applied = item ->
-                    restart == RestartTime.LATER || InstanceWaiter.afterRestart(item).isEmpty();
+            Predicate<JsonNode> applied = item -> restart == RestartTime.LATER
+                    || InstanceWaiter.afterRestart(item).isEmpty();
             if (restart == RestartTime.NOW && !applied.test(waiter.await(written, _ -> true))) {
                 String path = ApiRequests.of("instances", written.path("name").asString(""));
                 var _ = options.client().post(path + ":restart", Json.object());
@@ -163,7 +165,8 @@ abstract class InstanceWrites implements WriteHook {
         if (sshKey != null) {
             body.put("sshKey", publicKey(sshKey));
         }
-        environment.forEach((name, value) -> body.withObjectProperty("environment").put(name, value));
+        environment.forEach(
+                (name, value) -> body.withObjectProperty("environment").put(name, value));
         List<String> words = command.getValue();
         if (words != null) {
             words.forEach(body.putArray("command")::add);

@@ -53,7 +53,8 @@ public final class KindCommands {
      *
      * @param wanted the subcommand that will run; if it is a derived one, no other is built
      */
-    public static CommandLine group(String name, Optional<CommandGroup> handWritten, String wanted, InstantSource clock) {
+    public static CommandLine group(
+            String name, Optional<CommandGroup> handWritten, String wanted, InstantSource clock) {
         Optional<CommandLine> one = handWritten.flatMap(group -> group.only(wanted));
         if (one.isPresent()) {
             return one.get();
@@ -72,7 +73,9 @@ public final class KindCommands {
                 .map(CommandGroup::all)
                 .orElseGet(() -> new CommandLine(CommandSpec.create()));
         group.getCommandSpec().name(name).usageMessage().description(commands.description.summary());
-        derived.keySet().removeIf(each -> alone ? !each.equals(wanted) : group.getSubcommands().containsKey(each));
+        derived.keySet()
+                .removeIf(each ->
+                        alone ? !each.equals(wanted) : group.getSubcommands().containsKey(each));
         derived.values().forEach(command -> group.addSubcommand(command.get()));
         return group;
     }

@@ -26,7 +26,14 @@ import tools.jackson.databind.node.ObjectNode;
  * @param plan true for a dry run
  * @param flags the query parameters to turn on, such as {@code force}
  */
-record KindWriter(GlobalOptions options, Kind kind, Verb verb, ObjectNode body, boolean plan, List<String> flags, WriteHook hook) {
+record KindWriter(
+        GlobalOptions options,
+        Kind kind,
+        Verb verb,
+        ObjectNode body,
+        boolean plan,
+        List<String> flags,
+        WriteHook hook) {
 
     private static final int ITEMS_PER_REQUEST = 1000;
     private static final int NAMES_SHOWN = 5;

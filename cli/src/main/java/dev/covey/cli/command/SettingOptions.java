@@ -45,7 +45,8 @@ final class SettingOptions {
         }
         return switch (option.type()) {
             case "boolean", "switch" -> spec.type(Boolean.class).negatable(true).build();
-            case "array", "labels" -> spec.type(List.class).auxiliaryTypes(String.class).build();
+            case "array", "labels" ->
+                spec.type(List.class).auxiliaryTypes(String.class).build();
             case "csv" ->
                 spec.type(List.class)
                         .auxiliaryTypes(String.class)

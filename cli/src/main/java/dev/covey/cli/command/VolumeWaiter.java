@@ -21,7 +21,8 @@ final class VolumeWaiter implements WriteHook {
 
     @Override
     public void finish(GlobalOptions options, JsonNode written, String sentence) {
-        boolean waits = waitOptions.wait && !written.at("/status/node").asString("").isEmpty();
+        boolean waits =
+                waitOptions.wait && !written.at("/status/node").asString("").isEmpty();
         options.output().done(waits ? await(options, written) : written, sentence);
     }
 

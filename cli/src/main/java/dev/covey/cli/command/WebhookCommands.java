@@ -54,7 +54,8 @@ public final class WebhookCommands {
                         answer,
                         secretFromInput
                                 ? confirmation
-                                : confirmation + "\n" + "Messages are signed with this secret, shown only here: " + secret);
+                                : confirmation + "\n" + "Messages are signed with this secret, shown only here: "
+                                        + secret);
     }
 
     /** Two random UUIDs have 244 random bits. */

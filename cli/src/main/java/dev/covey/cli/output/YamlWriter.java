@@ -84,7 +84,10 @@ public final class YamlWriter {
     }
 
     private static Node string(String text, boolean quoted) {
-        if (!quoted && text.endsWith("\n") && !text.endsWith("\n\n") && BLOCK.matcher(text).matches()) {
+        if (!quoted
+                && text.endsWith("\n")
+                && !text.endsWith("\n\n")
+                && BLOCK.matcher(text).matches()) {
             return new ScalarNode(Tag.STR, text, ScalarStyle.LITERAL);
         }
         boolean plain = !quoted && PLAIN.matcher(text).matches();

@@ -37,8 +37,7 @@ final class FirewallServicesTest {
         lab.enforce(BASE + "[OPTIONS]\npolicy_out: DROP", lab.one);
         TestMachines.ready(
                 lab.two,
-                machines.start(
-                        lab.two, "join", "join " + machines.value(lab.one, "join-info --role master,worker")));
+                machines.start(lab.two, "join", "join " + machines.value(lab.one, "join-info --role master,worker")));
         return lab;
     });
 

@@ -28,7 +28,9 @@ final class GuestInBrowserTest {
             machines.covey(one, "image import tiny " + image);
             String password = one.run("cat /var/lib/covey/admin-password").strip();
             var variables = Map.of("COVEY_URL", "https://" + one.address() + ":8443", "COVEY_PASSWORD", password);
-            assertThat(story.run(machines, variables)).as("exit code of Playwright").isZero();
+            assertThat(story.run(machines, variables))
+                    .as("exit code of Playwright")
+                    .isZero();
             useCommandLine(machines, one);
         });
     }

@@ -127,9 +127,8 @@ final class GuestRepositoriesTest {
         lab.covey(add + PASS);
         lab.covey("backup instance restore vm again --on other");
         GuestCloneTest.assertContent(lab, "again", content);
-        String id = lab.api("backup-repositories/cloud/backups")
-                .at("/items/0/id")
-                .asString();
+        String id =
+                lab.api("backup-repositories/cloud/backups").at("/items/0/id").asString();
         lab.covey("backup instance delete %s --yes".formatted(id));
         assertThat(lab.covey("backup instance list")).contains("no backups");
     }

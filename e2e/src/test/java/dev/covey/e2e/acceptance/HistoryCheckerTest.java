@@ -18,9 +18,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * The checker tells hand-written correct histories from wrong ones.
  *
- * <p>An attempt is written {@code ID METHOD STATUS [USER] [note=NOTE] [if=USER]}, and a user {@code
- * ORIGIN/GENERATION/NOTE}. The note of a write defaults to its id. Attempts follow each other, unless {@code &} joins
- * them. Each history starts with {@code a POST 201 a/1/a}. A user's number is the length of its origin.
+ * <p>An attempt is written {@code ID METHOD STATUS [USER] [note=NOTE] [if=USER]}, and a user
+ * {@code ORIGIN/GENERATION/NOTE}. The note of a write defaults to its id. Attempts follow each other, unless {@code &}
+ * joins them. Each history starts with {@code a POST 201 a/1/a}. A user's number is the length of its origin.
  */
 final class HistoryCheckerTest {
 
@@ -40,7 +40,9 @@ final class HistoryCheckerTest {
             """)
     void aCorrectHistoryPasses(String name, String history, @TempDir Path directory) {
         HistoryChecker checker = new HistoryChecker();
-        assertThatCode(() -> checker.verify(parse(history), directory, TIMEOUT)).as(name).doesNotThrowAnyException();
+        assertThatCode(() -> checker.verify(parse(history), directory, TIMEOUT))
+                .as(name)
+                .doesNotThrowAnyException();
     }
 
     @ParameterizedTest(name = "{0}")
@@ -106,13 +108,15 @@ final class HistoryCheckerTest {
     private static RecordedAttempt attempt(int client, long time, List<String> words) {
         String id = words.getFirst();
         Optional<String> note = option(words, "note=").or(() -> Optional.of(id));
-        Request request = new Request(id, words.get(1), "key", note, option(words, "if=").map(HistoryCheckerTest::user));
+        Request request =
+                new Request(id, words.get(1), "key", note, option(words, "if=").map(HistoryCheckerTest::user));
         Optional<User> answer = words.stream()
                 .skip(3)
                 .filter(word -> !word.contains("="))
                 .findFirst()
                 .map(HistoryCheckerTest::user);
-        return new RecordedAttempt(client, "one", request, time, time + 5, Integer.parseInt(words.get(2)), false, answer);
+        return new RecordedAttempt(
+                client, "one", request, time, time + 5, Integer.parseInt(words.get(2)), false, answer);
     }
 
     private static Optional<String> option(List<String> words, String prefix) {

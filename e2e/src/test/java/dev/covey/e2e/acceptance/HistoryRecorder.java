@@ -63,7 +63,8 @@ final class HistoryRecorder {
 
     /** Returns a patch that changes nothing, unless the user has changed since. */
     Request restore(User seen) {
-        return new Request("r" + ids.incrementAndGet(), "PATCH", seen.name(), Optional.of(seen.note()), Optional.empty());
+        return new Request(
+                "r" + ids.incrementAndGet(), "PATCH", seen.name(), Optional.of(seen.note()), Optional.empty());
     }
 
     /** Makes one attempt. */
@@ -86,10 +87,13 @@ final class HistoryRecorder {
             fields.put("name", request.key()).putObject("labels").put("origin", request.id());
         }
         String body = creates || request.method().equals("PATCH") ? fields.toString() : "";
-        return "%s /v1/clusters/self/users%s HTTP/1.1\r\n".formatted(request.method(), creates ? "" : "/" + request.key())
+        return "%s /v1/clusters/self/users%s HTTP/1.1\r\n"
+                        .formatted(request.method(), creates ? "" : "/" + request.key())
                 + "Host: localhost\r\nConnection: close\r\nAuthorization: Bearer " + token + "\r\n"
                 + (request.method().equals("GET") ? "" : "Request-Id: " + request.id() + "\r\n")
-                + request.ifMatch().map(seen -> "If-Match: " + seen.etag() + "\r\n").orElse("")
+                + request.ifMatch()
+                        .map(seen -> "If-Match: " + seen.etag() + "\r\n")
+                        .orElse("")
                 + (body.isEmpty() ? "" : "Content-Type: application/json\r\nContent-Length: " + body.length() + "\r\n")
                 + "\r\n" + body;
     }

@@ -79,7 +79,8 @@ final class LinearizabilityTest {
 
         void run(HistoryChecker checker, int rounds) {
             changeHotKeys();
-            var clients = IntStream.range(0, CLIENTS).mapToObj(this::startClient).toList();
+            var clients =
+                    IntStream.range(0, CLIENTS).mapToObj(this::startClient).toList();
             try {
                 awaitWrites(cluster.masters());
                 for (int round = 0; round < rounds; round++) {
@@ -123,7 +124,8 @@ final class LinearizabilityTest {
         }
 
         private void survive(Fault fault, boolean hitsStandby) {
-            List<User> before = IntStream.range(0, 5).mapToObj(_ -> create(newKey())).toList();
+            List<User> before =
+                    IntStream.range(0, 5).mapToObj(_ -> create(newKey())).toList();
             LabHost active = awaitActive(cluster.masters());
             List<LabHost> standbys = without(active);
             LabHost victim = hitsStandby ? standbys.get(random.nextInt(2)) : active;
@@ -231,7 +233,8 @@ final class LinearizabilityTest {
         private void awaitWrites(List<LabHost> masters) {
             int start = recorder.history().size();
             until(
-                    "writes succeed through " + masters.stream().map(LabHost::name).toList(),
+                    "writes succeed through "
+                            + masters.stream().map(LabHost::name).toList(),
                     () -> masters.stream().allMatch(master -> count(start, a -> isWriteAt(master, a)) >= WRITES));
         }
 
@@ -250,7 +253,9 @@ final class LinearizabilityTest {
         }
 
         private List<LabHost> without(LabHost host) {
-            return cluster.masters().stream().filter(other -> !other.equals(host)).toList();
+            return cluster.masters().stream()
+                    .filter(other -> !other.equals(host))
+                    .toList();
         }
 
         private void assertEveryOutcomeOccurred() {

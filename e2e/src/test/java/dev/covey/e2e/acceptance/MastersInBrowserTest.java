@@ -65,7 +65,9 @@ final class MastersInBrowserTest {
                     "COVEY_SERVER_B", b.address(),
                     "COVEY_SSH_PASSWORD", ROOT_PASSWORD,
                     "COVEY_MAILBOXES", mailboxes);
-            assertThat(story.run(machines, variables)).as("exit code of Playwright").isZero();
+            assertThat(story.run(machines, variables))
+                    .as("exit code of Playwright")
+                    .isZero();
 
             theCommandLineFollows(machines, headquarters, branch, site);
         });

@@ -40,7 +40,8 @@ final class BenchInstallation {
 
         /** Returns the Java process and its children. */
         List<ProcessHandle> processes() {
-            return Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList();
+            return Stream.concat(Stream.of(process.toHandle()), process.descendants())
+                    .toList();
         }
 
         static long resident(ProcessHandle process) {

@@ -63,7 +63,8 @@ public final class BenchMain {
     private static void killServers() {
         ProcessHandle.current()
                 .descendants()
-                .filter(process -> process.info().command().orElse("").matches(".*(java|etcd|xray|nomad|kube-apiserver)"))
+                .filter(process ->
+                        process.info().command().orElse("").matches(".*(java|etcd|xray|nomad|kube-apiserver)"))
                 .forEach(ProcessHandle::destroyForcibly);
     }
 

@@ -102,7 +102,8 @@ final class MembershipBench {
             }));
             one.run("nft delete table ip dead");
         }
-        report.publish(BenchResult.alone("link-failover/gap", BenchReport.middle(gaps), "ms", BenchTarget.atMost(1000)));
+        report.publish(
+                BenchResult.alone("link-failover/gap", BenchReport.middle(gaps), "ms", BenchTarget.atMost(1000)));
     }
 
     /** Whether both other masters reach the first one over a link. */

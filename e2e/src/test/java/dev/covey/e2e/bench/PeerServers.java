@@ -86,7 +86,8 @@ final class PeerServers implements AutoCloseable {
                 .atMost(Duration.ofMinutes(1))
                 .ignoreExceptions()
                 .until(() -> anonymous.send("POST", "/v1/acl/bootstrap", ""), text -> !text.isEmpty());
-        HttpLoad api = load(base, Json.readTree(Json.utf8(answer)).path("SecretID").asString());
+        HttpLoad api =
+                load(base, Json.readTree(Json.utf8(answer)).path("SecretID").asString());
         Process client = nomadAgent(base + 3, NOMAD_CLIENT.formatted(base + 1));
         return new PeersBench.Product(
                 "nomad",
@@ -138,8 +139,8 @@ final class PeerServers implements AutoCloseable {
 
     /** Fills in each word of a command line by itself, so that values may have spaces. */
     private static List<String> command(String format, Object... values) {
-        List<String> words =
-                new ArrayList<>(List.of(format.replace(' ', '\n').formatted(values).split("\n")));
+        List<String> words = new ArrayList<>(
+                List.of(format.replace(' ', '\n').formatted(values).split("\n")));
         words.set(0, PROGRAMS.resolve(words.getFirst()).toString());
         return words;
     }

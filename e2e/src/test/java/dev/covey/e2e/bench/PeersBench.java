@@ -59,7 +59,8 @@ record PeersBench(BenchReport report) {
                     master.processes(),
                     worker.processes(),
                     installation.command("nodes", "--data-dir", home.data().toString()),
-                    (clients, time) -> api.rate(clients, time, "POST", USERS, "{\"name\":\"NAME\",\"note\":\"paid\"}"))));
+                    (clients, time) ->
+                            api.rate(clients, time, "POST", USERS, "{\"name\":\"NAME\",\"note\":\"paid\"}"))));
             if (PeerServers.areInstalled()) {
                 products.addAll(List.of(peers.nomad(), peers.kubernetes()));
             } else {

@@ -66,7 +66,10 @@ public final class RunningProcess implements AutoCloseable {
 
     /** Lets only the JVM go on after {@code STOP}; the programs that it started wait for {@code CONT}. */
     public void resumeJava() {
-        ShellRunner.must("kill", "-CONT", String.valueOf(descendant("/java").orElseThrow().pid()));
+        ShellRunner.must(
+                "kill",
+                "-CONT",
+                String.valueOf(descendant("/java").orElseThrow().pid()));
     }
 
     /** Ends it at once. */

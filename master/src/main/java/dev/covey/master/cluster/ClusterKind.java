@@ -21,22 +21,27 @@ final class ClusterKind {
         var kind = ResourceKind.of(Type.CLUSTER, ClusterView.class)
                 .at("/v1/clusters", "{name}/{id}")
                 .live()
-                .refersTo(Kind.ROUTE, spec -> spec.elastic()
-                        .flatMap(ElasticSpec::vpn)
-                        .map(ElasticSpec.Vpn::route)
-                        .orElse(""))
-                .refersTo(Kind.IMAGE, spec -> spec.elastic()
-                        .filter(elastic -> !elastic.runsInCloud())
-                        .flatMap(ElasticSpec::bastion)
-                        .map(ElasticSpec.Bastion::image)
-                        .orElse(""));
+                .refersTo(
+                        Kind.ROUTE,
+                        spec -> spec.elastic()
+                                .flatMap(ElasticSpec::vpn)
+                                .map(ElasticSpec.Vpn::route)
+                                .orElse(""))
+                .refersTo(
+                        Kind.IMAGE,
+                        spec -> spec.elastic()
+                                .filter(elastic -> !elastic.runsInCloud())
+                                .flatMap(ElasticSpec::bastion)
+                                .map(ElasticSpec.Bastion::image)
+                                .orElse(""));
         InstanceKind.references((target, id) -> kind.refersTo(
                         target,
                         spec -> spec.elastic().map(ElasticSpec::member).map(id).orElse(""))
                 .refersTo(
                         target,
-                        (cluster, resources) ->
-                                rollbackTemplate(cluster.id(), resources).map(id).orElse("")));
+                        (cluster, resources) -> rollbackTemplate(cluster.id(), resources)
+                                .map(id)
+                                .orElse("")));
         return kind;
     }
 

@@ -90,7 +90,8 @@ public final class OverviewEndpoints {
     private ApiResponse metrics(ApiCall call) {
         ReadResult result = executor.reading(call);
         return result.mark(ApiResponse.json(new ResourceList<>(
-                ListHandler.select(call, executor.live().metrics().latest()), result.resources().view().revision())));
+                ListHandler.select(call, executor.live().metrics().latest()),
+                result.resources().view().revision())));
     }
 
     /** The cluster's nodes, inbounds and routes as a graph. */

@@ -40,7 +40,7 @@ import java.util.stream.Stream;
  */
 public final class PruningController implements Controller {
     private static final int MAX_AT_ONCE = 30;
-    
+
     /** For events and the audit log, which must be pruned as fast as commands can write. */
     private static final int MAX_HISTORY_AT_ONCE = 1_000;
 

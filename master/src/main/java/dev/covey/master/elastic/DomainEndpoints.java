@@ -32,8 +32,9 @@ public record DomainEndpoints(
     public List<ApiEndpoint> endpoints() {
         return kinds.perRequest(
                 declare(""),
-                call -> declare(
-                        reader.local().require(Type.CLUSTER, call.variable("id")).id()));
+                call -> declare(reader.local()
+                        .require(Type.CLUSTER, call.variable("id"))
+                        .id()));
     }
 
     private ResourceKind<DomainSpec, NoStatus> declare(String cluster) {

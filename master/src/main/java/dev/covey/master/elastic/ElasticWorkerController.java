@@ -116,7 +116,8 @@ public final class ElasticWorkerController implements Controller {
         OperationHistory history = OperationHistory.of(
                 resources,
                 each -> each.spec().type().equals(type)
-                        && instance.equals(OperationParameters.of(each.spec(), ElasticWorkerSetup.Parameters.class).instance()));
+                        && instance.equals(OperationParameters.of(each.spec(), ElasticWorkerSetup.Parameters.class)
+                                .instance()));
         Optional<Instant> next = history.next(Instant.EPOCH, context.time(), AGAIN);
         if (next.isEmpty()) {
             return ReconcilePlan.NOTHING;

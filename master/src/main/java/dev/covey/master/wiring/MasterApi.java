@@ -419,8 +419,8 @@ public final class MasterApi implements AutoCloseable {
                     machine.time(),
                     new RoutingSnapshotCache(live.metrics(), machine.clock(), dependencies.self()));
             List<ApiEndpoint> all = new ArrayList<>();
-            all.addAll(kinds.of(new InboundKind(trust.seals(), dependencies.outside().probe())
-                    .declare()));
+            all.addAll(kinds.of(
+                    new InboundKind(trust.seals(), dependencies.outside().probe()).declare()));
             all.addAll(kinds.of(RouteKind.declare()));
             all.addAll(kinds.of(UserKind.declare(trust.seals())));
             all.addAll(new UserLinkEndpoints(executor, subscriptions).endpoints());

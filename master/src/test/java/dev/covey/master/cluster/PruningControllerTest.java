@@ -75,7 +75,9 @@ class PruningControllerTest {
         bench.settle();
         for (int i = 0; i < 14; i++) {
             TransactionBuilder lines = new TransactionBuilder(bench.store.view());
-            IntStream.range(0, 1_000).forEach(_ -> lines.addAll(List.of(), audit(bench.clock.instant()).changes()));
+            IntStream.range(0, 1_000)
+                    .forEach(_ ->
+                            lines.addAll(List.of(), audit(bench.clock.instant()).changes()));
             bench.seed.commit(lines);
             bench.settle();
         }

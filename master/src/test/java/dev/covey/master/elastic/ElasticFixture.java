@@ -109,7 +109,8 @@ final class ElasticFixture {
                                 true,
                                 true,
                                 "A".repeat(43) + "=",
-                                Optional.empty(), Optional.empty())))
+                                Optional.empty(),
+                                Optional.empty())))
                 .put(id));
     }
 

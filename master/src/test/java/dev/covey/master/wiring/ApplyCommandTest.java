@@ -105,7 +105,8 @@ final class ApplyCommandTest {
                     Json.text(Map.of("server", "https://127.0.0.1:1", "token", ApiFixture.ROOT)));
             seed.create("web", new ImageSpec("a".repeat(64), 1, ImageSpec.Layout.ROOT, true));
             seed.create("debian", new ImageSpec("b".repeat(64), 1, ImageSpec.Layout.QCOW2, true));
-            var room = new ObservedNode.Capacity(8000, 1L << 35, 1L << 40, true, true, true, "", Optional.empty(), Optional.empty());
+            var room = new ObservedNode.Capacity(
+                    8000, 1L << 35, 1L << 40, true, true, true, "", Optional.empty(), Optional.empty());
             var observed = new ObservedNode("1", List.of(), Optional.of(room));
             seed.commit(new TransactionBuilder(fixture.store.view())
                     .put(ObservedNode.row(ApiFixture.NODE), Json.bytes(observed)));
@@ -271,7 +272,9 @@ final class ApplyCommandTest {
                 - {kind: dns-zone, name: lab.example.org, port: 5353}
                 - {kind: balancer, address: lb.example.org}
                 """;
-        assertThat(withoutWrite(yaml, "--plan").succeeded()).contains("+ webhook").doesNotContain("private");
+        assertThat(withoutWrite(yaml, "--plan").succeeded())
+                .contains("+ webhook")
+                .doesNotContain("private");
         assertThat(apply(yaml).succeeded()).contains("4 created");
         assertThat(withoutWrite(yaml, "--prune").succeeded()).contains("0 deleted, 4 unchanged");
         String exported = cluster.covey("export").succeeded();
@@ -280,7 +283,8 @@ final class ApplyCommandTest {
                 .doesNotContain(SECRET, "c2VjcmV0", "private");
         assertThat(withoutWrite(exported).succeeded()).contains("0 created, 0 updated");
 
-        apply("[{kind: mail, to: [dev@example.org]}, {kind: dns-zone, name: new.example.org}]").succeeded();
+        apply("[{kind: mail, to: [dev@example.org]}, {kind: dns-zone, name: new.example.org}]")
+                .succeeded();
         JsonNode self = cluster.client().get("/v1/clusters/self").json();
         assertThat(self.path("mail").toString()).contains("dev@example.org", "\"user\":\"covey\"");
         assertThat(self.at("/address/dnsZone/port").asInt()).isEqualTo(5353);
@@ -291,7 +295,8 @@ final class ApplyCommandTest {
     @Test
     void anAppliedFirewallWaitsForItsConfirmation() throws IOException {
         String yaml = "kind: firewall\ntext: |\n  [OPTIONS]\n  enable: 1\n  policy_in: ACCEPT\n";
-        assertThat(refused(2, "[{kind: route, name: a}, {kind: firewall, text: nonsense}]")).contains("firewall");
+        assertThat(refused(2, "[{kind: route, name: a}, {kind: firewall, text: nonsense}]"))
+                .contains("firewall");
         assertThat(apply(yaml).succeeded()).contains("covey firewall confirm");
         assertThat(cluster.covey("export", "firewall").succeeded()).contains("enable: 0");
         cluster.covey("firewall", "confirm", "--force").succeeded();

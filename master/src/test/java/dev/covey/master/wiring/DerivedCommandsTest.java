@@ -211,9 +211,11 @@ final class DerivedCommandsTest {
     @Test
     void anInstancesDerivedAndHandWrittenOptionsMakeOneRequest() throws IOException {
         Path script = Files.writeString(directory.resolve("first.sh"), "#!/bin/sh\n");
-        covey("instance create app --image web --memory 64M --class singleton --restart-policy on-failure --boot-order 2"
-                + " --boot-delay 1m --cap-add NET_RAW,MKNOD --env A=1 --port 8080:80 --no-wait --user-data " + script
-                + " -- serve -v");
+        covey(
+                "instance create app --image web --memory 64M --class singleton --restart-policy on-failure --boot-order 2"
+                        + " --boot-delay 1m --cap-add NET_RAW,MKNOD --env A=1 --port 8080:80 --no-wait --user-data "
+                        + script
+                        + " -- serve -v");
         JsonNode made = cluster.get("instances/app");
         assertThat(made.path("class").asString()).isEqualTo("singleton");
         assertThat(made.path("command")).hasToString("[\"serve\",\"-v\"]");
@@ -223,8 +225,10 @@ final class DerivedCommandsTest {
         covey("instance update app --name web --env B=2 --unset-env A --port= --label tier=web --no-wait");
         assertThat(lines("instance show web")).contains("Environment B", "Labels tier=web", "Command serve -v");
         assertThat(cluster.get("instances/web").path("ports")).isEmpty();
-        assertThat(covey("instance update --filter labels.tier=web --memory 128M --yes")).contains("1 changed");
-        assertThat(tried("instance update --filter name=web --image web --yes").exit()).isEqualTo(USAGE);
+        assertThat(covey("instance update --filter labels.tier=web --memory 128M --yes"))
+                .contains("1 changed");
+        assertThat(tried("instance update --filter name=web --image web --yes").exit())
+                .isEqualTo(USAGE);
         assertThat(tried("instance update web --image web").err()).contains("--yes");
         assertThat(tried("instance update web --boot-delay 9d").err()).startsWith("covey: --boot-delay ");
         assertThat(tried("instance update web --port 0:80").err()).startsWith("covey: --port ");
@@ -243,7 +247,8 @@ final class DerivedCommandsTest {
         covey("node update master-1 --zone de --coefficient 1.5 --label a=1 --label b=2");
         covey("node update master-1 --label a=");
         assertThat(lines("node show master-1")).contains("Zone de", "Labels b=2");
-        assertThat(cluster.get("nodes/master-1").path("coefficientMilli").asInt()).isEqualTo(1500);
+        assertThat(cluster.get("nodes/master-1").path("coefficientMilli").asInt())
+                .isEqualTo(1500);
         assertThat(tried("node update master-1 --stand-in 1s").err()).startsWith("covey: --stand-in ");
 
         try (CloudStub stub = new CloudStub()) {

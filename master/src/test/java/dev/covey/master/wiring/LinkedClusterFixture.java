@@ -26,7 +26,8 @@ public final class LinkedClusterFixture implements AutoCloseable {
     public static final String ID = "0dd00000-0000-4000-8000-000000000002";
 
     private final ApiFixture fixture = new ApiFixture(MemoryStore.single("m1"), "m1", _ -> ActiveMasterForwarder.NONE);
-    private final ServerCertificates serverCertificates = new ServerCertificates(ApiFixture.CLUSTER, fixture.keys, fixture.time);
+    private final ServerCertificates serverCertificates =
+            new ServerCertificates(ApiFixture.CLUSTER, fixture.keys, fixture.time);
     private final List<MasterApi> masters = new ArrayList<>();
     private final int port;
     private int tokens;
@@ -37,7 +38,8 @@ public final class LinkedClusterFixture implements AutoCloseable {
     }
 
     private int serve() {
-        var listen = new EmbeddedHttpServer.Listen("127.0.0.1", 0, Optional.of(serverCertificates.tls()), HttpLimits.PUBLIC);
+        var listen =
+                new EmbeddedHttpServer.Listen("127.0.0.1", 0, Optional.of(serverCertificates.tls()), HttpLimits.PUBLIC);
         masters.add(new MasterApi(fixture.dependencies(), listen, Optional.empty()));
         return masters.getLast().port();
     }
@@ -79,7 +81,8 @@ public final class LinkedClusterFixture implements AutoCloseable {
     private TestApiClient stranger() {
         HttpClient client = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
-                .sslContext(TlsContexts.context(null, new PinnedTrustManager(serverCertificates.digest(), fixture.time)))
+                .sslContext(
+                        TlsContexts.context(null, new PinnedTrustManager(serverCertificates.digest(), fixture.time)))
                 .sslParameters(TlsContexts.clusterClient())
                 .build();
         return new TestApiClient(client, "https://127.0.0.1:" + port, Map.of());

@@ -93,8 +93,8 @@ final class ResourcesTest {
         assertThat(root.post(SELF + "/inbounds", "{\"name\":\"x\",\"node\":\"other\",\"masquerade\":\"a.b\"}")
                         .code())
                 .isEqualTo("not_a_worker");
-        JsonNode changed = root.patch(path, "{\"port\":null,\"masquerade\":\"b.example\"}")
-                .json();
+        JsonNode changed =
+                root.patch(path, "{\"port\":null,\"masquerade\":\"b.example\"}").json();
         assertThat(changed.path("port").asInt()).isEqualTo(port);
         assertThat(root.get("/v1/audit").json().findValuesAsString("detail"))
                 .contains("name in, node master-1", "name in, changed masquerade");

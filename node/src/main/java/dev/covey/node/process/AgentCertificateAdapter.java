@@ -25,7 +25,8 @@ final class AgentCertificateAdapter implements AgentCertificates {
     private volatile CachedMessage last = new CachedMessage(null, List.of(), HeldCertificates.getDefaultInstance());
 
     /** The cached message, which is read constantly and changes about once a day. */
-    private record CachedMessage(@Nullable NodeIdentity identity, List<X509Certificate> console, HeldCertificates message) {}
+    private record CachedMessage(
+            @Nullable NodeIdentity identity, List<X509Certificate> console, HeldCertificates message) {}
 
     /**
      * The certificates of a node.

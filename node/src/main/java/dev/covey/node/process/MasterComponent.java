@@ -232,11 +232,7 @@ final class MasterComponent implements MemberComponent {
                         new ServerSnapshotJob(context.clock(), keys.secrets().unsealer(), TaskRunner::pause),
                         new RolloutJob(context.clock(), TaskRunner::pause),
                         new ElasticWorkerJoinJob(
-                                new JobCommandRunner(commands()),
-                                this::line,
-                                keys,
-                                context.clock(),
-                                TaskRunner::pause),
+                                new JobCommandRunner(commands()), this::line, keys, context.clock(), TaskRunner::pause),
                         new ElasticWorkerLeaveJob(new JobCommandRunner(commands())),
                         new LinkCheckJob(new RemoteClient(time::now, context.tasks()), keys),
                         backups,

@@ -66,7 +66,8 @@ class JoinPageTest {
                 Optional.empty());
         DataDirectory directory = new DataDirectory(temp.resolve("covey"));
         assertThat(UnjoinedMachine.is(directory)).isTrue();
-        UnjoinedMachine unjoined = new UnjoinedMachine(directory, plan, "1.0.0", printed::complete, temp.resolve("run"));
+        UnjoinedMachine unjoined =
+                new UnjoinedMachine(directory, plan, "1.0.0", printed::complete, temp.resolve("run"));
         tasks.execute(() -> {
             try {
                 joined.complete(unjoined.awaitJoinedOr(end));

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Caches decoded resources by row revision, so that large lists decode only what changed. It takes a fixed share of
- * the heap and is cleared when full. Thread-safe.
+ * Caches decoded resources by row revision, so that large lists decode only what changed. It takes a fixed share of the
+ * heap and is cleared when full. Thread-safe.
  */
 public final class ResourceCache {
 

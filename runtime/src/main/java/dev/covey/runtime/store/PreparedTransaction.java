@@ -31,8 +31,9 @@ public record PreparedTransaction(StoreTransaction transaction, LeaderClaim clai
         return ids.stream()
                 .flatMap(id -> RequestLog.outcome(at, id).stream())
                 .findFirst()
-                .map(known ->
-                        ids.size() == 1 ? known : new CommitOutcome.Refused(new StoreRefusal.Conflict(Optional.empty())));
+                .map(known -> ids.size() == 1
+                        ? known
+                        : new CommitOutcome.Refused(new StoreRefusal.Conflict(Optional.empty())));
     }
 
     private Optional<StoreRefusal> refusal() {

@@ -89,8 +89,7 @@ public final class ScriptCommandParser {
             case "inbound create" ->
                 INBOUNDS.command(
                         "create",
-                        WriteRequest.of(
-                                "", inbound(line).put("name", name).put("masquerade", "www.example.com")));
+                        WriteRequest.of("", inbound(line).put("name", name).put("masquerade", "www.example.com")));
             case "inbound update", "inbound delete" ->
                 INBOUNDS.command(line.at(1), WriteRequest.of(name, inbound(line)));
             case "join-string create" -> SimulatedJoins.create(line);

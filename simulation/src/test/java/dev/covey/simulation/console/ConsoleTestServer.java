@@ -55,10 +55,13 @@ public final class ConsoleTestServer {
     private Object control(String name, String action, ObjectNode body) {
         switch (action) {
             case "create" -> clusters.put(name, new ServedCluster(Json.read(body, ServedCluster.Setup.class)));
-            case "advance" -> cluster(name).advance(Duration.ofMillis(body.path("millis").asLong()));
+            case "advance" ->
+                cluster(name).advance(Duration.ofMillis(body.path("millis").asLong()));
             case "load" -> cluster(name).load(Json.read(body, ServedCluster.NodeLoad.class));
-            case "unreachable" -> cluster(name).markUnreachable(body.path("inbound").asString());
-            case "prepare-master" -> cluster(name).prepareMaster(body.path("node").asString());
+            case "unreachable" ->
+                cluster(name).markUnreachable(body.path("inbound").asString());
+            case "prepare-master" ->
+                cluster(name).prepareMaster(body.path("node").asString());
             case "take-errors" -> {
                 return cluster(name).broken();
             }
@@ -81,11 +84,13 @@ public final class ConsoleTestServer {
             }
             default -> throw new IllegalArgumentException("There is no control " + action + ".");
         }
-        return Map.of("streams", action.equals("advance") ? cluster(name).streams().drain() : List.of());
+        return Map.of(
+                "streams", action.equals("advance") ? cluster(name).streams().drain() : List.of());
     }
 
     private ServedCluster cluster(String name) {
         return Optional.ofNullable(clusters.get(name))
-                .orElseThrow(() -> new IllegalArgumentException("There is no cluster '" + name + "'. Create it first."));
+                .orElseThrow(
+                        () -> new IllegalArgumentException("There is no cluster '" + name + "'. Create it first."));
     }
 }

@@ -23,8 +23,8 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Answers the masters' requests about guests, as workers would. Jobs ask under the simulation's lock, and the API on its
- * own threads.
+ * Answers the masters' requests about guests, as workers would. Jobs ask under the simulation's lock, and the API on
+ * its own threads.
  */
 final class GuestRequests {
 
@@ -41,8 +41,7 @@ final class GuestRequests {
     private final List<Saved> saved = new CopyOnWriteArrayList<>();
     private final Map<String, Instant> migratingSince = new HashMap<>();
 
-    GuestRequests(
-            ClusterSimulation simulation, SimulatedHypervisor hypervisor, InstantSource time) {
+    GuestRequests(ClusterSimulation simulation, SimulatedHypervisor hypervisor, InstantSource time) {
         this.simulation = simulation;
         this.hypervisor = hypervisor;
         this.time = time;
@@ -92,7 +91,8 @@ final class GuestRequests {
             throw new JobUnfinishedError();
         }
         return List.of(
-                NodeReply.newBuilder().setMigration(MigrationProgress.newBuilder().setStage(MigrationProgress.Stage.DISKS)),
+                NodeReply.newBuilder()
+                        .setMigration(MigrationProgress.newBuilder().setStage(MigrationProgress.Stage.DISKS)),
                 NodeReply.newBuilder()
                         .setMigration(MigrationProgress.newBuilder().setStage(MigrationProgress.Stage.HANDED_OVER)));
     }
@@ -132,7 +132,8 @@ final class GuestRequests {
 
     private static NodeReply.Builder content() {
         return NodeReply.newBuilder()
-                .setContent(Content.newBuilder().setDigest(Sha256Digests.hex(IMAGE)).setLength(IMAGE.length()));
+                .setContent(
+                        Content.newBuilder().setDigest(Sha256Digests.hex(IMAGE)).setLength(IMAGE.length()));
     }
 
     private static NodeReply.Builder output(String text) {

@@ -3,6 +3,7 @@ package dev.covey.simulation.console;
 import dev.covey.master.cluster.membership.JoinCandidate;
 import dev.covey.master.cluster.membership.JoinNode;
 import dev.covey.master.cluster.membership.RequestJoinApproval;
+import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.CommandRunner;
 import dev.covey.master.platform.command.IdempotencyKey;
@@ -28,7 +29,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import dev.covey.master.platform.command.Command;
 
 /** Turns new machines into nodes. Call it under the simulation's lock. */
 final class JoiningMachines {

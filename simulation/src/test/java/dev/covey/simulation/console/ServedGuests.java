@@ -64,7 +64,8 @@ final class ServedGuests implements AutoCloseable {
     private @Nullable CloudStub cloud;
 
     /** Must be called before the simulation starts. */
-    ServedGuests(ClusterSimulation simulation, String self, Store store, PendingSshCredentials passwords, TaskRunner tasks) {
+    ServedGuests(
+            ClusterSimulation simulation, String self, Store store, PendingSshCredentials passwords, TaskRunner tasks) {
         this.simulation = simulation;
         this.store = store;
         Clock clock = simulation.machine(self).clock();
@@ -74,10 +75,14 @@ final class ServedGuests implements AutoCloseable {
         };
         var worker = new FakeRequestWorker();
         worker.says = new GuestRequests(simulation, hypervisor, clock::instant)::answer;
-        broker = new NodeRequestBroker(worker, tasks, IdGenerator.secure(), store::view, NodeRequestBroker.RECONNECT_TIMEOUT);
+        broker = new NodeRequestBroker(
+                worker, tasks, IdGenerator.secure(), store::view, NodeRequestBroker.RECONNECT_TIMEOUT);
         worker.answersTo(broker);
         var commands = new JobCommandRunner(new CommandRunner(store, clock::instant, ids, new ResourceCache()));
-        var images = new ImageReceiver(broker, commands, new BlobStore(Path.of("target", "images", IdGenerator.secure().id())));
+        var images = new ImageReceiver(
+                broker,
+                commands,
+                new BlobStore(Path.of("target", "images", IdGenerator.secure().id())));
         List<OperationJob> jobs = new ArrayList<>(List.of(
                 new SnapshotJob(images),
                 new ImagePullJob(images, passwords),
@@ -103,7 +108,8 @@ final class ServedGuests implements AutoCloseable {
             switch (body.path("action").asString()) {
                 case "equip" -> equip(id, body.path("accelerator").asString());
                 case "shut-down" -> hypervisor.shutDown(id);
-                case "replicate" -> hypervisor.replicate(id, Instant.parse(body.path("dataFrom").asString()));
+                case "replicate" ->
+                    hypervisor.replicate(id, Instant.parse(body.path("dataFrom").asString()));
                 case "merge-row" -> merge(id, (ObjectNode) body.path("fields"));
                 case "open-cloud" -> {
                     cloud = new CloudStub();

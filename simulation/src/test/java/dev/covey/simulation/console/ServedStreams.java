@@ -19,9 +19,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * The open event streams of a cluster. A client under virtual time cannot tell whether more events are on their way,
- * so it names its stream in the header {@code Test-Stream}. That stream is buffered, and the client gets its events
- * from {@link #drain} whenever it advances time. Thread-safe.
+ * The open event streams of a cluster. A client under virtual time cannot tell whether more events are on their way, so
+ * it names its stream in the header {@code Test-Stream}. That stream is buffered, and the client gets its events from
+ * {@link #drain} whenever it advances time. Thread-safe.
  */
 final class ServedStreams {
 
@@ -105,7 +105,8 @@ final class ServedStreams {
     }
 
     void cut(String id) {
-        Optional.ofNullable(buffered.get(id)).ifPresent(stream -> stream.writer().interrupt());
+        Optional.ofNullable(buffered.get(id))
+                .ifPresent(stream -> stream.writer().interrupt());
     }
 
     void cutAll() {

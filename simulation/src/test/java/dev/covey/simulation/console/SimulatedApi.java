@@ -54,12 +54,18 @@ final class SimulatedApi {
     private SimulatedApi() {}
 
     static MasterApi start(
-            ClusterSimulation simulation, String self, Store store, ServerProvisioner servers, Optional<ServedGuests> guests, TaskRunner tasks) {
+            ClusterSimulation simulation,
+            String self,
+            Store store,
+            ServerProvisioner servers,
+            Optional<ServedGuests> guests,
+            TaskRunner tasks) {
         SimulatedMaster master = simulation.machine(self).master().orElseThrow();
         Clock clock = simulation.machine(self).clock();
         IdGenerator ids = new SeededIdGenerator(0);
         MasterKeys keys = MasterKeys.generate("covey", clock.instant(), ids::secret);
-        var images = new BlobStore(Path.of("target", "images", IdGenerator.secure().id()));
+        var images =
+                new BlobStore(Path.of("target", "images", IdGenerator.secure().id()));
         var dependencies = new ApiDependencies(
                 self,
                 new ApiDependencies.Machine(clock, master.time()::now, master.time(), ids, tasks, images),
@@ -109,7 +115,8 @@ final class SimulatedApi {
                     Object result = method.invoke(quorum, arguments);
                     // A change takes virtual time, which a test does not advance while its request waits.
                     while (result instanceof CompletableFuture<?> change && !change.isDone()) {
-                        simulation.runUntil(Duration.ofMillis(10).plusNanos(simulation.network().agenda().now()));
+                        simulation.runUntil(Duration.ofMillis(10)
+                                .plusNanos(simulation.network().agenda().now()));
                     }
                     return result;
                 } catch (InvocationTargetException e) {

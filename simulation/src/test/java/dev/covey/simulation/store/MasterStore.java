@@ -112,8 +112,7 @@ public final class MasterStore implements Store, StoreLeadership {
         CompletableFuture<CommitOutcome> answer = new CompletableFuture<>();
         process.later(
                 HOP, () -> inner.commit(bug.on(request)).thenAccept(a -> process.later(HOP, () -> answer.complete(a))));
-        process.later(
-                MAX_WRITE, () -> answer.complete(new CommitOutcome.Unknown()));
+        process.later(MAX_WRITE, () -> answer.complete(new CommitOutcome.Unknown()));
         return answer.thenApply(known -> {
             note(request, known);
             return known;

@@ -147,7 +147,12 @@ public final class RowLines {
             case ClusterStatus s -> cluster(key, before.map(ClusterStatus.class::cast), s);
             case InboundStatus s -> inbound(key, before.map(InboundStatus.class::cast), s);
             case RouteStatus s -> trace.say(who(key), s.live() + " of " + s.inbounds() + " inbounds live");
-            case UserStatus s -> moved(key, before.map(b -> ((UserStatus) b).state()).or(() -> Optional.of(UserStatus.State.ACTIVE)), s.state(), "");
+            case UserStatus s ->
+                moved(
+                        key,
+                        before.map(b -> ((UserStatus) b).state()).or(() -> Optional.of(UserStatus.State.ACTIVE)),
+                        s.state(),
+                        "");
             case OperationStatus s -> operation(key, before.map(OperationStatus.class::cast), s);
             case JoinStringStatus s ->
                 trace.say(who(key), "used by " + s.usedBy().size() + " machines");

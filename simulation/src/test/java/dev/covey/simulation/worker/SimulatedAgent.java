@@ -117,7 +117,8 @@ public final class SimulatedAgent {
                     process.start("balancers", new LoadBalancerReconciler(desired, body.balancers(), report));
             desired.onChange(leading::wake);
             body.core().onChange(working::wake);
-            TrafficMeter reading = new TrafficMeter(body.core(), journal, metrics, _ -> body.core().hostMetrics(), report);
+            TrafficMeter reading = new TrafficMeter(
+                    body.core(), journal, metrics, _ -> body.core().hostMetrics(), report);
             reading.onChange(talking::wake);
             process.start("meter", reading);
             meter = Optional.of(reading);

@@ -59,7 +59,8 @@ public final class SimulatedHypervisor {
                 .setGeneration(volume.getGeneration())
                 .setCopy(volume.getCopy())
                 .setState(volume.getDelete() ? ItemStatus.State.DELETED : ItemStatus.State.ACTIVE)
-                .setReplicatedMillis(replicated.getOrDefault(volume.getId(), Instant.EPOCH).toEpochMilli());
+                .setReplicatedMillis(
+                        replicated.getOrDefault(volume.getId(), Instant.EPOCH).toEpochMilli());
     }
 
     private ItemStatus.Builder status(InstanceItem instance) {

@@ -225,9 +225,7 @@ public final class EtcdClient implements AutoCloseable {
             return result;
         }
         ClientCalls.asyncUnaryCall(
-                channel.newCall(method, options),
-                request,
-                new ResponseObserver<>(result::complete, result));
+                channel.newCall(method, options), request, new ResponseObserver<>(result::complete, result));
         return result;
     }
 

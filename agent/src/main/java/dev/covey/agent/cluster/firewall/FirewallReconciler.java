@@ -96,7 +96,10 @@ public final class FirewallReconciler implements StepLoop.Step, AutoCloseable {
                 .findFirst()
                 .map(Item::getFirewall)
                 .orElseGet(() -> FirewallItem.newBuilder()
-                        .setError(section.incarnation() == 0 && host.hasSavedRules() ? "no master has sent rules yet." : "")
+                        .setError(
+                                section.incarnation() == 0 && host.hasSavedRules()
+                                        ? "no master has sent rules yet."
+                                        : "")
                         .build());
     }
 

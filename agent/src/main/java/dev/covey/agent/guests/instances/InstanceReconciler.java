@@ -197,8 +197,9 @@ public final class InstanceReconciler implements StepLoop.Step {
     private void remove(Set<String> assigned, Set<String> there, long incarnation, long now) throws InstanceException {
         Set<String> unnamed = new TreeSet<>(there);
         unnamed.removeAll(assigned);
-        List<String> forgotten =
-                unnamed.stream().filter(each -> !history.wasDeleted(each, incarnation)).toList();
+        List<String> forgotten = unnamed.stream()
+                .filter(each -> !history.wasDeleted(each, incarnation))
+                .toList();
         report.warnings(source, forgotten.isEmpty() ? List.of() : List.of(orphanWarning(forgotten)));
         forgotten.forEach(unnamed::remove);
         for (String instance : grace.expired(unnamed, now)) {

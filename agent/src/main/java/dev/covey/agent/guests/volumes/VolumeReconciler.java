@@ -184,7 +184,8 @@ public final class VolumeReconciler implements StepLoop.Step {
         }
     }
 
-    private void deleteUnassigned(Set<String> wanted, long incarnation, long now, List<String> warnings) throws IOException {
+    private void deleteUnassigned(Set<String> wanted, long incarnation, long now, List<String> warnings)
+            throws IOException {
         Set<String> remaining = history.known();
         remaining.removeIf(copy -> !wanted.contains(copy)
                 && !working.contains(copy)

@@ -40,7 +40,7 @@ final class PauseDetector implements StepLoop.Step {
             reported = Duration.ZERO;
             alert = Optional.empty();
         }
-        
+
         Duration pause = Duration.ofNanos(now - previousAt).minus(INTERVAL);
         boolean notable = pause.compareTo(threshold) >= 0 && pause.compareTo(reported.multipliedBy(2)) >= 0;
         // Reading the counters is most of what a step costs.

@@ -92,7 +92,8 @@ public final class DnsNameController implements Controller {
                     ? ReconcilePlan.NOTHING
                     : ReconcilePlan.of(context.newTransaction().delete(key), "a name is kept up to date no longer");
         }
-        Optional<PublishedName> same = row.filter(published -> isOf(published, goal.get().name()));
+        Optional<PublishedName> same =
+                row.filter(published -> isOf(published, goal.get().name()));
         return same.filter(published -> published.addresses().equals(goal.get().addresses()))
                 .filter(published -> published.accepted() || published.epoch().equals(context.epoch()))
                 .map(published -> goOn(key, published, context))
@@ -103,7 +104,8 @@ public final class DnsNameController implements Controller {
     private static Optional<Goal> goal(String key, DnsName own, Resources resources, Optional<PublishedName> row) {
         Optional<DnsName> name = name(key, own, resources);
         if (name.isEmpty()) {
-            return row.filter(published -> !published.accepted() || !published.addresses().isEmpty())
+            return row.filter(published ->
+                            !published.accepted() || !published.addresses().isEmpty())
                     .flatMap(published -> own.of(published.name()))
                     .map(gone -> new Goal(gone, List.of()));
         }
@@ -207,7 +209,8 @@ public final class DnsNameController implements Controller {
     }
 
     private static DnsPublishEffect publish(String key, PublishedName published) {
-        return new DnsPublishEffect(key, published.name(), published.addresses(), published.epoch(), published.number());
+        return new DnsPublishEffect(
+                key, published.name(), published.addresses(), published.epoch(), published.number());
     }
 
     private static ReconcilePlan write(String key, PublishedName row, ReconcileContext context, String why) {

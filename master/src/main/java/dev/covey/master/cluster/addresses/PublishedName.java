@@ -17,7 +17,13 @@ import java.util.Optional;
  * @param problem why it has not; empty if nothing is known to be wrong
  */
 public record PublishedName(
-        String name, String server, List<String> addresses, String epoch, long number, boolean accepted, String problem) {
+        String name,
+        String server,
+        List<String> addresses,
+        String epoch,
+        long number,
+        boolean accepted,
+        String problem) {
 
     /** The key of the cluster's own row, and the prefix of the others. */
     public static final String ROW = "e/dns-name";

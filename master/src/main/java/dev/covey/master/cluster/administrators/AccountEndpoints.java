@@ -82,7 +82,8 @@ public record AccountEndpoints(
                         .at(TOKENS, "{token}")
                         .adminsOnly()
                         .delete("Revokes and deletes an API token.", (token, change) -> {
-                            change.builder().delete(SecretIndex.TOKEN.row(token.spec().tokenHash()));
+                            change.builder()
+                                    .delete(SecretIndex.TOKEN.row(token.spec().tokenHash()));
                             return change.delete(token);
                         }),
                 ApiEndpoint.writes(

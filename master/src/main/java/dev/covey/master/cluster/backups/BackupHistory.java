@@ -46,7 +46,8 @@ public record BackupHistory(
     }
 
     private static boolean isUsual(OperationSpec operation) {
-        return operation.type().equals(BackupSchedule.OPERATION) && OperationParameters.of(operation, Parameters.class).to().isEmpty();
+        return operation.type().equals(BackupSchedule.OPERATION)
+                && OperationParameters.of(operation, Parameters.class).to().isEmpty();
     }
 
     private static Instant begun(Resource<OperationSpec, OperationStatus> operation) {

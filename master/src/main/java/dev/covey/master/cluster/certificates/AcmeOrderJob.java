@@ -94,8 +94,10 @@ public record AcmeOrderJob(String type, JobCommandRunner steps, StoreSealer seal
     }
 
     private static Target domain(JobContext context) {
-        Resource<DomainSpec, NoStatus> domain =
-                context.resources().require(Type.DOMAIN, context.parameters(DomainOrderHistory.Parameters.class).domain());
+        Resource<DomainSpec, NoStatus> domain = context.resources()
+                .require(
+                        Type.DOMAIN,
+                        context.parameters(DomainOrderHistory.Parameters.class).domain());
         try {
             InetAddress.getAllByName(domain.name());
         } catch (UnknownHostException e) {

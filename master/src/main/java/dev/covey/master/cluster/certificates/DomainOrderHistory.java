@@ -32,7 +32,9 @@ public record DomainOrderHistory(Resource<DomainSpec, NoStatus> domain, Operatio
                 OperationHistory.of(
                         resources,
                         each -> each.spec().type().equals(DomainSpec.OPERATION)
-                                && domain.id().equals(OperationParameters.of(each.spec(), Parameters.class).domain())));
+                                && domain.id()
+                                        .equals(OperationParameters.of(each.spec(), Parameters.class)
+                                                .domain())));
     }
 
     /** Returns the domain's current certificate. */

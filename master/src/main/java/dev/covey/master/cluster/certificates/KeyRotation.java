@@ -44,7 +44,8 @@ public final class KeyRotation implements OperationJob {
 
     @Override
     public String run(JobContext context) throws InterruptedException {
-        Optional<String> only = context.parameters(StartRotation.Parameters.class).node();
+        Optional<String> only =
+                context.parameters(StartRotation.Parameters.class).node();
         context.stage(ASK);
         List<Resource<NodeSpec, NodeStatus>> asked = RotationDependencies.ready(context).stream()
                 .filter(node -> only.map(node.id()::equals).orElse(true))

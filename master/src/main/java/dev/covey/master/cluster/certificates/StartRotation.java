@@ -59,12 +59,8 @@ public record StartRotation(String id, String type, Optional<String> node, Strin
                 });
         Optional<Resource<NodeSpec, NodeStatus>> only = node.map(each -> resources.find(Type.NODE, each));
         only.ifPresent(StartRotation::mustBeReady);
-        CommandPlan started = new StartOperation(
-                        id,
-                        type,
-                        subject(only),
-                        new Parameters(from, only.map(Resource::id)))
-                .plan(context);
+        CommandPlan started =
+                new StartOperation(id, type, subject(only), new Parameters(from, only.map(Resource::id))).plan(context);
         started.builder().expectUnchanged(Key.specPrefix(Kind.OPERATION));
         return started;
     }

@@ -61,7 +61,8 @@ public record ClusterDeletionJob(
 
     @Override
     public String run(JobContext context) throws InterruptedException {
-        boolean force = context.parameters(StartClusterDeletion.Parameters.class).force();
+        boolean force =
+                context.parameters(StartClusterDeletion.Parameters.class).force();
         Optional<DeletionRecord> progress = DeletionRecord.of(
                         context.resources().view())
                 .filter(record -> record.operation().equals(context.operation()));

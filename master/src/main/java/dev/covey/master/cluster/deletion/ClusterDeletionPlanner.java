@@ -39,7 +39,8 @@ final class ClusterDeletionPlanner {
                     "Clusters in OpenStack (%d) are deleted with their servers and disks.".formatted(inClouds.size()));
         }
         if (!users.isEmpty() || !inbounds.isEmpty()) {
-            effects.add("Inbounds (%d) close, and users (%d) lose access.".formatted(inbounds.size(), resources.view().ids(Kind.USER).size()));
+            effects.add("Inbounds (%d) close, and users (%d) lose access."
+                    .formatted(inbounds.size(), resources.view().ids(Kind.USER).size()));
         }
         if (!instances.isEmpty()) {
             effects.add(

@@ -230,10 +230,24 @@ public final class NodeEndpoints {
             @RequestOption(label = "ZONE") Optional<String> zone,
             Optional<List<NodeInputParser.NodeLinkRequest>> links,
             @RequestOption(label = "HOST") Optional<String> publicAddress,
-            @RequestOption(name = "--coefficient", format = ValueFormat.CORES, description = "Traffic multiplier: 1 counts traffic once, 2 twice, 0 not at all.") @IntRange(min = 0, max = 1_000_000) Optional<Integer> coefficientMilli,
+
+            @RequestOption(
+                    name = "--coefficient",
+                    format = ValueFormat.CORES,
+                    description = "Traffic multiplier: 1 counts traffic once, 2 twice, 0 not at all.")
+            @IntRange(min = 0, max = 1_000_000)
+            Optional<Integer> coefficientMilli,
+
             Optional<NodeSpec.Availability> availability,
-            @RequestOption(name = "--stand-in", format = ValueFormat.SECONDS, description = "Promote this worker when a master has been lost for this long, such as 10m."
- + " 0s turns it off.") @IntRange(min = 0, max = NodeSpec.MAX_STAND_IN) Optional<Integer> standInSeconds,
+
+            @RequestOption(
+                    name = "--stand-in",
+                    format = ValueFormat.SECONDS,
+                    description = "Promote this worker when a master has been lost for this long, such as 10m."
+                            + " 0s turns it off.")
+            @IntRange(min = 0, max = NodeSpec.MAX_STAND_IN)
+            Optional<Integer> standInSeconds,
+
             Map<String, Optional<String>> labels,
             @RequestOption(label = "ROLE") Optional<String> role) {}
 }

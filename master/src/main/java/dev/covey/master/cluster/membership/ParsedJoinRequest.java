@@ -64,7 +64,9 @@ record ParsedJoinRequest(
     /** Returns the command that queues this join for approval. */
     /** Returns why a joining master or witness has too little memory, or empty if it has enough. */
     Optional<Problem> memoryFault(Resources resources) {
-        String name = join.joiner().name().isEmpty() ? join.joiner().publicAddress() : join.joiner().name();
+        String name = join.joiner().name().isEmpty()
+                ? join.joiner().publicAddress()
+                : join.joiner().name();
         return heapBytes
                 .filter(_ -> join.joiner().spec().mayVote())
                 .flatMap(heap -> new StoreCapacity(name, heap).tooSmallFor(resources.view()));

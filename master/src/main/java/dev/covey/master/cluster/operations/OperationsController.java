@@ -142,7 +142,8 @@ public final class OperationsController implements Controller {
         Duration left = Duration.between(context.time(), code.until()).plusMillis(1);
         ConfirmationMailer mail = new ConfirmationMailer(operation, context);
         TransactionBuilder builder = context.newTransaction();
-        builder.status(operation.key(), mail.withMailOutcome(progress.awaiting()).status());
+        builder.status(
+                operation.key(), mail.withMailOutcome(progress.awaiting()).status());
         return mail.plan(builder, operation.name() + " waits for its code").withRequeueAfter(left);
     }
 

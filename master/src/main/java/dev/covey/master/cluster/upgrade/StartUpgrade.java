@@ -28,8 +28,9 @@ record StartUpgrade(String id, UpgradeTarget target, Optional<String> source) im
     @Override
     public CommandPlan plan(CommandContext context) {
         new UpgradeState(context.resources()).requireIdle(id);
-        CommandPlan plan =
-                new StartOperation(id, UpgradeJob.TYPE, "to " + target.version(), new UpgradeTarget.Parameters(target)).plan(context);
+        CommandPlan plan = new StartOperation(
+                        id, UpgradeJob.TYPE, "to " + target.version(), new UpgradeTarget.Parameters(target))
+                .plan(context);
         plan.builder().expectUnchanged(Key.specPrefix(Kind.OPERATION));
         source.ifPresent(text -> plan.builder().put(UpgradeState.SOURCE_ROW, Json.utf8(text)));
         return plan;

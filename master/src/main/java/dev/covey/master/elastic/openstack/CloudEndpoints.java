@@ -164,15 +164,30 @@ public final class CloudEndpoints {
     record CreateCloudRequest(
             String name,
             String secret,
-            @RequestOption(label = "URL", help = "Defaults to $OS_AUTH_URL.") String authUrl,
-            @RequestOption(label = "REGION", help = "Defaults to $OS_REGION_NAME.") Optional<String> region,
-            @RequestOption(label = "NAME", help = "Defaults to $OS_APPLICATION_CREDENTIAL_ID or $OS_USERNAME.") String user,
-            @RequestOption(label = "NAME", help = "Defaults to $OS_USER_DOMAIN_NAME or 'default'.") Optional<String> domain,
-            @RequestOption(label = "PROJECT", help = "Defaults to $OS_PROJECT_NAME.") Optional<String> project,
-            @RequestOption(label = "NAME-OR-ID", required = true) String network,
+
+            @RequestOption(label = "URL", help = "Defaults to $OS_AUTH_URL.")
+            String authUrl,
+
+            @RequestOption(label = "REGION", help = "Defaults to $OS_REGION_NAME.")
+            Optional<String> region,
+
+            @RequestOption(label = "NAME", help = "Defaults to $OS_APPLICATION_CREDENTIAL_ID or $OS_USERNAME.")
+            String user,
+
+            @RequestOption(label = "NAME", help = "Defaults to $OS_USER_DOMAIN_NAME or 'default'.")
+            Optional<String> domain,
+
+            @RequestOption(label = "PROJECT", help = "Defaults to $OS_PROJECT_NAME.")
+            Optional<String> project,
+
+            @RequestOption(label = "NAME-OR-ID", required = true)
+            String network,
+
             @RequestOption(label = "NAME-OR-ID") Optional<String> publicNetwork,
             @RequestOption(label = "ZONE") Optional<String> dnsZone,
-            @RequestOption(name = "--ca-cert", format = ValueFormat.FILE, help = "Defaults to $OS_CACERT.") Optional<String> caCertificate) {
+
+            @RequestOption(name = "--ca-cert", format = ValueFormat.FILE, help = "Defaults to $OS_CACERT.")
+            Optional<String> caCertificate) {
         @Override
         public String toString() {
             return "CreateCloudRequest[redacted]";

@@ -29,8 +29,6 @@ import java.util.function.Predicate;
 public record CopyInstanceRequest(
         String name, Optional<String> node, Optional<String> pool, Optional<Boolean> running) {
 
-    
-
     /** Returns the command that checks this target and starts an operation, whose parameters include it. */
     public Command start(String id, String type, String verb, Record parameters) {
         return new CheckedOperation(

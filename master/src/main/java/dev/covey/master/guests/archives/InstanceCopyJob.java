@@ -51,7 +51,10 @@ public record InstanceCopyJob(
         return List.of(
                 new InstanceCopyJob(
                         CLONE,
-                        job -> Optional.of(InstanceManifest.source(job.resources(), job.parameters(CloneParameters.class).instance(), seals)),
+                        job -> Optional.of(InstanceManifest.source(
+                                job.resources(),
+                                job.parameters(CloneParameters.class).instance(),
+                                seals)),
                         images,
                         seals,
                         threads),
@@ -110,7 +113,8 @@ public record InstanceCopyJob(
         boolean created = false;
         try (ArchiveTransfer transfer = source.isPresent()
                 ? ArchiveTransfer.between(job, "copy", source.get(), sink, images.broker(), threads)
-                : ArchiveTransfer.uploaded(job, job.parameters(ImportParameters.class).bytes(), sink, images.broker(), threads)) {
+                : ArchiveTransfer.uploaded(
+                        job, job.parameters(ImportParameters.class).bytes(), sink, images.broker(), threads)) {
             create(job, planner, receive(job, planner, transfer));
             created = true;
         } finally {

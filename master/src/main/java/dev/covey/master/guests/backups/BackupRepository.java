@@ -156,7 +156,8 @@ record BackupRepository(Key key, String name, RepositorySpec spec) {
         return history(
                 resources,
                 each -> each.spec().type().equals(action.type)
-                        && OperationParameters.of(each.spec(), RepositoryJob.Parameters.class).scheduled());
+                        && OperationParameters.of(each.spec(), RepositoryJob.Parameters.class)
+                                .scheduled());
     }
 
     /** Returns why the latest backup or check failed; empty if it did not. */

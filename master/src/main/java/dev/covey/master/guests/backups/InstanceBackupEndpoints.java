@@ -169,7 +169,9 @@ public record InstanceBackupEndpoints(
         List<String> names = call.body(SaveInstancesRequest.class).instances().orElse(List.of());
         FieldChecks.maxCount("instances", names.size(), RepositorySchedule.MAX_INSTANCES);
         Resources resources = executor.reader().local();
-        List<String> instances = names.stream().map(name -> InstanceManifest.find(resources, name).id()).toList();
+        List<String> instances = names.stream()
+                .map(name -> InstanceManifest.find(resources, name).id())
+                .toList();
         return start(call, RepositoryJob.Action.SAVE, instances, Optional.empty());
     }
 
@@ -179,7 +181,8 @@ public record InstanceBackupEndpoints(
         return start(call, RepositoryJob.Action.DELETE, List.of(), Optional.of(id));
     }
 
-    private ApiResponse start(ApiCall call, RepositoryJob.Action action, List<String> instances, Optional<String> backup) {
+    private ApiResponse start(
+            ApiCall call, RepositoryJob.Action action, List<String> instances, Optional<String> backup) {
         String name = repository(call).name();
         var parameters = new RepositoryJob.Parameters(name, instances, backup, false);
         return executor.accept(

@@ -51,7 +51,8 @@ public final class ScheduledRepositoryJobs implements RecurringOperation {
 
     private static Optional<Run> run(BackupRepository repository, RepositoryJob.Action action, Resources resources) {
         String name = repository.name();
-        var operation = new DueOperation(action.type, name, new RepositoryJob.Parameters(name, List.of(), Optional.empty(), true));
+        var operation = new DueOperation(
+                action.type, name, new RepositoryJob.Parameters(name, List.of(), Optional.empty(), true));
         return repository.next(resources, action).map(at -> {
             String cause = "%s %s %s"
                     .formatted(name, at, repository.scheduled(resources, action).before());

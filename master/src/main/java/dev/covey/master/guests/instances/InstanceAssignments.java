@@ -98,7 +98,9 @@ public record InstanceAssignments(DispatchContext context) implements Assignment
     private static ObservedInstance observed(String node, ItemStatus reported) {
         String why = ObservedNode.cut(reported.getWhy());
         var applied = new InstanceStatus.Applied(
-                reported.getGeneration(), bounded(reported.getAfterRestartList()), bounded(reported.getAddressesList()));
+                reported.getGeneration(),
+                bounded(reported.getAfterRestartList()),
+                bounded(reported.getAddressesList()));
         return new ObservedInstance(
                 node,
                 ObservedStatusRows.state(reported),

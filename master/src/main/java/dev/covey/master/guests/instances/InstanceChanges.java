@@ -40,44 +40,87 @@ import java.util.Optional;
  * @param bridges Linux bridges of the worker; a virtual machine gets a network card in each.
  */
 public record InstanceChanges(
-        @RequestOption(label = "IMAGE", required = true, description = "Image to run; a disk image or an ISO makes a virtual machine. An update replaces a"
- + " container's own disk, or a virtual machine's ISO ('' for none).") Optional<String> image,
-        @RequestOption(label = "FLAVOR", description = "Named size. --cpu, --memory and --disk override parts of it.") Optional<String> flavor,
-        @RequestOption(name = "--cpu", format = ValueFormat.CORES, description = "Number of processors, such as 2; for a container also 0.5. Defaults to 1.") Optional<Integer> cpuMillis,
-        @RequestOption(name = "--memory", format = ValueFormat.CAPACITY, help = "Defaults to 1G for a virtual machine, else 512M.") Optional<Long> memoryBytes,
-        @RequestOption(name = "--disk", format = ValueFormat.CAPACITY, help = "A root disk defaults to 10G.") Optional<Long> diskBytes,
+        @RequestOption(
+                label = "IMAGE",
+                required = true,
+                description = "Image to run; a disk image or an ISO makes a virtual machine. An update replaces a"
+                        + " container's own disk, or a virtual machine's ISO ('' for none).")
+        Optional<String> image,
+
+        @RequestOption(label = "FLAVOR", description = "Named size. --cpu, --memory and --disk override parts of it.")
+        Optional<String> flavor,
+
+        @RequestOption(
+                name = "--cpu",
+                format = ValueFormat.CORES,
+                description = "Number of processors, such as 2; for a container also 0.5. Defaults to 1.")
+        Optional<Integer> cpuMillis,
+
+        @RequestOption(
+                name = "--memory",
+                format = ValueFormat.CAPACITY,
+                help = "Defaults to 1G for a virtual machine, else 512M.")
+        Optional<Long> memoryBytes,
+
+        @RequestOption(name = "--disk", format = ValueFormat.CAPACITY, help = "A root disk defaults to 10G.")
+        Optional<Long> diskBytes,
+
         Optional<Boolean> running,
         Optional<List<String>> command,
         Map<String, Optional<String>> environment,
         Optional<List<PortMappingRequest>> ports,
-        @RequestOption(name = "--class", label = "keep|replica|singleton", help = "keep (default): it waits for the worker, with its disk. replica: a replacement starts"
- + " elsewhere. singleton: a replacement starts once the old one is certain to have"
- + " stopped.") @JsonProperty("class") Optional<InstanceClass> instanceClass,
-        @RequestOption(name = "--network", label = "NETWORK") Optional<String> backendNetwork,
+
+        @RequestOption(
+                name = "--class",
+                label = "keep|replica|singleton",
+                help = "keep (default): it waits for the worker, with its disk. replica: a replacement starts"
+                        + " elsewhere. singleton: a replacement starts once the old one is certain to have"
+                        + " stopped.")
+        @JsonProperty("class")
+        Optional<InstanceClass> instanceClass,
+
+        @RequestOption(name = "--network", label = "NETWORK")
+        Optional<String> backendNetwork,
+
         @RequestOption(label = "KEYPAIR") Optional<String> keypair,
         Optional<String> sshKey,
         @RequestOption(format = ValueFormat.FILE) Optional<String> userData,
-        @RequestOption(name = "--cap-add", label = "CAPABILITY", help = "MKNOD or NET_RAW; '' for neither.") Optional<List<String>> capabilities,
+
+        @RequestOption(name = "--cap-add", label = "CAPABILITY", help = "MKNOD or NET_RAW; '' for neither.")
+        Optional<List<String>> capabilities,
 
         @RequestOption(help = "Defaults to 2048.") @IntRange(min = 1, max = ContainerPrivileges.HIGHEST_PROCESS_LIMIT)
         Optional<Integer> maxProcesses,
 
-        @RequestOption(label = "always|on-failure|never", description = "When it starts again after it exits. Defaults to always for containers and"
- + " on-failure for virtual machines.") Optional<InstanceOptions.RestartPolicy> restartPolicy,
+        @RequestOption(
+                label = "always|on-failure|never",
+                description = "When it starts again after it exits. Defaults to always for containers and"
+                        + " on-failure for virtual machines.")
+        Optional<InstanceOptions.RestartPolicy> restartPolicy,
 
-        @RequestOption(name = "--shutdown-timeout", format = ValueFormat.SECONDS, description = "Time to shut down before it is killed. Defaults to 60s for a virtual machine,"
- + " else 10s.") @IntRange(min = 0, max = InstanceOptions.MAX_SECONDS)
+        @RequestOption(
+                name = "--shutdown-timeout",
+                format = ValueFormat.SECONDS,
+                description =
+                        "Time to shut down before it is killed. Defaults to 60s for a virtual machine," + " else 10s.")
+        @IntRange(min = 0, max = InstanceOptions.MAX_SECONDS)
         Optional<Integer> shutdownSeconds,
 
         @RequestOption @IntRange(min = 0, max = InstanceOptions.MAX_BOOT_ORDER)
         Optional<Integer> bootOrder,
 
-        @RequestOption(name = "--boot-delay", format = ValueFormat.SECONDS) @IntRange(min = 0, max = InstanceOptions.MAX_SECONDS)
+        @RequestOption(name = "--boot-delay", format = ValueFormat.SECONDS)
+        @IntRange(min = 0, max = InstanceOptions.MAX_SECONDS)
         Optional<Integer> bootDelaySeconds,
 
-        @RequestOption(label = "bios|uefi", help = "Defaults to bios.") Optional<MachineSettings.Firmware> firmware,
-        @RequestOption(label = "MODEL", help = "Use x86-64-v1 to x86-64-v4, or host.") Optional<String> cpuModel,
-        @RequestOption(name = "--bridge", label = "BRIDGE", help = "Replaces all; '' for none.") Optional<List<String>> bridges) {
+        @RequestOption(label = "bios|uefi", help = "Defaults to bios.")
+        Optional<MachineSettings.Firmware> firmware,
+
+        @RequestOption(label = "MODEL", help = "Use x86-64-v1 to x86-64-v4, or host.")
+        Optional<String> cpuModel,
+
+        @RequestOption(name = "--bridge", label = "BRIDGE", help = "Replaces all; '' for none.")
+        Optional<List<String>> bridges) {
 
     /**
      * The port mapping in a request.

@@ -182,9 +182,8 @@ record InstanceEditor(Resources resources, Key key, InstanceChanges changes, Sto
     }
 
     private LaunchSettings setting(LaunchSettings old, TransactionBuilder builder) {
-        String network = changes.backendNetwork()
-                .map(name -> idOf(Type.NETWORK, name))
-                .orElse(old.network());
+        String network =
+                changes.backendNetwork().map(name -> idOf(Type.NETWORK, name)).orElse(old.network());
         String address = network.equals(old.network()) ? old.address() : "";
         if (address.isEmpty() && !network.isEmpty()) {
             address = IpAddressAllocator.of(resources, network).next(key.id());

@@ -30,8 +30,10 @@ public final class InstanceKind {
         declare.accept(Kind.CLOUD, each -> each.setting().cloud());
         declare.accept(Kind.IMAGE, each -> each.runsInCloud() ? "" : each.image());
         declare.accept(Kind.FLAVOR, each -> each.runsInCloud() ? "" : each.flavor());
-        declare.accept(Kind.KEYPAIR, each -> each.runsInCloud() ? "" : each.setting().keypair());
-        declare.accept(Kind.NETWORK, each -> each.runsInCloud() ? "" : each.setting().network());
+        declare.accept(
+                Kind.KEYPAIR, each -> each.runsInCloud() ? "" : each.setting().keypair());
+        declare.accept(
+                Kind.NETWORK, each -> each.runsInCloud() ? "" : each.setting().network());
     }
 
     /** Returns the declaration. */

@@ -70,7 +70,8 @@ record InstanceRescheduler(
         // Elastic clusters replace their own instances.
         boolean mayMove =
                 instance.spec().owner().isEmpty() && instance.spec().running() && !movesOnlyByMigration(instance);
-        return (mayMove ? moved(instance, before, reportedStatus) : afterStartFailure(instance, before)).orElse(reportedStatus);
+        return (mayMove ? moved(instance, before, reportedStatus) : afterStartFailure(instance, before))
+                .orElse(reportedStatus);
     }
 
     /** Returns the reason to leave an instance on a silent worker, if there is one. */
@@ -123,7 +124,9 @@ record InstanceRescheduler(
 
     /** Moves an instance off a drained worker, off one where it keeps failing, or back to its preferred worker. */
     private Optional<InstanceStatus> moved(
-            Resource<WorkerInstanceSpec, InstanceStatus> instance, InstanceStatus before, InstanceStatus reportedStatus) {
+            Resource<WorkerInstanceSpec, InstanceStatus> instance,
+            InstanceStatus before,
+            InstanceStatus reportedStatus) {
         if (reportedStatus.state() == State.FAILED) {
             failures.note(instance.id(), before.node(), neverStarted(instance.id(), before.node()), silence.now());
         }

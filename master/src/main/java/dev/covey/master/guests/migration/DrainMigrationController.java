@@ -108,7 +108,8 @@ public final class DrainMigrationController implements Controller {
                         new DueOperation(
                                         MigrationJob.TYPE,
                                         instance.name(),
-                                        new MigrationJob.Parameters(instance.id(), Optional.empty(), Optional.empty(), Optional.empty()))
+                                        new MigrationJob.Parameters(
+                                                instance.id(), Optional.empty(), Optional.empty(), Optional.empty()))
                                 .begin(context, context.id(instance.id())),
                         "its worker is drained"))
                 .orElse(ReconcilePlan.NOTHING)
@@ -126,8 +127,7 @@ public final class DrainMigrationController implements Controller {
     private static Stream<Resource<OperationSpec, OperationStatus>> of(
             List<Resource<OperationSpec, OperationStatus>> operations, Resource<?, ?> instance) {
         return operations.stream()
-                .filter(operation ->
-                        instance.id().equals(parameters(operation).instance()));
+                .filter(operation -> instance.id().equals(parameters(operation).instance()));
     }
 
     private static MigrationJob.Parameters parameters(Resource<OperationSpec, OperationStatus> operation) {

@@ -82,7 +82,11 @@ public record MigrationEndpoints(CommandExecutor executor, IdGenerator ids) {
                             id,
                             MigrationJob.TYPE,
                             found.name(),
-                            new MigrationJob.Parameters(found.id(), Optional.of(target), request.maxBytesPerSecond(), request.maxPauseSeconds()))
+                            new MigrationJob.Parameters(
+                                    found.id(),
+                                    Optional.of(target),
+                                    request.maxBytesPerSecond(),
+                                    request.maxPauseSeconds()))
                     .plan(context);
         }
     }

@@ -31,7 +31,7 @@ public record MigrationJob(NodeRequestBroker broker, JobCommandRunner commands, 
         implements OperationJob {
 
     static final String TYPE = "instance-migrate";
-    
+
     /** The ids of the instance and of the target, and the limits. A drain names only the instance. */
     record Parameters(
             String instance,
@@ -116,8 +116,10 @@ public record MigrationJob(NodeRequestBroker broker, JobCommandRunner commands, 
                         .setInstance(asked(context).instance())
                         .setMigration(MigrationRequest.newBuilder()
                                 .setNumber(migration.number())
-                                .setMaxBytesPerSecond(asked(context).maxBytesPerSecond().orElse(0L))
-                                .setMaxPauseSeconds(asked(context).maxPauseSeconds().orElse(0))));
+                                .setMaxBytesPerSecond(
+                                        asked(context).maxBytesPerSecond().orElse(0L))
+                                .setMaxPauseSeconds(
+                                        asked(context).maxPauseSeconds().orElse(0))));
     }
 
     private static String step(InstanceMigration migration) {
@@ -156,7 +158,8 @@ public record MigrationJob(NodeRequestBroker broker, JobCommandRunner commands, 
         while (true) {
             InstanceMigration migration =
                     own(context).orElseThrow(() -> failed("The instance was deleted or migrated again."));
-            var instance = context.resources().require(Type.INSTANCE, asked(context).instance());
+            var instance =
+                    context.resources().require(Type.INSTANCE, asked(context).instance());
             if (!migration.isActive() && migration.phase() != InstanceMigration.Phase.SUCCEEDED) {
                 throw failed("The migration was aborted. " + migration.why());
             }
@@ -203,6 +206,10 @@ public record MigrationJob(NodeRequestBroker broker, JobCommandRunner commands, 
         commands.run(
                 context,
                 phase + " " + revision,
-                new AdvanceMigration(instance, context.operation(), phase, asked(context).node().orElse("")));
+                new AdvanceMigration(
+                        instance,
+                        context.operation(),
+                        phase,
+                        asked(context).node().orElse("")));
     }
 }

@@ -32,10 +32,16 @@ public record ChangeVolume(String volume, UpdateVolumeRequest request) implement
      * @param replicateEveryMinutes Default: 15.
      */
     public record UpdateVolumeRequest(
-            @RequestOption(name = "--size", format = ValueFormat.CAPACITY) Optional<Long> bytes,
+            @RequestOption(name = "--size", format = ValueFormat.CAPACITY)
+            Optional<Long> bytes,
+
             @RequestOption(label = "NODE") Optional<String> replicateTo,
 
-            @RequestOption(name = "--every", format = ValueFormat.MINUTES, description = "Time between replications, from 1m. Defaults to 15m.") @IntRange(min = 1, max = VolumeSpec.Replication.MAX_MINUTES)
+            @RequestOption(
+                    name = "--every",
+                    format = ValueFormat.MINUTES,
+                    description = "Time between replications, from 1m. Defaults to 15m.")
+            @IntRange(min = 1, max = VolumeSpec.Replication.MAX_MINUTES)
             Optional<Integer> replicateEveryMinutes) {}
 
     @Override

@@ -35,7 +35,20 @@ public record CreateVolume(CreateVolumeRequest request) implements Command {
      * @param image A qcow2 or raw image with its initial content.
      */
     public record CreateVolumeRequest(
-            String name, @RequestOption(name = "--size", format = ValueFormat.CAPACITY, required = true, description = "Size, such as 20G. A container needs at least 300M.") long bytes, @RequestOption(label = "POOL", description = "Storage pool. Defaults to the worker's data directory.") Optional<String> pool, @RequestOption(name = "--on", label = "NODE") Optional<String> node, @RequestOption(label = "IMAGE") Optional<String> image) {}
+            String name,
+
+            @RequestOption(
+                    name = "--size",
+                    format = ValueFormat.CAPACITY,
+                    required = true,
+                    description = "Size, such as 20G. A container needs at least 300M.")
+            long bytes,
+
+            @RequestOption(label = "POOL", description = "Storage pool. Defaults to the worker's data directory.")
+            Optional<String> pool,
+
+            @RequestOption(name = "--on", label = "NODE") Optional<String> node,
+            @RequestOption(label = "IMAGE") Optional<String> image) {}
 
     @Override
     public Kind kind() {

@@ -139,8 +139,7 @@ public record EndpointDoc(
 
     /** Describes an endpoint that {@link ListHandler} serves, in pages or as a stream. */
     public static EndpointDoc pages(String tag, String summary, Class<?> item) {
-        return lists(tag, summary, item)
-                .with(ListPage.LIMIT, ListPage.CONTINUE, ListPage.SEARCH, ListHandler.WATCH);
+        return lists(tag, summary, item).with(ListPage.LIMIT, ListPage.CONTINUE, ListPage.SEARCH, ListHandler.WATCH);
     }
 
     /** Describes an endpoint that takes a record and returns one. */

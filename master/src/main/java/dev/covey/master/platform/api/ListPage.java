@@ -110,7 +110,8 @@ record ListPage(List<Resource<?, ?>> resources, Optional<String> next) {
         return KindLookup.one(resources, key).stream().map(resource -> new Entry(resource, position));
     }
 
-    private static Stream<Entry> sorted(Stream<Entry> all, ViewContext views, String sort, Optional<String> after, int count) {
+    private static Stream<Entry> sorted(
+            Stream<Entry> all, ViewContext views, String sort, Optional<String> after, int count) {
         ViewField field = new ViewField(sort.replaceFirst("^-", ""));
         Comparator<SortKey> order = sort.startsWith("-") ? SortKey.ORDER.reversed() : SortKey.ORDER;
         Optional<SortKey> from = after.map(token -> Json.readTree(Json.utf8(token)))
@@ -125,8 +126,7 @@ record ListPage(List<Resource<?, ?>> resources, Optional<String> next) {
                 sorted.pollLastEntry();
             }
         });
-        return sorted.entrySet().stream()
-                .map(each -> new Entry(each.getValue(), Json.text(each.getKey())));
+        return sorted.entrySet().stream().map(each -> new Entry(each.getValue(), Json.text(each.getKey())));
     }
 
     /** Sorts views that are not paged. Equal values keep their order. */

@@ -7,8 +7,8 @@ import dev.covey.runtime.store.StoreView;
 import java.util.Optional;
 
 /**
- * How much data the smallest master or witness can hold. It is a row, so that every master applies the same limit.
- * The constants come from the heap histograms in {@code docs/store.md}.
+ * How much data the smallest master or witness can hold. It is a row, so that every master applies the same limit. The
+ * constants come from the heap histograms in {@code docs/store.md}.
  *
  * @param node the name of that master or witness
  * @param heapBytes the most heap that its JVM uses

@@ -73,8 +73,10 @@ public final class KindEndpoints {
                         plural, "Returns one %s.".formatted(kind.kind().word()), kind.view()),
                 call -> get(forCall.apply(call), call)));
         kind.writes()
-                .forEach(write -> endpoints.add(
-                        endpoint(kind, write, call -> handle(forCall.apply(call), write.verb().name(), call))));
+                .forEach(write -> endpoints.add(endpoint(
+                        kind,
+                        write,
+                        call -> handle(forCall.apply(call), write.verb().name(), call))));
         if (!kind.writes().isEmpty()) {
             endpoints.add(ApiEndpoint.writes(
                     RequestMethod.POST,

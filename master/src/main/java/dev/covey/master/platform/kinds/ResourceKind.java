@@ -298,7 +298,10 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
 
     /** Returns what the resource with this id refers to; nothing if it does not exist. */
     List<Key> references(String id, Resources resources) {
-        return resources.get(type, id).map(found -> references(found, resources)).orElse(List.of());
+        return resources
+                .get(type, id)
+                .map(found -> references(found, resources))
+                .orElse(List.of());
     }
 
     private List<Key> references(Resource<S, T> resource, Resources resources) {

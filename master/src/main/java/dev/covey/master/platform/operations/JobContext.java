@@ -89,8 +89,6 @@ public final class JobContext {
         return OperationParameters.of(spec, type);
     }
 
-    
-
     /**
      * Throws if the job was cancelled or this master lost leadership. Call before each externally visible step. Safe
      * from any thread.

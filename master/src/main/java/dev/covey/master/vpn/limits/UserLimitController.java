@@ -76,9 +76,7 @@ public final class UserLimitController implements Controller {
             limited.remove(spec.number());
         }
         State now = evaluate(spec, context);
-        ReconcilePlan plan = UserStatus.stateOf(user) == now
-                ? ReconcilePlan.NOTHING
-                : write(user, now, context);
+        ReconcilePlan plan = UserStatus.stateOf(user) == now ? ReconcilePlan.NOTHING : write(user, now, context);
         return spec.settings()
                 .expiresAt()
                 .filter(at -> context.time().isBefore(at))

@@ -109,8 +109,8 @@ final class HostileClusterTest {
                 .replace('\'', '"');
         try (HostileServer server =
                 new HostileServer(serverCertificates, HostileServer.text(nonsense.formatted(body.length(), body)))) {
-            LinkedClusterSnapshot snapshot =
-                    client.fetchStatus(new RemoteClusterAccess(List.of(server.address()), serverCertificates.digest(), TOKEN));
+            LinkedClusterSnapshot snapshot = client.fetchStatus(
+                    new RemoteClusterAccess(List.of(server.address()), serverCertificates.digest(), TOKEN));
             assertThat(snapshot.name()).hasSizeLessThan(400);
             assertThat(snapshot.status().why()).isEqualTo("a [2Jb");
             assertThat(server.heard).singleElement().asString().contains("Bearer " + TOKEN);
@@ -130,8 +130,9 @@ final class HostileClusterTest {
     }
 
     private RemoteClusterAccess knowing(HostPort given, HostPort master, HostPort node) {
-        String authorities =
-                TrustBundle.of(serverCertificates.keys().authority().certificate()).pem();
+        String authorities = TrustBundle.of(
+                        serverCertificates.keys().authority().certificate())
+                .pem();
         return new RemoteClusterAccess(
                 List.of(given),
                 serverCertificates.digest(),
@@ -166,7 +167,8 @@ final class HostileClusterTest {
     @Test
     void aWriteWithALostResponseHasAnUnknownOutcomeAndKeepsItsRequestId() {
         try (HostileServer server = new HostileServer(serverCertificates, _ -> {})) {
-            RemoteClusterAccess access = new RemoteClusterAccess(List.of(server.address()), serverCertificates.digest(), TOKEN);
+            RemoteClusterAccess access =
+                    new RemoteClusterAccess(List.of(server.address()), serverCertificates.digest(), TOKEN);
             RemoteRequest write = new RemoteRequest("POST", "/v1/x", Map.of(), new byte[0], "request-7");
             ProblemException refused = catchThrowableOfType(ProblemException.class, () -> client.ask(access, write));
             assertThat(refused.problem()).isEqualTo(new Problem.Unknown("request-7"));

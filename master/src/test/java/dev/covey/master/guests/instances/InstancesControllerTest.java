@@ -76,7 +76,15 @@ final class InstancesControllerTest {
                         "1",
                         List.of(),
                         Optional.of(new ObservedNode.Capacity(
-                                2000, 4 * GIBIBYTE, 10 * GIBIBYTE, true, true, false, "", Optional.empty(), Optional.empty())))
+                                2000,
+                                4 * GIBIBYTE,
+                                10 * GIBIBYTE,
+                                true,
+                                true,
+                                false,
+                                "",
+                                Optional.empty(),
+                                Optional.empty())))
                 .put(id));
     }
 

@@ -104,7 +104,11 @@ class CommandRunnerTest {
     }
 
     private String labelOf(String name) {
-        return new Resources(store.view(), cache).find(Type.ROUTE, name).meta().labels().get("n");
+        return new Resources(store.view(), cache)
+                .find(Type.ROUTE, name)
+                .meta()
+                .labels()
+                .get("n");
     }
 
     private static Problem problem(CompletableFuture<?> result) {
@@ -117,7 +121,8 @@ class CommandRunnerTest {
         var results = IntStream.range(0, 50).mapToObj(i -> run(create("r" + i))).toList();
         cluster.release();
 
-        assertThat(results.stream().map(result -> result.resultNow().revision())).containsOnly(store.view().revision());
+        assertThat(results.stream().map(result -> result.resultNow().revision()))
+                .containsOnly(store.view().revision());
         IntStream.range(0, 50).forEach(i -> assertThat(labelOf("r" + i)).isEqualTo("" + (i + 3)));
         assertThat(store.view().ids(Kind.AUDIT)).hasSize(52);
     }
@@ -196,7 +201,8 @@ class CommandRunnerTest {
         var results = List.of(run("same", count), run("same", count));
         cluster.release();
 
-        assertThat(results.stream().map(result -> result.resultNow().repeated())).containsExactly(false, true);
+        assertThat(results.stream().map(result -> result.resultNow().repeated()))
+                .containsExactly(false, true);
         assertThat(store.view().list("x/copy/")).hasSize(1);
     }
 

@@ -221,7 +221,8 @@ class DispatchSessionTest {
         agent.say(FromAgent.newBuilder().setRenewal(Renewal.getDefaultInstance()));
         bench.settle();
 
-        assertThat(agent.received.getLast().getRenewed().getChain(0).toStringUtf8()).isEqualTo("w1");
+        assertThat(agent.received.getLast().getRenewed().getChain(0).toStringUtf8())
+                .isEqualTo("w1");
     }
 
     @Test
@@ -271,10 +272,12 @@ class DispatchSessionTest {
 
     @Test
     void aNewLeaderTermSendsANewerMastersListEvenWithoutChanges() {
-        long before = registered("w1").received.getFirst().getWelcome().getMasters().getRevision();
+        long before =
+                registered("w1").received.getFirst().getWelcome().getMasters().getRevision();
         bench.cluster.elect("m1");
         bench.dispatch = bench.start();
-        long after = registered("w1").received.getFirst().getWelcome().getMasters().getRevision();
+        long after =
+                registered("w1").received.getFirst().getWelcome().getMasters().getRevision();
 
         assertThat(after).isGreaterThan(before);
     }

@@ -73,7 +73,8 @@ class DispatchUsageTest {
         bench.pass(FLUSH);
         FakeAgent again = registered("w1");
 
-        assertThat(again.received.getFirst().getWelcome().getCommitted(0).getSeq()).isEqualTo(1);
+        assertThat(again.received.getFirst().getWelcome().getCommitted(0).getSeq())
+                .isEqualTo(1);
         again.usage("e1", 1, 1, 100).usage("e1", 2, 1, 7);
         bench.pass(FLUSH);
 

@@ -28,7 +28,6 @@ import tools.jackson.databind.JsonNode;
 @Timeout(60)
 final class ApiCollectionsTest {
 
-
     private static final Map<String, String> LOGS =
             Map.of(SELF + "/events", "Only Covey writes it.", "/v1/audit", "Only Covey writes it.");
 
@@ -51,8 +50,10 @@ final class ApiCollectionsTest {
             SELF + "/config-rules", "Stored as one row of that tree.");
 
     private static final Map<String, String> WITHOUT_BULK = Map.of(
-            "/v1/clusters", "Each write may start an operation, or go to another cluster.",
-            SELF + "/loadbalancers", "Only Covey writes them.");
+            "/v1/clusters",
+            "Each write may start an operation, or go to another cluster.",
+            SELF + "/loadbalancers",
+            "Only Covey writes them.");
 
     private final ApiFixture fixture = new ApiFixture();
     private final TestApiClient root = fixture.start().root();

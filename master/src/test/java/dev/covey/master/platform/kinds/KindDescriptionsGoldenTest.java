@@ -159,7 +159,8 @@ final class KindDescriptionsGoldenTest {
     private static void addRequestOption(
             ResourceKind<?, ?> kind, String verb, RecordComponent field, List<Option> options) {
         boolean shared = Stream.of(KindWrite.CREATE, KindWrite.UPDATE)
-                .allMatch(each -> fields(kind, each).map(RecordComponent::getAccessor).anyMatch(field.getAccessor()::equals));
+                .allMatch(each ->
+                        fields(kind, each).map(RecordComponent::getAccessor).anyMatch(field.getAccessor()::equals));
         if (field.isAnnotationPresent(RequestOption.class)) {
             options.add(requestOption(field, shared ? "" : verb));
         } else if (field.getName().equals("labels")) {
@@ -184,14 +185,13 @@ final class KindDescriptionsGoldenTest {
                 ? ((ParameterizedType) field.getGenericType()).getActualTypeArguments()[0]
                 : field.getGenericType();
         boolean choice = value instanceof Class<?> plain && plain.isEnum();
-        String type =
-                switch (choice ? "String" : value.getTypeName().replaceAll("java\\.\\w+\\.", "")) {
-                    case "String" -> "string";
-                    case "Boolean" -> "boolean";
-                    case "Integer", "Long", "long" -> "integer";
-                    case "List<String>" -> "csv";
-                    default -> throw new IllegalArgumentException("No option can set " + field);
-                };
+        String type = switch (choice ? "String" : value.getTypeName().replaceAll("java\\.\\w+\\.", "")) {
+            case "String" -> "string";
+            case "Boolean" -> "boolean";
+            case "Integer", "Long", "long" -> "integer";
+            case "List<String>" -> "csv";
+            default -> throw new IllegalArgumentException("No option can set " + field);
+        };
         return new Option(
                 option.name().isEmpty() ? "--" + words(field, "-") : option.name(),
                 jsonName(field),
@@ -212,7 +212,9 @@ final class KindDescriptionsGoldenTest {
             Setting setting = field.getAnnotation(Setting.class);
             options.add(option(field, setting, request));
             if (setting.refersTo().length == 0
-                    && columns.stream().flatMap(KindDescriptionsGoldenTest::paths).noneMatch(field.getName()::equals)) {
+                    && columns.stream()
+                            .flatMap(KindDescriptionsGoldenTest::paths)
+                            .noneMatch(field.getName()::equals)) {
                 String words = words(field, " ");
                 columns.add(Column.of(
                                 words.substring(0, 1).toUpperCase(Locale.ROOT) + words.substring(1),

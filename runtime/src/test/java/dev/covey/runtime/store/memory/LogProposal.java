@@ -31,6 +31,4 @@ final class LogProposal {
     KvTransaction txn(KeySpace keys) {
         return write == null ? LeaderClaim.takeOver(keys, proposer, term) : write.txn();
     }
-
-    
 }

@@ -211,7 +211,9 @@ public final class MemoryCluster {
     /** Discards all pending proposals and reports their outcome as unknown. */
     public void dropPending() {
         act(() -> {
-            pending.stream().filter(proposal -> !proposal.answered).forEach(proposal -> deliverOutcome(proposal, new CommitOutcome.Unknown()));
+            pending.stream()
+                    .filter(proposal -> !proposal.answered)
+                    .forEach(proposal -> deliverOutcome(proposal, new CommitOutcome.Unknown()));
             pending.clear();
         });
     }

@@ -58,8 +58,8 @@ final class ClientRules {
 
     private static ClientPolicy policy(BalancerItem balancer) {
         return new ClientPolicy(
-                        balancer.getRequestTimeoutSeconds(),
-                        balancer.getMaxConnectionsPerClient(),
-                        balancer.getTrustedProxiesList());
+                balancer.getRequestTimeoutSeconds(),
+                balancer.getMaxConnectionsPerClient(),
+                balancer.getTrustedProxiesList());
     }
 }

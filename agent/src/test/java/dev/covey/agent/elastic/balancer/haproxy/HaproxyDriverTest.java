@@ -105,8 +105,12 @@ final class HaproxyDriverTest {
     }
 
     private BalancerItem balancer(MemberItem.Builder... members) {
-        BalancerItem.Builder balancer =
-                BalancerItem.newBuilder().setId("b").setPort(port).setHttp(true).setRequestTimeoutSeconds(10).setMaxConnectionsPerClient(500);
+        BalancerItem.Builder balancer = BalancerItem.newBuilder()
+                .setId("b")
+                .setPort(port)
+                .setHttp(true)
+                .setRequestTimeoutSeconds(10)
+                .setMaxConnectionsPerClient(500);
         List.of(members).forEach(balancer::addMembers);
         return balancer.setHealthPath("/health").build();
     }
