@@ -136,7 +136,7 @@ export class Cluster {
     }
   }
 
-  /** Deletes the cluster. Returns the errors that it has logged and the invariants it has broken. */
+  /** Deletes the cluster. Returns its logged errors and broken invariants. */
   async delete(): Promise<string[]> {
     return (await this.control<{ broken: string[] }>("delete")).broken;
   }

@@ -61,7 +61,6 @@ record ParsedJoinRequest(
                 body.heapBytes());
     }
 
-    /** Returns the command that queues this join for approval. */
     /** Returns why a joining master or witness has too little memory, or empty if it has enough. */
     Optional<Problem> memoryFault(Resources resources) {
         String name = join.joiner().name().isEmpty()
@@ -72,6 +71,7 @@ record ParsedJoinRequest(
                 .flatMap(heap -> new StoreCapacity(name, heap).tooSmallFor(resources.view()));
     }
 
+    /** Returns the command that queues this join for approval. */
     RequestJoinApproval asking() {
         return new RequestJoinApproval(join.secretId(), join.attempt(), join.joiner());
     }

@@ -134,8 +134,8 @@ public final class CommandRunner {
         });
     }
 
-    private CompletionStage<CommandGroup> commit(StoreView view, List<CommandAttempt> attempts) {
-        CommandGroup group = new CommandGroup(view, cache, time.instant(), ids);
+    private CompletionStage<GroupCommit> commit(StoreView view, List<CommandAttempt> attempts) {
+        GroupCommit group = new GroupCommit(view, cache, time.instant(), ids);
         for (CommandAttempt attempt : attempts) {
             if (!group.offer(attempt)) {
                 break;
@@ -156,7 +156,7 @@ public final class CommandRunner {
     }
 
     /** Commands that have had their turn go to the end of the queue. */
-    private synchronized void requeue(List<CommandAttempt> attempts, CommandGroup group) {
+    private synchronized void requeue(List<CommandAttempt> attempts, GroupCommit group) {
         List<CommandAttempt> open =
                 attempts.stream().filter(each -> !each.result.isDone()).toList();
         open.reversed().stream().filter(each -> !group.contains(each)).forEach(waiting::addFirst);

@@ -25,7 +25,7 @@ import java.util.Set;
  * row but a counter is written twice, so every version of a resource has a revision of its own. For one thread at a
  * time.
  */
-final class CommandGroup {
+final class GroupCommit {
 
     /** Only a single command may be larger than these. */
     private static final int MAX_ROWS = StoreTransaction.MAX_CHANGES / 2;
@@ -41,7 +41,7 @@ final class CommandGroup {
     private final Set<List<String>> requests = new HashSet<>();
     private long bytes;
 
-    CommandGroup(StoreView view, ResourceCache cache, Instant now, IdGenerator ids) {
+    GroupCommit(StoreView view, ResourceCache cache, Instant now, IdGenerator ids) {
         this.view = view;
         this.pending = new PendingChanges(view);
         this.resources = new Resources(pending, cache);
