@@ -96,8 +96,11 @@ export const test = base.extend<Fixtures>({
   },
 });
 
+/** The tests of a whole file with that seed. `test.override` there would leak into other files. */
+export const testWith = (seed: SeedName) => test.extend<Pick<Fixtures, "seed">>({ seed });
+
 /** A test with one node and nothing else, which starts faster. */
-export const emptyTest = test.extend<Pick<Fixtures, "seed">>({ seed: "empty" });
+export const emptyTest = testWith("empty");
 
 /** The open dialog; a toast has the same role. */
 export function dialogOf(page: Page): Locator {

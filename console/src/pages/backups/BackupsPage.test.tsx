@@ -1,6 +1,6 @@
-import { expect, test } from "~/test/app";
+import { expect, testWith } from "~/test/app";
 
-test.override({ seed: "guests" });
+const test = testWith("guests");
 
 const PAGE = "/clusters/self/backups";
 const NIGHTLY = { name: "nightly", to: "/mnt/nightly", passphrase: "correct horse", shared: true };

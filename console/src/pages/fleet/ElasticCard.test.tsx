@@ -1,8 +1,8 @@
 import { execFileSync } from "node:child_process";
-import { type Page, choose, dialogOf, expect, test } from "~/test/app";
+import { type Page, choose, dialogOf, expect, testWith } from "~/test/app";
 import { Guests } from "../../../simulated/guests";
 
-test.override({ seed: "elastic" });
+const test = testWith("elastic");
 
 test("an elastic cluster is created with a network, a bastion and a scaling metric", async ({
   page,

@@ -2,10 +2,10 @@ import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { choose, dialogOf, expect, test } from "~/test/app";
+import { choose, dialogOf, expect, testWith } from "~/test/app";
 import { Guests } from "../../../simulated/guests";
 
-test.override({ seed: "noGuests" });
+const test = testWith("noGuests");
 
 test("a keypair and a network are created, and an instance gets both", async ({
   page,

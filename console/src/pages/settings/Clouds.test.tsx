@@ -1,7 +1,7 @@
-import { dialogOf, expect, test } from "~/test/app";
+import { dialogOf, expect, testWith } from "~/test/app";
 import { Guests } from "../../../simulated/guests";
 
-test.override({ seed: "noGuests" });
+const test = testWith("noGuests");
 
 test("a cloud is added, and a cluster runs in it", async ({ page, enter, cluster }) => {
   await enter("/settings/clouds");

@@ -1,7 +1,7 @@
-import { type Page, choose, dialogOf, expect, test } from "~/test/app";
+import { type Page, choose, dialogOf, expect, testWith } from "~/test/app";
 import { Guests } from "../../../simulated/guests";
 
-test.override({ seed: "guests" });
+const test = testWith("guests");
 
 const LIST = "/clusters/self/volumes";
 
