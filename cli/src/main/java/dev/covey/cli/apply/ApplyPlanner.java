@@ -47,6 +47,9 @@ final class ApplyPlanner {
                         anyCreated |= change.action() instanceof PlannedChange.Create;
                     });
         }
+        if (references.prunes(DeclaredKind.ADMIN) && manifests.stream().noneMatch(this::isFullAdministrator)) {
+            errors.add("--prune", "The files must declare an administrator with the role 'admin', or none at all.");
+        }
         for (DeclaredKind kind : List.of(DeclaredKind.values()).reversed()) {
             if (references.prunes(kind)) {
                 inventory.all(kind).values().stream()
@@ -55,6 +58,13 @@ final class ApplyPlanner {
             }
         }
         return changes;
+    }
+
+    private boolean isFullAdministrator(ResourceManifest manifest) {
+        JsonNode source = manifest.fields().has("role")
+                ? manifest.fields()
+                : inventory.find(manifest.kind(), manifest.name()).orElse(manifest.fields());
+        return manifest.kind() == DeclaredKind.ADMIN && source.path("role").asString("admin").equals("admin");
     }
 
     private Optional<PlannedChange> compare(ResourceManifest manifest, boolean resend) {

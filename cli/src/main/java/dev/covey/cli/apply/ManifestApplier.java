@@ -2,6 +2,7 @@ package dev.covey.cli.apply;
 
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.OutputPrinter;
 import dev.covey.model.json.Json;
 import java.time.Duration;
@@ -120,10 +121,12 @@ public final class ManifestApplier {
         long made =
                 changes.stream().limit(position).filter(PlannedChange::writes).count();
         long all = changes.stream().filter(PlannedChange::writes).count();
+        String advice = cause.exit() == ExitCode.UNAVAILABLE || cause.exit() == ExitCode.UNKNOWN
+                ? "Apply again to continue."
+                : "Resolve that, then apply again.";
         return new CliException(
                 cause.exit(),
-                "%s: %s Made %d of %d changes. Apply again to continue."
-                        .formatted(change.title(), external.redacted(cause), made, all));
+                "%s: %s Made %d of %d changes. %s".formatted(change.title(), external.redacted(cause), made, all, advice));
     }
 
     private void finish(List<ObjectNode> all, boolean planned) {

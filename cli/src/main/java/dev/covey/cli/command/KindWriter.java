@@ -39,6 +39,9 @@ record KindWriter(
     private static final int NAMES_SHOWN = 5;
 
     void one(String name, ConfirmOption confirm) {
+        if (verb.name().equals("update") && body.isEmpty()) {
+            throw new CliException(ExitCode.USAGE, "Give an option that says what to change. See --help.");
+        }
         if (verb.destructive() && !plan) {
             confirm.explain(verb.summary());
             confirm.ask("%s %s '%s'".formatted(capitalized(verb.name()), kind.word(), name));

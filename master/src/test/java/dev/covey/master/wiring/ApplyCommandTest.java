@@ -398,6 +398,8 @@ final class ApplyCommandTest {
         assertThat(refused(4, "{kind: volume, name: box-root}")).contains("root disk");
         assertThat(refused(2, "[{kind: route, name: asia}, {kind: user, name: ben, routes: [europe]}]", "--prune"))
                 .contains("which --prune would delete");
+        assertThat(refused(2, "{kind: admin, name: olga, role: viewer}", "--prune", "--yes"))
+                .contains("must declare an administrator with the role 'admin'");
     }
 
     @Test
