@@ -92,6 +92,7 @@ public final class UserKind {
                     counter.down(),
                     spec.settings().routes().stream()
                             .map(route -> context.name(Type.ROUTE, route))
+                            .map(name -> name.isEmpty() ? "(deleted)" : name)
                             .toList(),
                     context.onlineUsers().contains(spec.number()) ? 1 : 0,
                     resource.status()

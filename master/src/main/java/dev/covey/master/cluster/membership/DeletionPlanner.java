@@ -61,8 +61,10 @@ public final class DeletionPlanner {
     private String oneLess(Resource<NodeSpec, NodeStatus> node) {
         VoterRemovalCheck.ToleranceChange change =
                 new VoterRemovalCheck(live.quorum().view(), resources).of(node);
-        return "The cluster has one %s less; it may lose %d more instead of %d."
-                .formatted(VoterRemovalCheck.word(node.spec()), change.after(), change.before());
+        String tolerance = change.after() == change.before()
+                ? ""
+                : "; it may lose %d more instead of %d".formatted(change.after(), change.before());
+        return "The cluster has one %s less%s.".formatted(VoterRemovalCheck.word(node.spec()), tolerance);
     }
 
     private void checkRemovable(Resource<NodeSpec, NodeStatus> node) {

@@ -47,6 +47,15 @@ public record ApiEndpoint(
                 throw HttpErrors.unknownName("parameter", name, known);
             }
         }
+        if (!route.method().safe()
+                && doc.request().equals(EndpointDoc.Payload.NONE)
+                && !call.request().json().isEmpty()) {
+            throw HttpErrors.malformed(
+                    "unknown_field", "This request takes no body. Its options go into the query. Nothing was changed.");
+        }
+        if (known.contains(ListFilter.PARAMETER.name())) {
+            doc.response().type().ifPresent(item -> ListPage.checkFields(call, item));
+        }
     }
 
     /** An endpoint that only reads this master's copy of the store. */

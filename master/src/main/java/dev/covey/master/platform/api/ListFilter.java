@@ -4,6 +4,7 @@ import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.json.Json;
+import dev.covey.runtime.resource.Resources;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
@@ -62,14 +63,30 @@ public final class ListFilter {
         return new Term(new ViewField(parts.group(1).strip()), parts.group(2), value, number);
     }
 
-    /** Returns whether a view matches. Refuses a term whose field such views do not have. */
-    public boolean matches(Record view) {
+    /** Refuses fields that a type of views does not have, and values that its fields cannot have. */
+    public void check(Class<?> view) {
+        for (Term term : terms) {
+            term.field().resolve(view);
+            if (term.comparesWhole()) {
+                term.field().checkValue(term.value());
+            }
+        }
+    }
+
+    /** Returns whether a view matches. A field that holds ids also matches the names of those resources. */
+    public boolean matches(Record view, Resources resources) {
+        terms.forEach(term -> term.field().resolve(view.getClass()));
+        return matches(view, terms.stream().map(term -> term.withIds(resources)).toList());
+    }
+
+    /** Returns whether a view matches that refers to no stored resource. */
+    boolean matches(Record view) {
+        return matches(view, terms);
+    }
+
+    private static boolean matches(Record view, List<Term> terms) {
         JsonNode json = Json.tree(view);
-        // Every term is evaluated, so that no mistyped field goes unnoticed.
-        return terms.stream()
-                .filter(term -> !term.holds(term.field().values(view, json)))
-                .toList()
-                .isEmpty();
+        return terms.stream().allMatch(term -> term.holds(term.field().values(view, json)));
     }
 
     private record Term(
@@ -77,6 +94,17 @@ public final class ListFilter {
             String operator,
             String value,
             @Nullable BigDecimal number) {
+
+        boolean comparesWhole() {
+            return !value.isEmpty() && (operator.equals("=") || operator.equals("!="));
+        }
+
+        Term withIds(Resources resources) {
+            return field.target()
+                    .filter(_ -> comparesWhole())
+                    .map(kind -> new Term(field, operator, resources.find(KindLookup.type(kind), value).id(), number))
+                    .orElse(this);
+        }
 
         boolean holds(List<JsonNode> values) {
             return switch (operator) {

@@ -44,9 +44,9 @@ public final class ListHandler {
     /** Like {@link #of(ApiCall, Kind)}, with only some of the kind's resources. */
     public ApiResponse of(ApiCall call, Kind kind, Predicate<Resource<?, ?>> scope) {
         if (WATCH.isSet(call)) {
-            if (Stream.of(ListFilter.PARAMETER, ListPage.SORT)
+            if (Stream.of(ListFilter.PARAMETER, ListPage.SORT, ListPage.SEARCH, ListPage.LIMIT, ListPage.CONTINUE)
                     .anyMatch(each -> each.of(call).isPresent())) {
-                throw HttpErrors.malformed("watch_is_unfiltered", "A watch cannot be filtered or sorted.");
+                throw HttpErrors.malformed("watch_is_unfiltered", "A watch cannot be filtered, searched, sorted or paged.");
             }
             return stream(call, EnumSet.of(kind), scope, false, false);
         }

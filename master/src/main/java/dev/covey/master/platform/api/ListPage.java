@@ -55,21 +55,34 @@ record ListPage(List<Resource<?, ?>> resources, Optional<String> next) {
     /** Reads the page that a request asks for. */
     static ListPage of(ViewContext views, Kind kind, Predicate<Resource<?, ?>> scope, ApiCall call) {
         int limit = limit(call);
-        Optional<String> after = CONTINUE.of(call).map(ListPage::decode);
         Optional<String> sort = SORT.of(call);
+        // A position means nothing in another list or order.
+        String list = kind.word() + " " + sort.orElse("") + "\n";
+        Optional<String> after = CONTINUE.of(call).map(token -> decode(list, token));
         Optional<ListFilter> filter = ListFilter.PARAMETER.of(call).map(ListFilter::parse);
         Optional<String> from = after.filter(_ -> sort.isEmpty());
         Stream<Entry> all = (kind.named()
                         ? byName(views.resources(), kind, search(call), from)
                         : newestFirst(views.resources(), kind, from))
                 .filter(entry -> scope.test(entry.resource()))
-                .filter(entry -> filter.isEmpty() || filter.get().matches(views.of(entry.resource())));
+                .filter(entry -> filter.isEmpty() || filter.get().matches(views.of(entry.resource()), views.resources()));
         List<Entry> found = (sort.isPresent() ? sorted(all, views, sort.get(), after, limit + 1) : all)
                 .limit(limit + 1L)
                 .toList();
         return new ListPage(
                 found.stream().limit(limit).<Resource<?, ?>>map(Entry::resource).toList(),
-                found.size() > limit ? Optional.of(encode(found.get(limit - 1).position())) : Optional.empty());
+                found.size() > limit ? Optional.of(encode(list + found.get(limit - 1).position())) : Optional.empty());
+    }
+
+    /** Refuses a filter or order that does not fit the items, even if there are none. */
+    static void checkFields(ApiCall call, Class<?> item) {
+        ListFilter.PARAMETER.of(call).map(ListFilter::parse).ifPresent(filter -> filter.check(item));
+        SORT.of(call).ifPresent(sort -> sortField(sort).resolve(item));
+    }
+
+    private static ViewField sortField(String sort) {
+        FieldChecks.require(!sort.contains(","), "sort", "takes one field.");
+        return new ViewField(sort.replaceFirst("^-", ""));
     }
 
     private static int limit(ApiCall call) {
@@ -112,7 +125,7 @@ record ListPage(List<Resource<?, ?>> resources, Optional<String> next) {
 
     private static Stream<Entry> sorted(
             Stream<Entry> all, ViewContext views, String sort, Optional<String> after, int count) {
-        ViewField field = new ViewField(sort.replaceFirst("^-", ""));
+        ViewField field = sortField(sort);
         Comparator<SortKey> order = sort.startsWith("-") ? SortKey.ORDER.reversed() : SortKey.ORDER;
         Optional<SortKey> from = after.map(token -> Json.readTree(Json.utf8(token)))
                 .map(token -> new SortKey(token.path("value"), token.path("id").asString("")));
@@ -131,7 +144,7 @@ record ListPage(List<Resource<?, ?>> resources, Optional<String> next) {
 
     /** Sorts views that are not paged. Equal values keep their order. */
     static <V extends Record> Stream<V> sorted(Stream<V> views, String sort) {
-        ViewField field = new ViewField(sort.replaceFirst("^-", ""));
+        ViewField field = sortField(sort);
         return views.map(view -> Map.entry(field.first(view), view))
                 .sorted(Map.Entry.comparingByKey(sort.startsWith("-") ? ViewField.ORDER.reversed() : ViewField.ORDER))
                 .map(Map.Entry::getValue);
@@ -141,11 +154,18 @@ record ListPage(List<Resource<?, ?>> resources, Optional<String> next) {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(position.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static String decode(String position) {
+    private static String decode(String list, String token) {
+        String text;
         try {
-            return new String(Base64.getUrlDecoder().decode(position), StandardCharsets.UTF_8);
+            text = new String(Base64.getUrlDecoder().decode(token), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
-            throw HttpErrors.malformed("malformed_continue", "'continue' must be the token from the previous page.");
+            text = "";
         }
+        if (!text.startsWith(list)) {
+            throw HttpErrors.malformed(
+                    "malformed_continue",
+                    "'continue' must be the token from the previous page of this list, with the same 'sort'.");
+        }
+        return text.substring(list.length());
     }
 }

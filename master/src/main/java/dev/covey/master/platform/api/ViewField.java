@@ -3,6 +3,8 @@ package dev.covey.master.platform.api;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.http.HttpErrors;
+import dev.covey.model.Kind;
+import dev.covey.model.Setting;
 import dev.covey.model.json.Json;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -14,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -35,16 +38,48 @@ final class ViewField {
 
     private final String path;
     private List<String> steps = List.of();
+    private @Nullable RecordComponent last;
 
     ViewField(String path) {
         this.path = path;
     }
 
+    /** Finds the field in a type of views, or refuses it. */
+    void resolve(Class<?> view) {
+        if (steps.isEmpty()) {
+            steps = resolve(view, "", path);
+        }
+    }
+
+    /** Refuses a value that the resolved field can never have, such as a mistyped state. */
+    void checkValue(String value) {
+        Type type = last == null ? String.class : last.getGenericType();
+        while (type instanceof ParameterizedType container && container.getRawType() != Map.class) {
+            type = container.getActualTypeArguments()[0];
+        }
+        List<String> valid = List.of();
+        if (type == boolean.class || type == Boolean.class) {
+            valid = List.of("true", "false");
+        } else if (type instanceof Class<?> raw && raw.isEnum()) {
+            valid = Stream.of(raw.getEnumConstants())
+                    .map(each -> text(Json.readTree(Json.bytes(each))))
+                    .toList();
+        }
+        if (!valid.isEmpty() && !valid.contains(value)) {
+            throw HttpErrors.unknownName("value", value, valid);
+        }
+    }
+
+    /** Returns the kind whose ids the resolved field holds, if it is a setting that writes take by name. */
+    Optional<Kind> target() {
+        return Optional.ofNullable(last)
+                .map(field -> field.getAnnotation(Setting.class))
+                .flatMap(setting -> Stream.of(setting.refersTo()).findFirst());
+    }
+
     /** Returns its values in a view; none if it is missing. Refuses a field that such views do not have. */
     List<JsonNode> values(Record view, JsonNode json) {
-        if (steps.isEmpty()) {
-            steps = resolve(view.getClass(), "", path);
-        }
+        resolve(view.getClass());
         Stream<JsonNode> found = Stream.of(json);
         for (String step : steps) {
             found = found.map(node -> node.path(step))
@@ -60,36 +95,37 @@ final class ViewField {
                 .orElse(Json.object().stringNode(""));
     }
 
-    private static List<String> resolve(Type type, String prefix, String rest) {
+    private List<String> resolve(Type type, String prefix, String rest) {
         if (type instanceof ParameterizedType container) {
             // A label's key may hold dots.
             return container.getRawType() == Map.class
                     ? List.of(rest)
                     : resolve(container.getActualTypeArguments()[0], prefix, rest);
         }
-        Map<String, Type> fields = fields((Class<?>) type);
+        Map<String, RecordComponent> fields = fields((Class<?>) type);
         List<String> parts = List.of(rest.split("\\.", 2));
-        Type inner = fields.get(parts.getFirst());
+        RecordComponent inner = fields.get(parts.getFirst());
         if (inner == null) {
             throw HttpErrors.unknownName(
                     "field",
                     prefix + parts.getFirst(),
                     fields.keySet().stream().map(prefix::concat).toList());
         }
-        List<String> steps = new ArrayList<>(parts.subList(0, 1));
+        last = inner;
+        List<String> found = new ArrayList<>(parts.subList(0, 1));
         if (parts.size() > 1) {
-            steps.addAll(resolve(inner, prefix + parts.getFirst() + ".", parts.getLast()));
+            found.addAll(resolve(inner.getGenericType(), prefix + parts.getFirst() + ".", parts.getLast()));
         }
-        return steps;
+        return found;
     }
 
-    private static Map<String, Type> fields(Class<?> type) {
-        Map<String, Type> fields = new TreeMap<>();
+    private static Map<String, RecordComponent> fields(Class<?> type) {
+        Map<String, RecordComponent> fields = new TreeMap<>();
         for (RecordComponent component : type.isRecord() ? type.getRecordComponents() : new RecordComponent[0]) {
             JsonProperty renamed = component.getAccessor().getAnnotation(JsonProperty.class);
             Type declared = component.getGenericType();
             if (!component.getAccessor().isAnnotationPresent(JsonUnwrapped.class)) {
-                fields.put(renamed == null ? component.getName() : renamed.value(), declared);
+                fields.put(renamed == null ? component.getName() : renamed.value(), component);
             } else if (declared instanceof ParameterizedType optional) {
                 fields.putAll(fields((Class<?>) optional.getActualTypeArguments()[0]));
             } else {

@@ -4,6 +4,7 @@ import dev.covey.model.NearestName;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import java.util.Collection;
+import java.util.stream.Collectors;
 
 /** Creates exceptions for HTTP-level errors, such as an unknown path. Their codes determine the response status. */
 public final class HttpErrors {
@@ -12,6 +13,8 @@ public final class HttpErrors {
     static final String METHOD_NOT_ALLOWED = "method_not_allowed";
     static final String UNSUPPORTED_MEDIA_TYPE = "unsupported_media_type";
     static final String TOO_LARGE = "too_large";
+
+    private static final int MAX_NAMES_LISTED = 12;
 
     private HttpErrors() {}
 
@@ -53,8 +56,10 @@ public final class HttpErrors {
     public static ProblemException unknownName(String what, String name, Collection<String> known) {
         // A long name may be a secret that was pasted into the wrong place.
         String shown = name.length() > 64 ? "of this name" : "'" + name + "'";
-        String hint =
-                NearestName.of(name, known).map("Did you mean '%s'?"::formatted).orElse("See /v1/openapi.json.");
+        String all = known.isEmpty() || known.size() > MAX_NAMES_LISTED
+                ? "See /v1/openapi.json."
+                : known.stream().sorted().collect(Collectors.joining(", ", "Use one of: ", "."));
+        String hint = NearestName.of(name, known).map("Did you mean '%s'?"::formatted).orElse(all);
         return malformed("unknown_" + what, "There is no %s %s. %s".formatted(what, shown, hint));
     }
 }

@@ -90,7 +90,7 @@ public record RequestTarget(String path, String rawQuery, List<String> segments,
             String name = decode(equals < 0 ? pair : pair.substring(0, equals), true);
             String value = equals < 0 ? "true" : decode(pair.substring(equals + 1), true);
             if (parameters.put(name, value) != null || parameters.size() > MAX_PARAMETERS) {
-                throw bad("A query may have at most 32 parameters, without duplicates.");
+                throw bad("A query may have each parameter once, and at most 32.");
             }
         }
         return parameters;

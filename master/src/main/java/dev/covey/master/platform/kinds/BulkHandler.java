@@ -144,9 +144,10 @@ final class BulkHandler {
 
         /** The revisions keep a resource from being written if it changes after it has matched. */
         private List<BulkRequest.Item> matching(ListFilter filter) {
+            filter.check(kind.view());
             ViewContext views = new ViewContext(context.resources(), executor.live());
             List<BulkRequest.Item> items = context.resources().stream(kind.type())
-                    .filter(resource -> kind.includes(resource) && filter.matches(views.of(resource)))
+                    .filter(resource -> kind.includes(resource) && filter.matches(views.of(resource), views.resources()))
                     .limit(BulkRequest.MAX_ITEMS + 1L)
                     .map(resource ->
                             new BulkRequest.Item(resource.name(), Optional.of(resource.revision()), Optional.empty()))
@@ -192,23 +193,17 @@ final class BulkHandler {
             // A repeated request may select other resources, so the names are part of a batch's id.
             var key =
                     new IdempotencyKey(Sha256Digests.hex(call.requestId() + " " + results.size() + names), fingerprint);
-            Problem problem = new Problem.Unknown(call.requestId());
+            
             try {
                 if (!CommandExecutor.await(call, commands.run(call.caller().actor(), key, batch))
                         .repeated()) {
                     return batch.results();
                 }
+                return names.stream().map(BulkResultView.Item::repeated).toList();
             } catch (ProblemException e) {
                 failed = true;
-                problem = e.problem();
+                return names.stream().map(name -> BulkResultView.Item.failed(name, e.problem())).toList();
             }
-            return failures(names, problem);
-        }
-
-        private static List<BulkResultView.Item> failures(List<String> names, Problem problem) {
-            return names.stream()
-                    .map(name -> BulkResultView.Item.failed(name, problem))
-                    .toList();
         }
     }
 }

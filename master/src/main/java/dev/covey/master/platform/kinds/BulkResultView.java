@@ -48,6 +48,13 @@ record BulkResultView(int changed, int unchanged, int failed, List<Item> items) 
             return new Item(name, Optional.empty(), outcome, Optional.of(ProblemResponses.view(problem)));
         }
 
+        static Item repeated(String name) {
+            Problem problem = new Problem.Conflict(
+                    "request_repeated",
+                    "An earlier request with this id has handled the item, and its result was not kept. Read the resource.");
+            return new Item(name, Optional.empty(), Outcome.UNKNOWN, Optional.of(ProblemResponses.view(problem)));
+        }
+
         static Item skipped(String name) {
             return new Item(name, Optional.empty(), Outcome.SKIPPED, Optional.empty());
         }

@@ -7,8 +7,7 @@ import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.model.Key;
 import dev.covey.model.Resource;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.KeySpaceView;
-import dev.covey.runtime.store.PreparedTransaction;
+import dev.covey.runtime.store.PendingChanges;
 import dev.covey.runtime.store.RowMutation;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -62,8 +61,9 @@ record KindReferences(Collection<ResourceKind<?, ?>> kinds) {
     }
 
     private List<Key> added(Resources before, List<RowMutation> changes) {
-        Resources after =
-                new Resources(new KeySpaceView(before.view().keys().apply(PreparedTransaction.writes(changes))));
+        PendingChanges pending = new PendingChanges(before.view());
+        pending.add(List.of(), changes);
+        Resources after = before.at(pending);
         List<Key> added = new ArrayList<>();
         for (ResourceKind<?, ?> kind : kinds) {
             String prefix = Key.specPrefix(kind.kind());

@@ -14,6 +14,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.Setting;
+import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import java.lang.reflect.RecordComponent;
@@ -130,8 +131,8 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
         JsonNode newFields = Json.tree(after);
         requireFixedFields(old.key().kind(), oldFields, newFields);
         check.accept(after, change);
-        ResourceMeta meta =
-                new LabelPatch(given.labels()).of(old.meta().named(given.name().orElse(old.name())));
+        ResourceMeta kept = patch.path("labels").isNull() ? old.meta().labelled(Map.of()) : old.meta();
+        ResourceMeta meta = new LabelPatch(given.labels()).of(kept.named(given.name().orElse(old.name())));
         if (!after.equals(before) || !meta.equals(old.meta())) {
             change.builder().update(old, meta.next(), replace.apply(old.spec(), after));
         }
@@ -140,6 +141,7 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
     }
 
     private V merge(ObjectNode current, ObjectNode patch, Resources resources) {
+        JsonNode before = current.deepCopy();
         for (RecordComponent field : RequestBinder.components(record)) {
             String name = field.getName();
             Setting setting = field.getAnnotation(Setting.class);
@@ -158,7 +160,7 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
             String name = field.getName();
             for (Kind other : field.getAnnotation(Setting.class).refersTo()) {
                 if (namesTarget(patch, name)) {
-                    current.set(name, resolve(other, patch.get(name), resources));
+                    current.set(name, resolve(other, patch.get(name), before.path(name), resources));
                 }
             }
         }
@@ -213,16 +215,28 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
         }
     }
 
-    /** Replaces a name, or each of a list, by its id. */
-    private static JsonNode resolve(Kind kind, JsonNode names, Resources resources) {
+    /**
+     * Replaces a name, or each of a list, by its id. The list may still hold ids of deleted resources. They are dropped
+     * unless nothing else is left, because an empty list may mean all.
+     */
+    private static JsonNode resolve(Kind kind, JsonNode names, JsonNode stored, Resources resources) {
+        Type<?, ?> type = KindLookup.type(kind);
         ArrayNode ids = Json.object().arrayNode();
-        targets(kind, names, resources).map(Resource::id).distinct().forEach(ids::add);
-        return names.isArray() ? ids : ids.path(0);
+        values(names)
+                .filter(name -> values(stored).noneMatch(name::equals)
+                        || resources.get(type, name).isPresent())
+                .map(name -> resources.find(type, name).id())
+                .distinct()
+                .forEach(ids::add);
+        return ids.isEmpty() ? names : names.isArray() ? ids : ids.path(0);
     }
 
-    private static Stream<Resource<?, ?>> targets(Kind kind, JsonNode names, Resources resources) {
-        return (names.isArray() ? names.valueStream() : Stream.of(names))
-                .map(name -> resources.find(KindLookup.type(kind), name.asString()));
+    private static Stream<Resource<?, ?>> targets(Kind kind, JsonNode ids, Resources resources) {
+        return values(ids).flatMap(id -> resources.get(KindLookup.type(kind), id).stream());
+    }
+
+    private static Stream<String> values(JsonNode oneOrMany) {
+        return (oneOrMany.isArray() ? oneOrMany.valueStream() : Stream.of(oneOrMany)).map(each -> each.asString(""));
     }
 
     private void requireFixedFields(Kind kind, JsonNode before, JsonNode after) {

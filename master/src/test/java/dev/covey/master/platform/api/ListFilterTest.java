@@ -9,6 +9,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -51,6 +52,8 @@ final class ListFilterTest {
             expiresAt<2032-01-01                  | ben cleo
             expiresAt=                            | anna dan
             routeNames=eu                         | ben
+            routes=eu                             | ben
+            routes!=eu                            | anna cleo dan
             name~AN                               | anna dan
             note=a\\, b                           | anna
             """)
@@ -89,6 +92,40 @@ final class ListFilterTest {
             assertThat(list("filter", filter).status()).as(filter).isEqualTo(400);
         }
         assertThat(root.get(SELF + "/users?watch=true&sort=name").status()).isEqualTo(400);
+    }
+
+    @Test
+    void aValueThatAFieldCannotHaveIsRefusedInsteadOfSelectingEverybody() {
+        assertThat(list("filter", "status.state!=activ").text()).contains("Did you mean 'active'?");
+        assertThat(list("filter", "enabled!=True").text()).contains("Did you mean 'true'?");
+        assertThat(list("filter", "routes!=europe").text()).contains("There is no route 'europe'");
+        assertThat(root.post(SELF + "/users:bulk", "{\"action\":\"delete\",\"filter\":\"status.state!=activ\"}")
+                        .status())
+                .isEqualTo(400);
+    }
+
+    @Test
+    void parametersAreCheckedEvenIfTheListIsEmptyOrWatched() {
+        for (String query : List.of("filter=nmae=x", "sort=nmae", "watch=true&q=a", "watch=true&limit=1")) {
+            assertThat(root.get(SELF + "/flavors?" + query).status()).as(query).isEqualTo(400);
+        }
+    }
+
+    @Test
+    void aPageTokenFitsOnlyItsOwnListAndOrder() {
+        String token = root.get(SELF + "/users?limit=1&sort=note").json().path("continue").asString();
+        for (String other : List.of("users?sort=name", "users?limit=1", "routes?sort=name")) {
+            assertThat(root.get(SELF + "/" + other + "&continue=" + token).text()).contains("malformed_continue");
+        }
+    }
+
+    @Test
+    void aWriteThatTakesNoBodyRefusesOne() {
+        long revision = fixture.store.view().revision();
+        Optional<String> body = Optional.of("{\"plan\":true}");
+        assertThat(root.send("DELETE", SELF + "/users/anna", body).status()).isEqualTo(400);
+        assertThat(root.send("POST", SELF + "/users/anna:revoke", body).status()).isEqualTo(400);
+        assertThat(fixture.store.view().revision()).isEqualTo(revision);
     }
 
     private TestApiClient.Answer list(String parameter, String value) {

@@ -55,6 +55,25 @@ final class ResourceSettingsTest {
     }
 
     @Test
+    void aDeletedRouteIsDroppedFromAUserOnlyIfAnotherRemains() {
+        String gone = root.post(SELF + "/routes", "{\"name\":\"eu\"}").json().path("id").asString();
+        root.post(SELF + "/routes", "{\"name\":\"asia\"}");
+        root.post(SELF + "/users", "{\"name\":\"anna\",\"routes\":[\"eu\"]}");
+        root.delete(SELF + "/routes/eu");
+
+        assertThat(root.patch(SELF + "/users/anna", "{\"routes\":[\"%s\"]}".formatted(gone)).json().path("routeNames"))
+                .hasToString("[\"(deleted)\"]");
+        assertThat(root.patch(SELF + "/users/anna", "{\"routes\":[\"%s\",\"asia\"]}".formatted(gone)).json().path("routeNames"))
+                .hasToString("[\"asia\"]");
+    }
+
+    @Test
+    void nullRemovesAllLabels() {
+        root.post(SELF + "/users", "{\"name\":\"anna\",\"labels\":{\"plan\":\"trial\"}}");
+        assertThat(root.patch(SELF + "/users/anna", "{\"labels\":null}").json().path("labels")).isEmpty();
+    }
+
+    @Test
     void actionsAndDeletionPlansHonourIfMatch() {
         root.post(SELF + "/users", "{\"name\":\"anna\"}");
         root.post(SELF + "/routes", "{\"name\":\"eu\"}");
