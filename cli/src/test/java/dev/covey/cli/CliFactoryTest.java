@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -71,10 +72,10 @@ final class CliFactoryTest {
         assertThat(line("user", "list").getSubcommands()).containsOnlyKeys("help", "user");
         for (String command : List.of("instance list", "instance update", "instance stop", "firewall show")) {
             String[] words = command.split(" ");
-            assertThat(line(words).getSubcommands().get(words[0]).getSubcommands())
+            assertThat(Objects.requireNonNull(line(words).getSubcommands().get(words[0])).getSubcommands())
                     .containsOnlyKeys(words[1]);
         }
-        assertThat(line("help", "list").getSubcommands().get("user").getSubcommands())
+        assertThat(Objects.requireNonNull(line("help", "list").getSubcommands().get("user")).getSubcommands())
                 .containsKey("create");
         assertThat(line("status").getSubcommands()).containsOnlyKeys("help", "status");
         assertThat(line("completion").getSubcommands()).containsKeys("user", "status", "events");

@@ -21,47 +21,6 @@ final class PeerServers implements AutoCloseable {
     private static final Path PROGRAMS = Path.of(System.getenv().getOrDefault("COVEY_PEERS", "/usr/local/bin"));
     private static final String KUBERNETES_TOKEN = "secret";
 
-    private static final String NOMAD_AGENT = """
-            data_dir = "%1$s/nomad-%2$d"
-            name = "agent-%2$d"
-            bind_addr = "127.0.0.1"
-            disable_update_check = true
-            advertise {
-              http = "127.0.0.1"
-              rpc = "127.0.0.1"
-              serf = "127.0.0.1"
-            }
-            ports {
-              http = %2$d
-              rpc = %3$d
-              serf = %4$d
-            }
-            tls {
-              http = true
-              ca_file = "%1$s/cert.pem"
-              cert_file = "%1$s/cert.pem"
-              key_file = "%1$s/key.pem"
-            }
-            consul {
-              auto_advertise = false
-              server_auto_join = false
-              client_auto_join = false
-            }
-            acl { enabled = true }
-            limits { http_max_conns_per_client = 0 }
-            """;
-
-    /** Cloud metadata services are not asked, because they are not on loopback. */
-    private static final String NOMAD_CLIENT = """
-            client {
-              enabled = true
-              servers = ["127.0.0.1:%d"]
-              network_interface = "lo"
-              cpu_total_compute = 4000
-              options = { "fingerprint.denylist" = "env_aws,env_gce,env_azure,env_digitalocean" }
-            }
-            """;
-
     private final Path directory;
     private final Path certificate;
     private final int base = BenchInstallation.freeBase();
@@ -88,7 +47,16 @@ final class PeerServers implements AutoCloseable {
                 .until(() -> anonymous.send("POST", "/v1/acl/bootstrap", ""), text -> !text.isEmpty());
         HttpLoad api =
                 load(base, Json.readTree(Json.utf8(answer)).path("SecretID").asString());
-        Process client = nomadAgent(base + 3, NOMAD_CLIENT.formatted(base + 1));
+        // Cloud metadata services are not asked, because they are not on loopback.
+        Process client = nomadAgent(base + 3, """
+                client {
+                  enabled = true
+                  servers = ["127.0.0.1:%d"]
+                  network_interface = "lo"
+                  cpu_total_compute = 4000
+                  options = { "fingerprint.denylist" = "env_aws,env_gce,env_azure,env_digitalocean" }
+                }
+                """.formatted(base + 1));
         return new PeersBench.Product(
                 "nomad",
                 List.of(server.toHandle()),
@@ -98,7 +66,35 @@ final class PeerServers implements AutoCloseable {
     }
 
     private Process nomadAgent(int port, String role) throws IOException {
-        String settings = NOMAD_AGENT.formatted(directory, port, port + 1, port + 2) + role;
+        String settings = """
+                data_dir = "%1$s/nomad-%2$d"
+                name = "agent-%2$d"
+                bind_addr = "127.0.0.1"
+                disable_update_check = true
+                advertise {
+                  http = "127.0.0.1"
+                  rpc = "127.0.0.1"
+                  serf = "127.0.0.1"
+                }
+                ports {
+                  http = %2$d
+                  rpc = %3$d
+                  serf = %4$d
+                }
+                tls {
+                  http = true
+                  ca_file = "%1$s/cert.pem"
+                  cert_file = "%1$s/cert.pem"
+                  key_file = "%1$s/key.pem"
+                }
+                consul {
+                  auto_advertise = false
+                  server_auto_join = false
+                  client_auto_join = false
+                }
+                acl { enabled = true }
+                limits { http_max_conns_per_client = 0 }
+                """.formatted(directory, port, port + 1, port + 2) + role;
         return start(command("nomad agent -config=%s", Files.writeString(directory.resolve(port + ".hcl"), settings)));
     }
 

@@ -51,7 +51,7 @@ final class JoiningMachines {
     JoiningMachines(ClusterSimulation simulation, String master, Store store) {
         this.simulation = simulation;
         this.clock = simulation.machine(master).clock();
-        this.commands = new CommandRunner(store, clock::instant, ids, new ResourceCache());
+        this.commands = new CommandRunner(store, clock, ids, new ResourceCache());
     }
 
     /** Tries once to join. Returns {@code joined}, or the code of the refusal. */

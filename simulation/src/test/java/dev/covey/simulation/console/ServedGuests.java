@@ -74,11 +74,11 @@ final class ServedGuests implements AutoCloseable {
             throw new JobUnfinishedError();
         };
         var worker = new FakeRequestWorker();
-        worker.says = new GuestRequests(simulation, hypervisor, clock::instant)::answer;
+        worker.says = new GuestRequests(simulation, hypervisor, clock)::answer;
         broker = new NodeRequestBroker(
                 worker, tasks, IdGenerator.secure(), store::view, NodeRequestBroker.RECONNECT_TIMEOUT);
         worker.answersTo(broker);
-        var commands = new JobCommandRunner(new CommandRunner(store, clock::instant, ids, new ResourceCache()));
+        var commands = new JobCommandRunner(new CommandRunner(store, clock, ids, new ResourceCache()));
         var images = new ImageReceiver(
                 broker,
                 commands,

@@ -107,8 +107,7 @@ class CommandRunnerTest {
         return new Resources(store.view(), cache)
                 .find(Type.ROUTE, name)
                 .meta()
-                .labels()
-                .get("n");
+                .labels().getOrDefault("n", "");
     }
 
     private static Problem problem(CompletableFuture<?> result) {
