@@ -72,10 +72,12 @@ final class CliFactoryTest {
         assertThat(line("user", "list").getSubcommands()).containsOnlyKeys("help", "user");
         for (String command : List.of("instance list", "instance update", "instance stop", "firewall show")) {
             String[] words = command.split(" ");
-            assertThat(Objects.requireNonNull(line(words).getSubcommands().get(words[0])).getSubcommands())
+            assertThat(Objects.requireNonNull(line(words).getSubcommands().get(words[0]))
+                            .getSubcommands())
                     .containsOnlyKeys(words[1]);
         }
-        assertThat(Objects.requireNonNull(line("help", "list").getSubcommands().get("user")).getSubcommands())
+        assertThat(Objects.requireNonNull(line("help", "list").getSubcommands().get("user"))
+                        .getSubcommands())
                 .containsKey("create");
         assertThat(line("status").getSubcommands()).containsOnlyKeys("help", "status");
         assertThat(line("completion").getSubcommands()).containsKeys("user", "status", "events");

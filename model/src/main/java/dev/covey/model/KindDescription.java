@@ -71,8 +71,7 @@ public record KindDescription(
      *
      * @param label the placeholder of its value in help, such as {@code SIZE}
      * @param type its type in JSON Schema, such as {@code boolean} or {@code array}; or {@code csv} for an array that
-     *     may be written with commas; or {@code switch} for a label that is either absent or {@code off}; or
-     *     "labels"
+     *     may be written with commas; or {@code switch} for a label that is either absent or {@code off}; or "labels"
      * @param whenOmitted the value that {@code create} uses; empty for none
      * @param verb the only write that has it; empty for both {@code create} and {@code update}
      */

@@ -64,7 +64,8 @@ final class ApplyPlanner {
         JsonNode source = manifest.fields().has("role")
                 ? manifest.fields()
                 : inventory.find(manifest.kind(), manifest.name()).orElse(manifest.fields());
-        return manifest.kind() == DeclaredKind.ADMIN && source.path("role").asString("admin").equals("admin");
+        return manifest.kind() == DeclaredKind.ADMIN
+                && source.path("role").asString("admin").equals("admin");
     }
 
     private Optional<PlannedChange> compare(ResourceManifest manifest, boolean resend) {

@@ -126,7 +126,8 @@ public final class ManifestApplier {
                 : "Resolve that, then apply again.";
         return new CliException(
                 cause.exit(),
-                "%s: %s Made %d of %d changes. %s".formatted(change.title(), external.redacted(cause), made, all, advice));
+                "%s: %s Made %d of %d changes. %s"
+                        .formatted(change.title(), external.redacted(cause), made, all, advice));
     }
 
     private void finish(List<ObjectNode> all, boolean planned) {

@@ -102,7 +102,11 @@ public final class ListFilter {
         Term withIds(Resources resources) {
             return field.target()
                     .filter(_ -> comparesWhole())
-                    .map(kind -> new Term(field, operator, resources.find(KindLookup.type(kind), value).id(), number))
+                    .map(kind -> new Term(
+                            field,
+                            operator,
+                            resources.find(KindLookup.type(kind), value).id(),
+                            number))
                     .orElse(this);
         }
 

@@ -46,7 +46,8 @@ public final class ListHandler {
         if (WATCH.isSet(call)) {
             if (Stream.of(ListFilter.PARAMETER, ListPage.SORT, ListPage.SEARCH, ListPage.LIMIT, ListPage.CONTINUE)
                     .anyMatch(each -> each.of(call).isPresent())) {
-                throw HttpErrors.malformed("watch_is_unfiltered", "A watch cannot be filtered, searched, sorted or paged.");
+                throw HttpErrors.malformed(
+                        "watch_is_unfiltered", "A watch cannot be filtered, searched, sorted or paged.");
             }
             return stream(call, EnumSet.of(kind), scope, false, false);
         }

@@ -65,13 +65,16 @@ record ListPage(List<Resource<?, ?>> resources, Optional<String> next) {
                         ? byName(views.resources(), kind, search(call), from)
                         : newestFirst(views.resources(), kind, from))
                 .filter(entry -> scope.test(entry.resource()))
-                .filter(entry -> filter.isEmpty() || filter.get().matches(views.of(entry.resource()), views.resources()));
+                .filter(entry ->
+                        filter.isEmpty() || filter.get().matches(views.of(entry.resource()), views.resources()));
         List<Entry> found = (sort.isPresent() ? sorted(all, views, sort.get(), after, limit + 1) : all)
                 .limit(limit + 1L)
                 .toList();
         return new ListPage(
                 found.stream().limit(limit).<Resource<?, ?>>map(Entry::resource).toList(),
-                found.size() > limit ? Optional.of(encode(list + found.get(limit - 1).position())) : Optional.empty());
+                found.size() > limit
+                        ? Optional.of(encode(list + found.get(limit - 1).position()))
+                        : Optional.empty());
     }
 
     /** Refuses a filter or order that does not fit the items, even if there are none. */

@@ -59,7 +59,8 @@ public final class HttpErrors {
         String all = known.isEmpty() || known.size() > MAX_NAMES_LISTED
                 ? "See /v1/openapi.json."
                 : known.stream().sorted().collect(Collectors.joining(", ", "Use one of: ", "."));
-        String hint = NearestName.of(name, known).map("Did you mean '%s'?"::formatted).orElse(all);
+        String hint =
+                NearestName.of(name, known).map("Did you mean '%s'?"::formatted).orElse(all);
         return malformed("unknown_" + what, "There is no %s %s. %s".formatted(what, shown, hint));
     }
 }

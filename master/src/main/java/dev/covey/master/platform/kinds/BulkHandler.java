@@ -147,7 +147,8 @@ final class BulkHandler {
             filter.check(kind.view());
             ViewContext views = new ViewContext(context.resources(), executor.live());
             List<BulkRequest.Item> items = context.resources().stream(kind.type())
-                    .filter(resource -> kind.includes(resource) && filter.matches(views.of(resource), views.resources()))
+                    .filter(resource ->
+                            kind.includes(resource) && filter.matches(views.of(resource), views.resources()))
                     .limit(BulkRequest.MAX_ITEMS + 1L)
                     .map(resource ->
                             new BulkRequest.Item(resource.name(), Optional.of(resource.revision()), Optional.empty()))
@@ -193,7 +194,7 @@ final class BulkHandler {
             // A repeated request may select other resources, so the names are part of a batch's id.
             var key =
                     new IdempotencyKey(Sha256Digests.hex(call.requestId() + " " + results.size() + names), fingerprint);
-            
+
             try {
                 if (!CommandExecutor.await(call, commands.run(call.caller().actor(), key, batch))
                         .repeated()) {
@@ -202,7 +203,9 @@ final class BulkHandler {
                 return names.stream().map(BulkResultView.Item::repeated).toList();
             } catch (ProblemException e) {
                 failed = true;
-                return names.stream().map(name -> BulkResultView.Item.failed(name, e.problem())).toList();
+                return names.stream()
+                        .map(name -> BulkResultView.Item.failed(name, e.problem()))
+                        .toList();
             }
         }
     }

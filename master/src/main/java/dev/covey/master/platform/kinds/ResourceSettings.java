@@ -132,7 +132,8 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
         requireFixedFields(old.key().kind(), oldFields, newFields);
         check.accept(after, change);
         ResourceMeta kept = patch.path("labels").isNull() ? old.meta().labelled(Map.of()) : old.meta();
-        ResourceMeta meta = new LabelPatch(given.labels()).of(kept.named(given.name().orElse(old.name())));
+        ResourceMeta meta =
+                new LabelPatch(given.labels()).of(kept.named(given.name().orElse(old.name())));
         if (!after.equals(before) || !meta.equals(old.meta())) {
             change.builder().update(old, meta.next(), replace.apply(old.spec(), after));
         }

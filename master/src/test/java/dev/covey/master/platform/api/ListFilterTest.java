@@ -113,9 +113,13 @@ final class ListFilterTest {
 
     @Test
     void aPageTokenFitsOnlyItsOwnListAndOrder() {
-        String token = root.get(SELF + "/users?limit=1&sort=note").json().path("continue").asString();
+        String token = root.get(SELF + "/users?limit=1&sort=note")
+                .json()
+                .path("continue")
+                .asString();
         for (String other : List.of("users?sort=name", "users?limit=1", "routes?sort=name")) {
-            assertThat(root.get(SELF + "/" + other + "&continue=" + token).text()).contains("malformed_continue");
+            assertThat(root.get(SELF + "/" + other + "&continue=" + token).text())
+                    .contains("malformed_continue");
         }
     }
 
@@ -124,7 +128,8 @@ final class ListFilterTest {
         long revision = fixture.store.view().revision();
         Optional<String> body = Optional.of("{\"plan\":true}");
         assertThat(root.send("DELETE", SELF + "/users/anna", body).status()).isEqualTo(400);
-        assertThat(root.send("POST", SELF + "/users/anna:revoke", body).status()).isEqualTo(400);
+        assertThat(root.send("POST", SELF + "/users/anna:revoke", body).status())
+                .isEqualTo(400);
         assertThat(fixture.store.view().revision()).isEqualTo(revision);
     }
 

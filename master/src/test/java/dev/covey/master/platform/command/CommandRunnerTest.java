@@ -107,7 +107,8 @@ class CommandRunnerTest {
         return new Resources(store.view(), cache)
                 .find(Type.ROUTE, name)
                 .meta()
-                .labels().getOrDefault("n", "");
+                .labels()
+                .getOrDefault("n", "");
     }
 
     private static Problem problem(CompletableFuture<?> result) {

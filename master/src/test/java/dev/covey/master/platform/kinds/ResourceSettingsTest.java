@@ -56,21 +56,29 @@ final class ResourceSettingsTest {
 
     @Test
     void aDeletedRouteIsDroppedFromAUserOnlyIfAnotherRemains() {
-        String gone = root.post(SELF + "/routes", "{\"name\":\"eu\"}").json().path("id").asString();
+        String gone = root.post(SELF + "/routes", "{\"name\":\"eu\"}")
+                .json()
+                .path("id")
+                .asString();
         root.post(SELF + "/routes", "{\"name\":\"asia\"}");
         root.post(SELF + "/users", "{\"name\":\"anna\",\"routes\":[\"eu\"]}");
         root.delete(SELF + "/routes/eu");
 
-        assertThat(root.patch(SELF + "/users/anna", "{\"routes\":[\"%s\"]}".formatted(gone)).json().path("routeNames"))
+        assertThat(root.patch(SELF + "/users/anna", "{\"routes\":[\"%s\"]}".formatted(gone))
+                        .json()
+                        .path("routeNames"))
                 .hasToString("[\"(deleted)\"]");
-        assertThat(root.patch(SELF + "/users/anna", "{\"routes\":[\"%s\",\"asia\"]}".formatted(gone)).json().path("routeNames"))
+        assertThat(root.patch(SELF + "/users/anna", "{\"routes\":[\"%s\",\"asia\"]}".formatted(gone))
+                        .json()
+                        .path("routeNames"))
                 .hasToString("[\"asia\"]");
     }
 
     @Test
     void nullRemovesAllLabels() {
         root.post(SELF + "/users", "{\"name\":\"anna\",\"labels\":{\"plan\":\"trial\"}}");
-        assertThat(root.patch(SELF + "/users/anna", "{\"labels\":null}").json().path("labels")).isEmpty();
+        assertThat(root.patch(SELF + "/users/anna", "{\"labels\":null}").json().path("labels"))
+                .isEmpty();
     }
 
     @Test
