@@ -229,7 +229,7 @@ def clusters():
 
 def access():
     admin = write("create_admin", status=201, body=request("CreateAdmin", name="anna"))
-    write("update_admin", admin.id, body=request("UpdateAdmin", name="berta"))
+    admin = write("update_admin", admin.id, body=request("UpdateAdmin", name="berta"))
     assert call("get_admin", "berta").id == admin.id
     token = write("create_token", status=201, body=request("CreateToken", name="ci"))
     join_string = write("create_join_string", status=201, body=request("CreateJoinString"))
