@@ -67,7 +67,7 @@ public final class ListFilter {
     public void check(Class<?> view) {
         for (Term term : terms) {
             term.field().resolve(view);
-            if (term.comparesWhole()) {
+            if (term.comparesExactly()) {
                 term.field().checkValue(term.value());
             }
         }
@@ -95,13 +95,13 @@ public final class ListFilter {
             String value,
             @Nullable BigDecimal number) {
 
-        boolean comparesWhole() {
+        boolean comparesExactly() {
             return !value.isEmpty() && (operator.equals("=") || operator.equals("!="));
         }
 
         Term withIds(Resources resources) {
             return field.target()
-                    .filter(_ -> comparesWhole())
+                    .filter(_ -> comparesExactly())
                     .map(kind -> new Term(
                             field,
                             operator,
