@@ -135,6 +135,11 @@ abstract class InstanceWrites implements WriteHook {
         }
 
         @Override
+        public boolean actsWithoutChange() {
+            return restart == RestartTime.NOW;
+        }
+
+        @Override
         public void checkBulk(ObjectNode body) {
             if (restart == RestartTime.NOW || body.has("image")) {
                 throw new CliException(

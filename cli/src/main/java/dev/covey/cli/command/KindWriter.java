@@ -39,7 +39,7 @@ record KindWriter(
     private static final int NAMES_SHOWN = 5;
 
     void one(String name, ConfirmOption confirm) {
-        if (verb.name().equals("update") && body.isEmpty()) {
+        if (verb.name().equals("update") && body.isEmpty() && !hook.actsWithoutChange()) {
             throw new CliException(ExitCode.USAGE, "Give an option that says what to change. See --help.");
         }
         if (verb.destructive() && !plan) {

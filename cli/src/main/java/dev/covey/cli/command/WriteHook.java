@@ -45,6 +45,11 @@ interface WriteHook {
         options.output().done(written, sentence);
     }
 
+    /** Returns whether its options ask for something even if the request is empty. */
+    default boolean actsWithoutChange() {
+        return false;
+    }
+
     /** Throws if the write cannot be made with {@code --filter}. */
     default void checkBulk(ObjectNode body) {}
 }
