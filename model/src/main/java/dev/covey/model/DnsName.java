@@ -46,12 +46,13 @@ public record DnsName(String name, HostPort server, String keyName, String algor
                 : Optional.empty();
     }
 
+    /** Whether {@link #check} accepts a name. */
+    public static boolean isValid(String name) {
+        return name.length() <= MAX_LENGTH && NAME.matcher(name).matches();
+    }
+
     /** Validates that a name is fully qualified and short enough to prepend a label. */
     public static void check(String field, String name) {
-        FieldChecks.that(
-                name.length() <= MAX_LENGTH && NAME.matcher(name).matches(),
-                field,
-                "a full DNS name in lower case, such as covey.example.org",
-                name);
+        FieldChecks.that(isValid(name), field, "a full DNS name in lower case, such as covey.example.org", name);
     }
 }

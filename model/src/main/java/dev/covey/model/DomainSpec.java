@@ -3,13 +3,24 @@ package dev.covey.model;
 import java.util.Optional;
 
 /**
- * A domain under which an elastic cluster serves TLS. The resource's name is the DNS name.
+ * A domain under which an elastic cluster or a single instance is served. The resource's name is a {@link SiteAddress}.
  *
- * @param cluster id of the elastic cluster
+ * @param cluster id of the elastic cluster; empty if the domain belongs to an instance
+ * @param instance id of the instance; empty if the domain belongs to a cluster
+ * @param port inside the instance; 0 for a cluster
+ * @param passthrough whether the application ends TLS, so that there is no certificate
+ * @param allowHttp whether plain HTTP is served instead of redirected
  * @param acme the certificate's issuer; absent for an uploaded certificate
  * @param certificate absent until one is issued or uploaded
  */
-public record DomainSpec(String cluster, Optional<AcmeSettings> acme, Optional<Certificate> certificate)
+public record DomainSpec(
+        String cluster,
+        String instance,
+        int port,
+        boolean passthrough,
+        boolean allowHttp,
+        Optional<AcmeSettings> acme,
+        Optional<Certificate> certificate)
         implements ResourceSpec {
 
     /** The type of the operation that obtains the certificate. */
@@ -30,11 +41,29 @@ public record DomainSpec(String cluster, Optional<AcmeSettings> acme, Optional<C
     }
 
     public DomainSpec {
-        FieldChecks.id("cluster", cluster);
+        FieldChecks.require(cluster.isEmpty() != instance.isEmpty(), "cluster", "or instance is required, not both.");
+        FieldChecks.id("cluster", cluster + instance);
+        FieldChecks.require(
+                !passthrough || !allowHttp, "allowHttp", "cannot be used with pass-through, which serves only TLS.");
+    }
+
+    /** Returns the id of its cluster or instance. */
+    public String owner() {
+        return cluster.isEmpty() ? instance : cluster;
     }
 
     /** Returns a copy with the given certificate. */
     public DomainSpec with(Certificate other) {
-        return new DomainSpec(cluster, acme, Optional.of(other));
+        return issuedBy(acme, Optional.of(other));
+    }
+
+    /** Returns a copy with another source of its certificate. */
+    public DomainSpec issuedBy(Optional<AcmeSettings> issuer, Optional<Certificate> other) {
+        return new DomainSpec(cluster, instance, port, passthrough, allowHttp, issuer, other);
+    }
+
+    /** Returns a copy that serves or redirects plain HTTP. */
+    public DomainSpec allowingHttp(boolean allow) {
+        return new DomainSpec(cluster, instance, port, passthrough, allow, acme, certificate);
     }
 }

@@ -1,5 +1,6 @@
 package dev.covey.model;
 
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -11,10 +12,12 @@ import java.util.OptionalInt;
  * @param version the template version, from 1; incremented whenever {@code member} changes
  * @param scale the scaling policy
  * @param listener the load balancer's listener
- * @param rollout how instances are updated to a new template
- * @param dnsName the label in the cluster's DNS zone; empty to use the elastic cluster's name
+ * @param rollout how instances are updated to this version of the template
+ * @param dnsName a full name, or a label in the cluster's DNS zone; empty to use the elastic cluster's name
  * @param bastion the SSH bastion for the instances' network, if any
  * @param vpn present if the instances join as VPN workers, in which case there is no load balancer
+ * @param lifecycle the instances' deadlines and the release command
+ * @param savedRollout the cluster's own roll-out settings, while {@code rollout} holds those of a single roll-out
  */
 public record ElasticSpec(
         InstanceSpec member,
@@ -24,7 +27,9 @@ public record ElasticSpec(
         Rollout rollout,
         String dnsName,
         Optional<Bastion> bastion,
-        Optional<Vpn> vpn) {
+        Optional<Vpn> vpn,
+        LifecyclePolicy lifecycle,
+        Optional<Rollout> savedRollout) {
 
     /**
      * The settings of the inbounds that elastic workers serve. The names are those of {@link InboundSettings}.
@@ -54,17 +59,38 @@ public record ElasticSpec(
         }
     }
 
+    /** The pattern of one DNS label. */
+    public static final String LABEL = "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?";
+
+    /** Returns the label that the DNS name has in a zone; none if the name is empty or not directly below the zone. */
+    public Optional<String> labelIn(String zone) {
+        String suffix = "." + zone.toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
+        String label = dnsName.endsWith(suffix) ? dnsName.substring(0, dnsName.length() - suffix.length()) : dnsName;
+        return Optional.of(label).filter(each -> each.matches(LABEL));
+    }
+
     /** Creates a spec without a custom DNS name, bastion or VPN settings. */
     public ElasticSpec(InstanceSpec member, int version, ScalingPolicy policy, ListenerSpec spec, Rollout rollout) {
-        this(member, version, policy, spec, rollout, "", Optional.empty(), Optional.empty());
+        this(
+                member,
+                version,
+                policy,
+                spec,
+                rollout,
+                "",
+                Optional.empty(),
+                Optional.empty(),
+                LifecyclePolicy.defaults(member.runsInCloud()),
+                Optional.empty());
     }
 
     public ElasticSpec {
         FieldChecks.range("version", version, 1, Integer.MAX_VALUE);
-        FieldChecks.require(
-                dnsName.isEmpty() || dnsName.matches("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"),
+        FieldChecks.that(
+                dnsName.isEmpty() || (dnsName.length() <= 253 && dnsName.matches(LABEL + "(\\." + LABEL + ")*")),
                 "dnsName",
-                "must be one label, such as shop. For a full domain name, use 'covey cluster domain add'.");
+                "a name in lower case, such as shop or shop.example.org",
+                dnsName);
         FieldChecks.require(
                 bastion.isEmpty() || !member.setting().keypair().isEmpty(),
                 "keypair",
@@ -80,6 +106,10 @@ public record ElasticSpec(
                 "port",
                 "is required.");
         FieldChecks.require(member.ports().isEmpty(), "ports", "cannot be set: ports are allocated per instance.");
+        FieldChecks.require(
+                lifecycle.releaseCommand().isEmpty() || (!member.runsInCloud() && vpn.isEmpty()),
+                "releaseCommand",
+                "cannot be set in a cloud or for a cluster that serves a VPN route.");
     }
 
     /** Returns whether the instances are cloud servers rather than containers on workers. */
@@ -94,7 +124,29 @@ public record ElasticSpec(
 
     /** Returns a copy with another version number. */
     public ElasticSpec withVersion(int number) {
-        return new ElasticSpec(member, number, scale, listener, rollout, dnsName, bastion, vpn);
+        return new ElasticSpec(
+                member, number, scale, listener, rollout, dnsName, bastion, vpn, lifecycle, savedRollout);
+    }
+
+    /** Returns the settings that a roll-out has unless it is given its own. */
+    public Rollout defaultRollout() {
+        return savedRollout.orElse(rollout);
+    }
+
+    /** Returns a copy whose current roll-out has settings of its own, or the cluster's again. */
+    public ElasticSpec overridingRollout(Optional<Rollout> once) {
+        Optional<Rollout> saved = once.map(_ -> defaultRollout());
+        return new ElasticSpec(
+                member,
+                version,
+                scale,
+                listener,
+                once.orElse(defaultRollout()),
+                dnsName,
+                bastion,
+                vpn,
+                lifecycle,
+                saved);
     }
 
     /** Returns a copy at an earlier version. A bastion that this version cannot have is dropped. */
@@ -102,7 +154,8 @@ public record ElasticSpec(
         LaunchSettings setting = earlier.setting();
         Optional<Bastion> kept = bastion.filter(
                 _ -> !setting.keypair().isEmpty() && !setting.network().isEmpty());
-        return new ElasticSpec(earlier, number, scale, listener, rollout.withoutCanary(), dnsName, kept, vpn);
+        return new ElasticSpec(
+                earlier, number, scale, listener, rollout.withoutCanary(), dnsName, kept, vpn, lifecycle, savedRollout);
     }
 
     /**
@@ -116,6 +169,8 @@ public record ElasticSpec(
      * @param onlyTls whether {@code port} then sends everybody on to {@code tlsPort}. Only for HTTP
      * @param drainSeconds how long connections of a leaving instance or load balancer may take to end
      * @param clients what load balancers on workers accept from clients
+     * @param backend how load balancers on workers check the instances and connect to them
+     * @param floatingAddress an IPv4 address that one of those workers holds; empty for none
      */
     public record ListenerSpec(
             OptionalInt port,
@@ -125,7 +180,9 @@ public record ElasticSpec(
             int tlsPort,
             boolean onlyTls,
             int drainSeconds,
-            ClientPolicy clients) {
+            ClientPolicy clients,
+            BackendPolicy backend,
+            String floatingAddress) {
 
         /** The default HTTPS port. */
         public static final int TLS = 443;
@@ -155,6 +212,27 @@ public record ElasticSpec(
                     "cannot be " + tlsPort + ", which is the cluster's plain port.");
             FieldChecks.require(!onlyTls || protocol == Protocol.HTTP, "onlyTls", "cannot be used with protocol tcp.");
             FieldChecks.range("drainSeconds", drainSeconds, 0, 3600);
+            backend.checkFits(protocol == Protocol.HTTP, healthPath);
+            FieldChecks.that(
+                    floatingAddress.isEmpty() || VirtualIp.isAssignable(floatingAddress),
+                    "floatingAddress",
+                    "a free IPv4 address in the workers' subnet, such as 10.0.0.60",
+                    floatingAddress);
+        }
+
+        /** Returns a copy with another backend policy. */
+        public ListenerSpec withBackend(BackendPolicy other) {
+            return new ListenerSpec(
+                    port,
+                    inside,
+                    protocol,
+                    healthPath,
+                    tlsPort,
+                    onlyTls,
+                    drainSeconds,
+                    clients,
+                    other,
+                    floatingAddress);
         }
     }
 
@@ -185,6 +263,16 @@ public record ElasticSpec(
         /** Returns a copy without a canary phase. */
         public Rollout withoutCanary() {
             return new Rollout(mode, surge, readySeconds, 0, unavailable, rebalance);
+        }
+
+        /** Returns a copy that replaces no instance for being outdated. */
+        public Rollout paused() {
+            return new Rollout(Mode.LAZY, surge, readySeconds, 0, unavailable, rebalance);
+        }
+
+        /** Returns a copy that replaces instances at once. */
+        public Rollout asRolling() {
+            return new Rollout(Mode.ROLLING, surge, readySeconds, canary, unavailable, rebalance);
         }
 
         /** A policy that never replaces running instances. */

@@ -51,6 +51,16 @@ public record InboundSpec(
         return HostPort.parse("masquerade", settings.masquerade(), 443);
     }
 
+    /** The loopback port on its worker that serves the masquerade site; 0 if the site is elsewhere. */
+    public int sitePort() {
+        return settings.ownSite() ? SharedPorts.RELAY : settings.localPort();
+    }
+
+    /** Whether connections to {@link #sitePort} start with a PROXY header. */
+    public boolean sendsProxyHeader() {
+        return settings.ownSite() || settings.proxyProtocol();
+    }
+
     /** Returns a copy with other settings. */
     public InboundSpec withSettings(InboundSettings other) {
         return new InboundSpec(other, protocol, privateKey, publicKey, shortIds);

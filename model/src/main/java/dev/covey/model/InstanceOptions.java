@@ -63,6 +63,11 @@ public record InstanceOptions(
                 size, restart, shutdownSeconds, bootOrder, bootDelaySeconds, others, sshKey, machine);
     }
 
+    /** Returns a copy with another shutdown timeout. */
+    public InstanceOptions withShutdownSeconds(int seconds) {
+        return new InstanceOptions(size, restart, seconds, bootOrder, bootDelaySeconds, volumes, sshKey, machine);
+    }
+
     /** Returns the id of a virtual machine's root volume. */
     public Optional<String> rootVolume() {
         return volumes.stream()

@@ -43,17 +43,36 @@ public sealed interface InstanceSpec extends ResourceSpec permits WorkerInstance
             return this instanceof BastionOwner;
         }
 
-        /** Returns the template version of a member; empty for a bastion. */
+        /** Returns whether the instance is one of those that serve the cluster's clients. */
+        default boolean isMember() {
+            return this instanceof MemberOwner;
+        }
+
+        /** Returns whether the instance runs the cluster's release command. */
+        default boolean isRelease() {
+            return this instanceof ReleaseOwner;
+        }
+
+        /** Returns the template version of a member; empty for any other instance. */
         default Optional<Integer> memberVersion() {
             return switch (this) {
                 case MemberOwner member -> Optional.of(member.version());
-                case BastionOwner _ -> Optional.empty();
+                case BastionOwner _, ReleaseOwner _ -> Optional.empty();
             };
         }
     }
 
-    /** Owns a member that was created from the given version of the cluster's template. */
-    record MemberOwner(String cluster, int version) implements Owner {
+    /**
+     * Owns a member that was created from the given version of the cluster's template.
+     *
+     * @param request what happens to the member once it is drained
+     */
+    record MemberOwner(String cluster, int version, Optional<MemberRequest> request) implements Owner {
+        /** Creates the owner of a member without a request. */
+        public MemberOwner(String cluster, int version) {
+            this(cluster, version, Optional.empty());
+        }
+
         public MemberOwner {
             FieldChecks.id("owner.cluster", cluster);
             FieldChecks.range("owner.version", version, 1, Integer.MAX_VALUE);
@@ -63,6 +82,13 @@ public sealed interface InstanceSpec extends ResourceSpec permits WorkerInstance
     /** Owns the cluster's SSH bastion. */
     record BastionOwner(String cluster) implements Owner {
         public BastionOwner {
+            FieldChecks.id("owner.cluster", cluster);
+        }
+    }
+
+    /** Owns the container that runs the cluster's release command, at most once. */
+    record ReleaseOwner(String cluster) implements Owner {
+        public ReleaseOwner {
             FieldChecks.id("owner.cluster", cluster);
         }
     }
@@ -90,6 +116,25 @@ public sealed interface InstanceSpec extends ResourceSpec permits WorkerInstance
 
     /** Returns an instance of this template; the address is empty outside worker networks. */
     InstanceSpec ownedBy(Owner cluster, PublishedPort port, String address);
+
+    /** Returns what happens to this member once it is drained. */
+    default Optional<MemberRequest> pendingRequest() {
+        return owner().flatMap(each -> each instanceof MemberOwner member ? member.request() : Optional.empty());
+    }
+
+    /** Returns a copy of this member with another request, or none. */
+    default InstanceSpec withRequest(Optional<MemberRequest> request) {
+        Owner before = owner().orElseThrow();
+        Owner next = new MemberOwner(before.cluster(), before.memberVersion().orElseThrow(), request);
+        return ownedBy(next, ports().getFirst(), setting().address());
+    }
+
+    /** Returns whether the user wants it to run. Differs from {@link #running} while a request waits for a drain. */
+    default boolean wantsToRun() {
+        return pendingRequest()
+                .map(request -> request.action() == MemberRequest.MemberAction.RESTART)
+                .orElseGet(this::running);
+    }
 
     /** Returns this instance if it runs on a worker. */
     default Optional<WorkerInstanceSpec> onWorker() {

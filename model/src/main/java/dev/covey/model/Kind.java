@@ -22,6 +22,7 @@ public enum Kind {
     REPOSITORY("backup-repositories", RepositorySpec.class, NoStatus.class),
     CLOUD("clouds", CloudSpec.class, NoStatus.class),
     KEYPAIR("keypairs", KeypairSpec.class, NoStatus.class),
+    SECRET("secrets", SecretSpec.class, NoStatus.class),
     NETWORK("networks", NetworkSpec.class, NoStatus.class),
     SEGMENT("segments", SegmentSpec.class, NoStatus.class),
     DOMAIN("domains", DomainSpec.class, NoStatus.class),

@@ -1,5 +1,6 @@
 package dev.covey.model;
 
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -12,6 +13,7 @@ import java.util.Optional;
  * @param userData a script that runs before all else, or what cloud-init is to do; sealed as the environment is
  * @param privileges what its container may do; always the default in a cloud
  * @param cpuReporting whether a reporter is added to the user data of a server in a cloud
+ * @param secrets the secrets that its container gets, in the order of their targets
  */
 public record LaunchSettings(
         String cloud,
@@ -20,7 +22,8 @@ public record LaunchSettings(
         String keypair,
         Optional<SealedSecret> userData,
         ContainerPrivileges privileges,
-        CpuReporting cpuReporting) {
+        CpuReporting cpuReporting,
+        List<SecretBinding> secrets) {
     /** How a server reports its CPU usage. It is fixed, because new user data replaces a server. */
     public enum CpuReporting {
         NONE,
@@ -42,7 +45,21 @@ public record LaunchSettings(
         this(cloud, network, address, keypair, userData, ContainerPrivileges.DEFAULT, CpuReporting.NONE);
     }
 
+    /** Without secrets. */
+    public LaunchSettings(
+            String cloud,
+            String network,
+            String address,
+            String keypair,
+            Optional<SealedSecret> userData,
+            ContainerPrivileges privileges,
+            CpuReporting cpuReporting) {
+        this(cloud, network, address, keypair, userData, privileges, cpuReporting, List.of());
+    }
+
     public LaunchSettings {
+        secrets = List.copyOf(secrets);
+        SecretBinding.check(secrets);
         FieldChecks.text("cloud", cloud, 0, FieldChecks.MAX_ID);
         FieldChecks.text("backendNetwork", network, cloud.isEmpty() ? 0 : 1, MAX_LENGTH);
         FieldChecks.text("keypair", keypair, 0, MAX_LENGTH);
@@ -59,11 +76,17 @@ public record LaunchSettings(
 
     /** Returns a copy with the given user data. */
     public LaunchSettings with(SealedSecret other) {
-        return new LaunchSettings(cloud, network, address, keypair, Optional.of(other), privileges, cpuReporting);
+        return new LaunchSettings(
+                cloud, network, address, keypair, Optional.of(other), privileges, cpuReporting, secrets);
+    }
+
+    /** Returns a copy with other secrets. */
+    public LaunchSettings withSecrets(List<SecretBinding> others) {
+        return new LaunchSettings(cloud, network, address, keypair, userData, privileges, cpuReporting, others);
     }
 
     /** Returns a copy with the given IP address. */
     public LaunchSettings at(String own) {
-        return new LaunchSettings(cloud, network, own, keypair, userData, privileges, cpuReporting);
+        return new LaunchSettings(cloud, network, own, keypair, userData, privileges, cpuReporting, secrets);
     }
 }

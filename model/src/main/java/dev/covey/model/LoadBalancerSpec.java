@@ -2,18 +2,23 @@ package dev.covey.model;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * What leads connections from one worker to the instances of an elastic cluster.
+ * What leads connections from one worker to the instances of an elastic cluster, or to a single instance that has a
+ * domain.
  *
- * @param cluster id
+ * @param cluster id of the cluster or the single instance
  * @param node id of the worker
  * @param listener how it serves
  * @param members ordered by instance
- * @param domains whose certificates it shows, ordered by id
+ * @param domains that it serves, ordered by id
  * @param account digest of the key of the cluster's account at ACME services, for which it answers questions (RFC 8555,
  *     8.3); empty for none
+ * @param site its part in the ports 80 and 443
  * @param drain empty while it is in service
+ * @param predecessor IP address of a draining worker that finishes its connections to the floating address; empty for
+ *     none
  */
 public record LoadBalancerSpec(
         String cluster,
@@ -22,7 +27,9 @@ public record LoadBalancerSpec(
         List<Member> members,
         List<ServedDomain> domains,
         String account,
-        Optional<BalancerDrain> drain)
+        Site site,
+        Optional<BalancerDrain> drain,
+        String predecessor)
         implements ResourceSpec {
 
     /**
@@ -39,12 +46,34 @@ public record LoadBalancerSpec(
     }
 
     /**
-     * A domain whose certificate the load balancer serves.
+     * A domain that the load balancer serves.
      *
      * @param domain id of the domain
      * @param generation the domain's generation, which changes with its certificate
      */
     public record ServedDomain(String domain, long generation) {}
+
+    /**
+     * A load balancer's part in the ports that all sites of its worker share.
+     *
+     * @param fallback whether it gets the plain requests that match no domain
+     * @param behindInbound whether a VPN inbound holds port 443 and passes visitors on
+     * @param aliases its names in Covey's own DNS zones
+     */
+    public record Site(SharedPorts ports, boolean fallback, boolean behindInbound, List<String> aliases) {
+
+        /** For a load balancer that has only ports of its own. */
+        public static final Site NONE = new Site(SharedPorts.NONE, false, false, List.of());
+
+        public Site {
+            aliases = List.copyOf(aliases);
+        }
+
+        /** Returns this site without the requests that it gets apart from its domains. */
+        public Site withDomainsOnly() {
+            return new Site(ports, false, behindInbound, List.of());
+        }
+    }
 
     public LoadBalancerSpec {
         FieldChecks.id("cluster", cluster);
@@ -53,7 +82,7 @@ public record LoadBalancerSpec(
         domains = List.copyOf(domains);
     }
 
-    /** One that is in service. */
+    /** One that is in service and shares no port. */
     public LoadBalancerSpec(
             String cluster,
             String node,
@@ -61,12 +90,32 @@ public record LoadBalancerSpec(
             List<Member> members,
             List<ServedDomain> domains,
             String account) {
-        this(cluster, node, spec, members, domains, account, Optional.empty());
+        this(cluster, node, spec, members, domains, account, Site.NONE, Optional.empty(), "");
     }
 
     /** The same in another phase of a drain, or back in service. */
     public LoadBalancerSpec withDrain(Optional<BalancerDrain> next) {
-        return new LoadBalancerSpec(cluster, node, listener, members, domains, account, next);
+        return new LoadBalancerSpec(cluster, node, listener, members, domains, account, site, next, predecessor);
+    }
+
+    /** The same with another part in the shared ports. */
+    public LoadBalancerSpec withSite(Site other) {
+        return new LoadBalancerSpec(cluster, node, listener, members, domains, account, other, drain, predecessor);
+    }
+
+    /** The same with other members. */
+    public LoadBalancerSpec withMembers(List<Member> others) {
+        return new LoadBalancerSpec(cluster, node, listener, others, domains, account, site, drain, predecessor);
+    }
+
+    /** Whether it shares a port with other sites. */
+    public boolean sharesPorts() {
+        return site.ports().any();
+    }
+
+    /** The same with another predecessor. */
+    public LoadBalancerSpec withPredecessor(String host) {
+        return new LoadBalancerSpec(cluster, node, listener, members, domains, account, site, drain, host);
     }
 
     /** Whether it is in this phase of a drain. */
@@ -76,8 +125,12 @@ public record LoadBalancerSpec(
 
     /** Returns the ports that it listens on. */
     public List<Integer> ports() {
-        return domains.isEmpty()
-                ? List.of(listener.port().orElseThrow())
-                : List.of(listener.port().orElseThrow(), listener.tlsPort());
+        return Stream.concat(exclusivePorts().stream(), site.ports().numbers().stream())
+                .toList();
+    }
+
+    /** Returns the ports that it listens on and does not share. */
+    public List<Integer> exclusivePorts() {
+        return site.ports().exclusive(listener, !domains.isEmpty());
     }
 }

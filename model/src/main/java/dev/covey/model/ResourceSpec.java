@@ -16,6 +16,7 @@ public sealed interface ResourceSpec
                 PoolSpec,
                 RepositorySpec,
                 KeypairSpec,
+                SecretSpec,
                 NetworkSpec,
                 SegmentSpec,
                 DomainSpec,

@@ -9,9 +9,16 @@ import java.util.List;
  * @param node id of the worker
  * @param range address range of the whole network
  * @param peers ordered by key
- * @param neighbours all instances in the network, ordered by address
+ * @param neighbours the instances that have a name in the network, ordered by address
+ * @param services the elastic clusters in the network, oldest first
  */
-public record SegmentSpec(String network, String node, String range, List<Peer> peers, List<Neighbour> neighbours)
+public record SegmentSpec(
+        String network,
+        String node,
+        String range,
+        List<Peer> peers,
+        List<Neighbour> neighbours,
+        List<ClusterService> services)
         implements ResourceSpec {
 
     /**
@@ -30,10 +37,26 @@ public record SegmentSpec(String network, String node, String range, List<Peer> 
     /** An instance in the network, on any worker. */
     public record Neighbour(String name, String address) {}
 
+    /**
+     * An elastic cluster in the network.
+     *
+     * @param cluster its id
+     * @param names its host names, the shortest first
+     * @param address its virtual address
+     * @param members addresses of the instances that take new connections, ascending
+     */
+    public record ClusterService(String cluster, List<String> names, String address, List<String> members) {
+        public ClusterService {
+            names = List.copyOf(names);
+            members = List.copyOf(members);
+        }
+    }
+
     public SegmentSpec {
         FieldChecks.id("network", network);
         FieldChecks.id("node", node);
         peers = List.copyOf(peers);
         neighbours = List.copyOf(neighbours);
+        services = List.copyOf(services);
     }
 }

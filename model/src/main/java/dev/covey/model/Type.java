@@ -28,6 +28,7 @@ public record Type<S extends ResourceSpec, T extends ResourceStatus>(Kind kind, 
             new Type<>(Kind.REPOSITORY, RepositorySpec.class, NoStatus.class);
     public static final Type<KeypairSpec, NoStatus> KEYPAIR =
             new Type<>(Kind.KEYPAIR, KeypairSpec.class, NoStatus.class);
+    public static final Type<SecretSpec, NoStatus> SECRET = new Type<>(Kind.SECRET, SecretSpec.class, NoStatus.class);
     public static final Type<NetworkSpec, NoStatus> NETWORK =
             new Type<>(Kind.NETWORK, NetworkSpec.class, NoStatus.class);
     public static final Type<SegmentSpec, NoStatus> SEGMENT =

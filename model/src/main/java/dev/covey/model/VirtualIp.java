@@ -15,10 +15,7 @@ public record VirtualIp(String address, String networkInterface) {
 
     public VirtualIp {
         FieldChecks.that(
-                HostLiterals.isCanonicalIpv4(address)
-                        && !address.startsWith("0.")
-                        && !address.startsWith("127.")
-                        && Integer.parseInt(address.substring(0, address.indexOf('.'))) < 224,
+                isAssignable(address),
                 "address",
                 "a free IPv4 address in the masters' network, such as 10.0.0.50",
                 address);
@@ -27,5 +24,13 @@ public record VirtualIp(String address, String networkInterface) {
                 "interface",
                 "the name of a network interface, such as eth0",
                 networkInterface);
+    }
+
+    /** Returns whether the text is a unicast IPv4 address that a network interface can have. */
+    static boolean isAssignable(String address) {
+        return HostLiterals.isCanonicalIpv4(address)
+                && !address.startsWith("0.")
+                && !address.startsWith("127.")
+                && Integer.parseInt(address.substring(0, address.indexOf('.'))) < 224;
     }
 }

@@ -91,6 +91,12 @@ public record WorkerInstanceSpec(
             boolean plain = name.matches("[A-Za-z_][A-Za-z0-9_]{0,127}");
             FieldChecks.that(plain, "environment", "names of letters, digits and _", name);
         }
+        for (SecretBinding secret : setting.secrets()) {
+            FieldChecks.require(
+                    !environment.containsKey(secret.target()),
+                    "secrets",
+                    "cannot set %s, which the environment also sets. Remove one of them.".formatted(secret.target()));
+        }
         ports = List.copyOf(ports);
         FieldChecks.maxCount("ports", ports.size(), MAX_PORTS);
         FieldChecks.require(
@@ -111,6 +117,12 @@ public record WorkerInstanceSpec(
                 image, flavor, running, command, environment, ports, placement, kind, owner, setting, others);
     }
 
+    /** Returns a copy with other launch settings. */
+    public WorkerInstanceSpec with(LaunchSettings others) {
+        return new WorkerInstanceSpec(
+                image, flavor, running, command, environment, ports, placement, kind, owner, others, options);
+    }
+
     /** Returns a copy with other placement constraints. */
     public WorkerInstanceSpec with(Placement other) {
         return new WorkerInstanceSpec(
@@ -123,6 +135,22 @@ public record WorkerInstanceSpec(
         more.put(variable, value);
         return new WorkerInstanceSpec(
                 image, flavor, true, command, more, ports, placement, kind, owner, setting, options);
+    }
+
+    /** Returns an instance of this template that runs another command. It never moves, or it could run twice. */
+    public WorkerInstanceSpec runningOnce(ReleaseOwner cluster, List<String> other, String address) {
+        return new WorkerInstanceSpec(
+                image,
+                flavor,
+                true,
+                other,
+                environment,
+                List.of(),
+                placement,
+                InstanceClass.KEEP,
+                Optional.of(cluster),
+                setting.at(address),
+                options);
     }
 
     @Override

@@ -33,11 +33,18 @@ final class SpecVariants {
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
     @JsonSubTypes({
         @JsonSubTypes.Type(name = "member", value = InstanceSpec.MemberOwner.class),
-        @JsonSubTypes.Type(name = "bastion", value = InstanceSpec.BastionOwner.class)
+        @JsonSubTypes.Type(name = "bastion", value = InstanceSpec.BastionOwner.class),
+        @JsonSubTypes.Type(name = "release", value = InstanceSpec.ReleaseOwner.class)
     })
     interface OwnerMixIn {
         @JsonIgnore
         boolean isBastion();
+
+        @JsonIgnore
+        boolean isMember();
+
+        @JsonIgnore
+        boolean isRelease();
     }
 
     private SpecVariants() {}

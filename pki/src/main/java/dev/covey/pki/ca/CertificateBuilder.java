@@ -97,6 +97,21 @@ record CertificateBuilder(BigInteger serial, Instant from, Instant until) {
         }
     }
 
+    /** Creates a self-signed certificate for localhost that says nothing about its holder. */
+    X509Certificate placeholder(P256Key key) {
+        X500Name name = new X500Name("CN=localhost");
+        try {
+            return signed(
+                    builder(
+                            name,
+                            name,
+                            SubjectPublicKeyInfo.getInstance(key.publicKey().getEncoded())),
+                    key);
+        } catch (IOException e) {
+            throw impossible(e);
+        }
+    }
+
     private X509v3CertificateBuilder builder(X500Name issuer, X500Name subject, SubjectPublicKeyInfo key) {
         return new X509v3CertificateBuilder(issuer, serial, Date.from(from), Date.from(until), subject, key);
     }

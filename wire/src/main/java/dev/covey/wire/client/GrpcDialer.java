@@ -36,6 +36,9 @@ public final class GrpcDialer implements MasterDialer, MultipathClient.Dialer, A
     /** The maximum size of a message from a master, in bytes. */
     public static final int MAX_BYTES = 4 << 20;
 
+    /** A fixed window saves the ping with which gRPC would measure the link after each heartbeat. */
+    private static final int WINDOW_BYTES = 2 << 20;
+
     private static final int CONNECT_MILLIS = 2_000;
 
     private final Supplier<SSLContext> tls;
@@ -78,6 +81,7 @@ public final class GrpcDialer implements MasterDialer, MultipathClient.Dialer, A
                 .channelType(NioSocketChannel.class)
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
                 .maxInboundMessageSize(MAX_BYTES)
+                .flowControlWindow(WINDOW_BYTES)
                 .executor(executor)
                 // Dial masters directly, ignoring any configured proxy.
                 .proxyDetector(target -> null)

@@ -88,6 +88,8 @@ public final class GrpcAgentServer implements AutoCloseable {
                 .addTransportFilter(handshakes)
                 .directExecutor()
                 .maxInboundMessageSize(MAX_BYTES)
+                // A fixed window saves the ping with which gRPC would measure the link after each heartbeat.
+                .flowControlWindow(MAX_BYTES)
                 .maxInboundMetadataSize(MAX_METADATA_BYTES)
                 .maxConcurrentCallsPerConnection(MAX_CALLS_A_CONNECTION)
                 .handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS)
