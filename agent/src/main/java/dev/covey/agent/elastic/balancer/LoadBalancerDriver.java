@@ -1,8 +1,10 @@
 package dev.covey.agent.elastic.balancer;
 
 import dev.covey.wire.v1.BalancerItem;
+import dev.covey.wire.v1.BalancerTraffic;
 import dev.covey.wire.v1.MemberLoad;
 import dev.covey.wire.v1.MemberStatus;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 
@@ -11,6 +13,12 @@ public interface LoadBalancerDriver {
 
     /** Returns whether the proxy program is installed, without running it. */
     boolean isAvailable();
+
+    /**
+     * Brings the shared ports in line with all load balancers of this worker at once. Call it before {@link #serve} and
+     * {@link #drain}, which report the outcome for each.
+     */
+    default void share(Collection<BalancerItem> balancers) {}
 
     /** Starts or updates a load balancer. Returns the status of its members, including draining ones. */
     List<MemberStatus> serve(BalancerItem balancer) throws LoadBalancerException;
@@ -24,6 +32,9 @@ public interface LoadBalancerDriver {
 
     /** Returns the members' load over the last few seconds. Thread-safe. */
     List<MemberLoad> loads();
+
+    /** Returns the request and error rates of each load balancer. Any thread may call it. */
+    List<BalancerTraffic> rates();
 
     /** Stops all load balancers except the given ones. */
     void keepOnly(Set<String> balancers);

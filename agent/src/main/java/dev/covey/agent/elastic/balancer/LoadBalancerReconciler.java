@@ -1,5 +1,6 @@
 package dev.covey.agent.elastic.balancer;
 
+import dev.covey.agent.elastic.balancer.floating.FloatingAddressDriver;
 import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.runtime.task.StepLoop;
@@ -8,6 +9,7 @@ import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.ItemStatus;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,10 +24,21 @@ public final class LoadBalancerReconciler implements StepLoop.Step {
 
     private final DesiredState desired;
     private final LoadBalancerDriver driver;
+    private final Optional<FloatingAddressDriver> floating;
     private final StatusReporter report;
 
-    /** Creates a reconciler that applies the desired load balancers through a driver. */
+    /** Creates a reconciler that holds no floating addresses. */
     public LoadBalancerReconciler(DesiredState desired, LoadBalancerDriver driver, StatusReporter report) {
+        this(desired, driver, Optional.empty(), report);
+    }
+
+    /** Creates a reconciler that applies the desired load balancers and their floating addresses through drivers. */
+    public LoadBalancerReconciler(
+            DesiredState desired,
+            LoadBalancerDriver driver,
+            Optional<FloatingAddressDriver> floating,
+            StatusReporter report) {
+        this.floating = floating;
         this.desired = desired;
         this.driver = driver;
         this.report = report;
@@ -40,10 +53,15 @@ public final class LoadBalancerReconciler implements StepLoop.Step {
         }
         // The state on disk may be lost or behind, so only a master can stop a load balancer.
         if (section.incarnation() != 0) {
+            floating.ifPresent(addresses -> addresses.keepOnly(wanted.values()));
             driver.keepOnly(wanted.keySet());
+        }
+        if (!wanted.isEmpty()) {
+            driver.share(wanted.values());
         }
         Map<String, ItemStatus> statuses = new TreeMap<>();
         wanted.values().forEach(one -> statuses.put(PREFIX + one.getId(), serve(one)));
+        floating.ifPresent(addresses -> addresses.claim(wanted.values(), statuses, PREFIX));
         report.items(PREFIX, statuses);
         return wanted.isEmpty() ? IDLE : POLL_INTERVAL;
     }

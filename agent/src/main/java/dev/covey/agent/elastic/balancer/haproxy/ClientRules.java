@@ -3,13 +3,22 @@ package dev.covey.agent.elastic.balancer.haproxy;
 import dev.covey.model.ClientPolicy;
 import dev.covey.wire.v1.BalancerItem;
 import java.util.ArrayList;
+import java.util.IntSummaryStatistics;
 import java.util.List;
+import java.util.stream.Stream;
 
-/** The frontend rules that carry out a {@link ClientPolicy}. */
+/** The rules that carry out a {@link ClientPolicy}. */
 final class ClientRules {
 
     /** Counts the connections of each client, over all frontends. */
     static final String TABLE = "backend clients\n    stick-table type ipv6 size 1m expire 10s store conn_cur";
+
+    /**
+     * Counts the requests or connections that each client has open at each site. {@link RetryRules} uses the same
+     * counter, so the table has its fields, too.
+     */
+    static final String SITE_TABLE =
+            "backend site-clients\n    stick-table type string len 112 size 1m expire 2m store conn_cur,gpc0,gpc1_rate(1m)";
 
     /**
      * CGI-style servers read an underscore in a header name as a hyphen. The full-length mask turns an IPv4-mapped
@@ -35,24 +44,107 @@ final class ClientRules {
 
     /** The lines for a frontend that clients reach by {@code scheme}, http or https. */
     static List<String> lines(BalancerItem balancer, String scheme) {
-        ClientPolicy policy = policy(balancer);
-        List<String> lines = new ArrayList<>(List.of("acl trusted always_false"));
-        policy.trustedProxies().forEach(range -> lines.add("acl trusted src " + range));
-        if (policy.maxConnectionsPerClient() > 0) {
-            lines.add("tcp-request connection track-sc0 src,ipmask(32,64) table clients if !trusted");
-            lines.add("tcp-request connection reject if { sc0_conn_cur gt %s }"
-                    .formatted(policy.maxConnectionsPerClient()));
-        }
+        List<BalancerItem> only = List.of(balancer);
+        List<String> lines = new ArrayList<>(connectionLimit(only, "connection"));
         if (balancer.getHttp()) {
-            lines.add("timeout http-request " + policy.requestTimeoutSeconds() + "s");
-            lines.add("option http-buffer-request");
-            // Bounds a stalled TLS handshake, and a body that stalls after the buffered part.
-            lines.add("timeout client " + Math.max(60, policy.requestTimeoutSeconds()) + "s");
-            lines.add("timeout http-keep-alive 75s");
-            // Closing an idle connection on reload or drain would race with its next request.
-            lines.add("option idle-close-on-response");
-            FORWARDED_HEADERS.replace("SCHEME", scheme).lines().forEach(lines::add);
+            lines.addAll(timeouts(only));
+            lines.addAll(indented(requestRules(scheme)));
         }
+        return lines;
+    }
+
+    /**
+     * Limits the connections to a frontend. A connection does not belong to a site yet, so the most generous of the
+     * load balancers decides; {@link #siteRules} does the rest.
+     *
+     * @param phase {@code connection}, or {@code session} if the client's address comes in a PROXY header
+     */
+    static List<String> connectionLimit(List<BalancerItem> balancers, String phase) {
+        List<String> lines = new ArrayList<>(trusted(balancers));
+        int limit = highestLimit(balancers);
+        if (limit > 0) {
+            lines.add("    tcp-request %s track-sc0 src,ipmask(32,64) table clients if !trusted".formatted(phase));
+            lines.add("    tcp-request %s reject if { sc0_conn_cur gt %s }".formatted(phase, limit));
+        }
+        return lines;
+    }
+
+    /** Defines the ACL {@code trusted}: the proxies that any of the load balancers trusts. */
+    static List<String> trusted(List<BalancerItem> balancers) {
+        List<String> lines = new ArrayList<>(List.of("acl trusted always_false"));
+        proxies(balancers).forEach(range -> lines.add("acl trusted src " + range));
+        return indented(lines);
+    }
+
+    /** The time-outs of an HTTP frontend, which apply before a request has named its site. */
+    static List<String> timeouts(List<BalancerItem> balancers) {
+        int seconds = balancers.stream()
+                .mapToInt(each -> policy(each).requestTimeoutSeconds())
+                .max()
+                .orElseThrow();
+        return indented(List.of(
+                "timeout http-request " + seconds + "s",
+                // Bounds a stalled TLS handshake, and a body that stalls after the buffered part.
+                "timeout client " + Math.max(60, seconds) + "s",
+                "timeout http-keep-alive 75s",
+                // Closing an idle connection on reload or drain would race with its next request.
+                "option idle-close-on-response"));
+    }
+
+    /**
+     * The lines for the backend of a site on shared ports.
+     *
+     * @param strict whether the frontends admit clients that this site must limit
+     */
+    static List<String> siteRules(BalancerItem site, boolean strict) {
+        List<String> lines = new ArrayList<>();
+        int limit = site.getMaxConnectionsPerClient();
+        if (strict && limit > 0) {
+            String rule = site.getHttp() ? "http-request" : "tcp-request content";
+            lines.add("%s track-sc1 src,ipmask(32,64),concat(/%s) table site-clients if !trusted"
+                    .formatted(rule, site.getId()));
+            lines.add("%s %s if { sc1_conn_cur gt %s }"
+                    .formatted(rule, site.getHttp() ? "deny deny_status 429" : "reject", limit));
+        }
+        if (site.getHttp()) {
+            lines.add("timeout http-request " + site.getRequestTimeoutSeconds() + "s");
+            lines.addAll(requestRules("%[ssl_fc,iif(https,http)]"));
+        }
+        return Stream.concat(trusted(List.of(site)).stream(), indented(lines).stream())
+                .toList();
+    }
+
+    /** Whether the load balancers limit the same clients in the same way. */
+    static boolean agree(List<BalancerItem> balancers) {
+        return balancers.stream()
+                        .map(each -> List.of(each.getMaxConnectionsPerClient(), proxies(List.of(each))))
+                        .distinct()
+                        .count()
+                <= 1;
+    }
+
+    private static List<String> requestRules(String scheme) {
+        return ("option http-buffer-request\n" + FORWARDED_HEADERS.replace("SCHEME", scheme))
+                .lines()
+                .toList();
+    }
+
+    private static int highestLimit(List<BalancerItem> balancers) {
+        IntSummaryStatistics limits = balancers.stream()
+                .mapToInt(each -> policy(each).maxConnectionsPerClient())
+                .summaryStatistics();
+        return limits.getMin() == 0 ? 0 : limits.getMax();
+    }
+
+    private static List<String> proxies(List<BalancerItem> balancers) {
+        return balancers.stream()
+                .flatMap(each -> policy(each).trustedProxies().stream())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private static List<String> indented(List<String> lines) {
         return lines.stream().map(line -> "    " + line).toList();
     }
 

@@ -9,11 +9,8 @@ import java.util.List;
 /** Generates the HAProxy configuration file for one load balancer. */
 final class HaproxyConfig {
 
-    /** The name of the only backend. */
+    /** The name of the backend in a process that has only one. */
     static final String BACKEND = "members";
-
-    /** Members are checked each second. A failed check is repeated sooner; two mark it down. */
-    static final String CHECK = "check inter 1s fastinter 250ms fall 2 rise 1";
 
     private static final int TLS = 443;
 
@@ -26,18 +23,32 @@ final class HaproxyConfig {
      * @param certificates the directory with those that are shown
      */
     static String text(BalancerItem balancer, List<HaproxyRuntimeApi.Server> members, Path socket, Path certificates) {
-        List<String> lines = new ArrayList<>();
-        lines.add("global");
-        lines.add("    stats socket " + socket + " mode 600 level admin expose-fd listeners");
+        List<String> lines = new ArrayList<>(global(socket));
         // The longest drain time-out.
         lines.add("    hard-stop-after 1h");
-        lines.add("    ssl-default-bind-options ssl-min-ver TLSv1.2");
+        lines.addAll(defaults(balancer));
+        lines.addAll(frontends(balancer, certificates));
+        lines.addAll(new BackendSection(balancer).lines(BACKEND, members));
+        return String.join("\n", lines) + "\n";
+    }
+
+    static List<String> global(Path socket) {
+        return List.of(
+                "global",
+                "    stats socket " + socket + " mode 600 level admin expose-fd listeners",
+                "    ssl-default-bind-options ssl-min-ver TLSv1.2",
+                // The cookies and tokens of single sign-on outgrow HAProxy's 16 KB and 101 headers.
+                "    tune.bufsize 32768",
+                "    tune.http.maxhdr 256");
+    }
+
+    /** The section that precedes the backend of a load balancer. */
+    static List<String> defaults(BalancerItem balancer) {
+        List<String> lines = new ArrayList<>();
         lines.add("defaults");
         lines.add("    mode " + (balancer.getHttp() ? "http" : "tcp"));
         // One check interval; then another member is tried.
         lines.add("    timeout connect 1s");
-        // Marking a slow, overloaded member down would shift all its load to the others.
-        lines.add("    timeout check 5s");
         lines.add("    timeout client 5m");
         lines.add("    timeout server 5m");
         lines.add("    timeout tunnel 1h");
@@ -48,27 +59,42 @@ final class HaproxyConfig {
         lines.add("    srvtcpka-idle 3s");
         lines.add("    srvtcpka-intvl 1s");
         lines.add("    srvtcpka-cnt 3");
+        return lines;
+    }
+
+    /** Whether a load balancer has a port that it does not share, and so a process of its own. */
+    static boolean hasOwnPort(BalancerItem balancer) {
+        return hasOwnPlainPort(balancer) || hasOwnTlsPort(balancer);
+    }
+
+    private static boolean hasOwnPlainPort(BalancerItem balancer) {
+        return balancer.getPort() != 0
+                && balancer.getPort() != balancer.getSite().getHttpPort();
+    }
+
+    private static boolean hasOwnTlsPort(BalancerItem balancer) {
+        return balancer.getTlsPort() != 0
+                && balancer.getTlsPort() != balancer.getSite().getTlsPort();
+    }
+
+    private static List<String> frontends(BalancerItem balancer, Path certificates) {
+        List<String> lines = new ArrayList<>();
         lines.add(ClientRules.TABLE);
-        if (balancer.getPort() != 0) {
+        if (hasOwnPlainPort(balancer)) {
             lines.add("frontend plain");
             lines.add("    bind " + wildcardAddress(balancer.getPort()));
             lines.addAll(ClientRules.lines(balancer, "http"));
             lines.addAll(plainHttpRules(balancer));
             lines.add("    default_backend " + BACKEND);
         }
-        if (balancer.getTlsPort() != 0) {
+        if (hasOwnTlsPort(balancer)) {
             lines.add("frontend secure");
             String alpn = balancer.getHttp() ? " alpn h2,http/1.1" : "";
             lines.add("    bind %s ssl crt %s%s".formatted(wildcardAddress(balancer.getTlsPort()), certificates, alpn));
             lines.addAll(ClientRules.lines(balancer, "https"));
             lines.add("    default_backend " + BACKEND);
         }
-        lines.add("backend " + BACKEND);
-        lines.add("    balance leastconn");
-        lines.addAll(balancer.getHttp() ? http(balancer.getHealthPath()) : List.of());
-        members.forEach(each -> lines.add(
-                "    server %s %s weight %s %s".formatted(each.name(), each.address(), each.weight(), CHECK)));
-        return String.join("\n", lines) + "\n";
+        return lines;
     }
 
     /** Returns the rules of the plain HTTP port: ACME challenges and the redirect to HTTPS. */
@@ -90,25 +116,7 @@ final class HaproxyConfig {
     }
 
     /** Binds both IPv4 and IPv6 if the machine supports both. */
-    private static String wildcardAddress(int port) {
+    static String wildcardAddress(int port) {
         return Files.exists(Path.of("/proc/net/if_inet6")) ? ":::" + port + " v4v6" : ":" + port;
-    }
-
-    /**
-     * A request that changes nothing is asked again elsewhere if its instance ends before it answers; any other may
-     * have been carried out.
-     *
-     * <p>Connections to members are not reused. A request on a pooled connection to a machine that lost power would
-     * hang in TCP retransmission, whereas a failed connect is retried for every method. {@code tcp-ut} is no remedy:
-     * servers added at run time cannot have it.
-     */
-    private static List<String> http(String healthPath) {
-        List<String> lines = List.of(
-                "    option http-server-close",
-                "    http-reuse never",
-                "    retry-on conn-failure empty-response",
-                "    http-request disable-l7-retry unless { method GET HEAD OPTIONS TRACE" + " }",
-                "    option httpchk GET " + healthPath);
-        return healthPath.isEmpty() ? lines.subList(0, lines.size() - 1) : lines;
     }
 }

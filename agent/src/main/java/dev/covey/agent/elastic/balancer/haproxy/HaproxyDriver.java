@@ -4,24 +4,36 @@ import dev.covey.agent.elastic.balancer.LoadBalancerDriver;
 import dev.covey.agent.elastic.balancer.LoadBalancerException;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.BalancerItem;
+import dev.covey.wire.v1.BalancerTraffic;
 import dev.covey.wire.v1.MemberLoad;
 import dev.covey.wire.v1.MemberStatus;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BinaryOperator;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Has HAProxy carry out load balancers. Its processes outlive this object and the agent. */
 public final class HaproxyDriver implements LoadBalancerDriver {
 
+    /** The directory of the process on the shared ports, beside those that are named after load balancers. */
+    private static final String SHARED = "sites";
+
     private final Path directory;
     private final Optional<Path> program;
     private final Clock clock;
     private final Map<String, HaproxyLoadBalancer> processes = new ConcurrentHashMap<>();
+    private final SharedHaproxy shared;
 
     /**
      * Creates a driver that uses the installed HAProxy, if any.
@@ -33,6 +45,7 @@ public final class HaproxyDriver implements LoadBalancerDriver {
         this.directory = directory;
         this.program = find(environment.getOrDefault("PATH", ""));
         this.clock = clock;
+        this.shared = new SharedHaproxy(program.orElse(Path.of("")), directory.resolve(SHARED), clock);
     }
 
     /** Also searches {@code /usr/sbin}, which is often not on the PATH. */
@@ -50,13 +63,49 @@ public final class HaproxyDriver implements LoadBalancerDriver {
     }
 
     @Override
+    public void share(Collection<BalancerItem> balancers) {
+        if (program.isPresent()) {
+            shared.reconcile(balancers.stream()
+                    .filter(BalancerItem::hasSite)
+                    .sorted(Comparator.comparing(BalancerItem::getId))
+                    .toList());
+        }
+    }
+
+    @Override
     public List<MemberStatus> serve(BalancerItem balancer) throws LoadBalancerException {
-        return front(balancer.getId()).serve(balancer);
+        HaproxyLoadBalancer own = front(balancer.getId());
+        List<MemberStatus> statuses = new ArrayList<>();
+        if (HaproxyConfig.hasOwnPort(balancer)) {
+            statuses.addAll(own.serve(balancer));
+        } else if (Files.exists(directory.resolve(balancer.getId())) && own.drain()) {
+            own.close();
+            processes.remove(balancer.getId());
+        }
+        statuses.addAll(shared.statuses(balancer.getId()));
+        return merged(
+                statuses.stream(),
+                MemberStatus::getInstance,
+                (one, other) -> one.toBuilder()
+                        .setUp(one.getUp() || other.getUp())
+                        .setIdle(one.getIdle() && other.getIdle())
+                        .build());
+    }
+
+    /** A load balancer with a port of its own and a part in the shared ones has each member in two processes. */
+    private static <T> List<T> merged(Stream<T> all, Function<T, String> instance, BinaryOperator<T> merge) {
+        return List.copyOf(all.collect(Collectors.toMap(instance, each -> each, merge, LinkedHashMap::new))
+                .values());
     }
 
     @Override
     public boolean drain(String balancer) throws LoadBalancerException {
-        return front(balancer).drain();
+        return front(balancer).drain() && !shared.mayHaveConnections(balancer);
+    }
+
+    /** Returns the backends of all processes. Thread-safe. */
+    private Stream<HaproxyLoadBalancer> backends() {
+        return Stream.concat(processes.values().stream(), shared.balancers().stream());
     }
 
     private HaproxyLoadBalancer front(String balancer) throws LoadBalancerException {
@@ -68,19 +117,33 @@ public final class HaproxyDriver implements LoadBalancerDriver {
 
     @Override
     public List<MemberLoad> loads() {
-        return processes.values().stream()
-                .flatMap(f -> f.traffic().loads().stream())
-                .toList();
+        Stream<MemberLoad> all = backends().flatMap(each -> each.traffic().loads().stream());
+        return merged(
+                all,
+                MemberLoad::getInstance,
+                (one, other) -> one.toBuilder()
+                        .setRequestsPerSecond(one.getRequestsPerSecond() + other.getRequestsPerSecond())
+                        .setConnections(one.getConnections() + other.getConnections())
+                        .build());
+    }
+
+    @Override
+    public List<BalancerTraffic> rates() {
+        return backends().flatMap(each -> each.totals().rates().stream()).toList();
     }
 
     @Override
     public void keepOnly(Set<String> balancers) {
+        if (balancers.isEmpty()) {
+            share(List.of());
+        }
         for (String gone : known()) {
-            if (!balancers.contains(gone)) {
+            if (gone.equals(SHARED) ? balancers.isEmpty() : !balancers.contains(gone)) {
                 HaproxyLoadBalancer own = processes.remove(gone);
                 (own == null ? new HaproxyLoadBalancer(Path.of(""), directory.resolve(gone), clock) : own).close();
             }
         }
+        processes.keySet().retainAll(balancers);
     }
 
     /** Lists load balancers by their directories, to include those of a killed agent. */

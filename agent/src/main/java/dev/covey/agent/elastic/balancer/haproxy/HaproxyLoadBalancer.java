@@ -22,16 +22,21 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Starts, reconfigures and stops the HAProxy process of one load balancer. Not thread-safe. */
+/**
+ * Keeps the members of one load balancer in an HAProxy backend, and runs the process if it is the load balancer's own.
+ * Not thread-safe.
+ */
 final class HaproxyLoadBalancer implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(HaproxyLoadBalancer.class);
-    private static final Duration FIRST_CHECKS = Duration.ofSeconds(2);
-    private static final Duration POLL = Duration.ofMillis(100);
+    static final Duration FIRST_CHECKS = Duration.ofSeconds(2);
+    static final Duration POLL = Duration.ofMillis(100);
 
     private final HaproxyProcess process;
+    private final String backend;
     private final HaproxyRuntimeApi api;
     private final BackendMetrics metrics;
+    private final BackendTraffic totals;
 
     /** What this agent was told first. It may come from a disk that is behind the process. */
     private @Nullable BalancerItem initial;
@@ -39,9 +44,19 @@ final class HaproxyLoadBalancer implements AutoCloseable {
     private boolean updated;
 
     HaproxyLoadBalancer(Path program, Path directory, Clock clock) {
-        this.process = new HaproxyProcess(program, directory, clock);
+        this(new HaproxyProcess(program, directory, clock), HaproxyConfig.BACKEND, clock);
+    }
+
+    HaproxyLoadBalancer(HaproxyProcess process, String backend, Clock clock) {
+        this.process = process;
+        this.backend = backend;
         this.api = process.api();
         this.metrics = new BackendMetrics(clock);
+        this.totals = new BackendTraffic(clock);
+    }
+
+    BackendTraffic totals() {
+        return totals;
     }
 
     BackendMetrics traffic() {
@@ -49,8 +64,6 @@ final class HaproxyLoadBalancer implements AutoCloseable {
     }
 
     List<MemberStatus> serve(BalancerItem balancer) throws LoadBalancerException {
-        initial = initial == null ? balancer : initial;
-        updated |= !balancer.equals(initial);
         try {
             Optional<String> running = process.runningFingerprint();
             if (running.isEmpty()) {
@@ -66,7 +79,7 @@ final class HaproxyLoadBalancer implements AutoCloseable {
                                 .toList());
             }
             syncMembers(balancer);
-            return statuses(balancer);
+            return statuses(balancer, api.servers());
         } catch (IOException | ProblemException e) {
             throw new LoadBalancerException("HAProxy is not responding: " + e.getMessage(), e);
         }
@@ -90,6 +103,7 @@ final class HaproxyLoadBalancer implements AutoCloseable {
     /** Closes the ports; returns whether the last connection has ended. */
     boolean drain() throws LoadBalancerException {
         metrics.count(List.of());
+        totals.clear();
         try {
             process.stopGracefully();
             return process.count() == 0;
@@ -116,15 +130,23 @@ final class HaproxyLoadBalancer implements AutoCloseable {
     }
 
     private void syncMembers(BalancerItem balancer) throws IOException {
-        Map<String, HaproxyRuntimeApi.Server> unlisted = new LinkedHashMap<>(api.servers());
+        syncMembers(balancer, api.servers());
+    }
+
+    /** Adds, removes and drains servers until the {@code present} ones match the members. */
+    void syncMembers(BalancerItem balancer, Map<String, HaproxyRuntimeApi.Server> present) throws IOException {
+        initial = initial == null ? balancer : initial;
+        updated |= !balancer.equals(initial);
+        Map<String, HaproxyRuntimeApi.Server> unlisted = new LinkedHashMap<>(present);
         // The masters may have heard from another load balancer that a successor is healthy.
         boolean hasSuccessor = balancer.getMembersList().stream()
                 .filter(member -> !member.getLeaving())
                 .map(member -> unlisted.get(member.getInstance()))
                 .anyMatch(server -> server != null && server.isUp());
+        String options = new BackendSection(balancer).serverOptions();
         for (MemberItem member : balancer.getMembersList()) {
             int weight = member.getLeaving() && hasSuccessor ? 0 : 1;
-            syncMembers(member, weight, unlisted.remove(member.getInstance()));
+            syncMembers(member, weight, unlisted.remove(member.getInstance()), options);
         }
         if (updated) {
             for (String instance : unlisted.keySet()) {
@@ -133,12 +155,12 @@ final class HaproxyLoadBalancer implements AutoCloseable {
         }
     }
 
-    private void syncMembers(MemberItem member, int weight, HaproxyRuntimeApi.@Nullable Server server)
+    private void syncMembers(MemberItem member, int weight, HaproxyRuntimeApi.@Nullable Server server, String options)
             throws IOException {
         Optional<String> address = resolve(member);
         if (server == null) {
             if (address.isPresent()) {
-                add(member.getInstance(), address.get(), weight);
+                add(member.getInstance(), address.get(), weight, options);
             }
         } else if (server.status().startsWith("MAINT")
                 || !address.orElse(server.address()).equals(server.address())) {
@@ -149,9 +171,13 @@ final class HaproxyLoadBalancer implements AutoCloseable {
         }
     }
 
-    private List<MemberStatus> statuses(BalancerItem balancer) throws IOException {
-        Map<String, HaproxyRuntimeApi.Server> present = api.servers();
+    /** Samples the load of the {@code present} servers and returns the status of each member. */
+    List<MemberStatus> statuses(BalancerItem balancer, Map<String, HaproxyRuntimeApi.Server> present)
+            throws IOException {
         metrics.count(present.values());
+        totals.sample(balancer.getId(), api, backend);
+        StickySessions.sync(api, balancer, present.values());
+        BackendSection section = new BackendSection(balancer);
         // A process from before a reload may have requests that the statistics do not show.
         boolean mayBeIdle =
                 present.values().stream().anyMatch(HaproxyRuntimeApi.Server::isIdle) && process.count() == 1;
@@ -162,6 +188,7 @@ final class HaproxyLoadBalancer implements AutoCloseable {
                     .setInstance(member.getInstance())
                     .setUp(server != null && server.isUp())
                     .setIdle(server != null && server.isIdle() && mayBeIdle)
+                    .setFailedCheck(server == null ? "" : section.failedCheck(server))
                     .build());
         }
         return statuses;
@@ -171,11 +198,11 @@ final class HaproxyLoadBalancer implements AutoCloseable {
      * HAProxy before 3.1 takes a new server for healthy, so it has no weight until it is marked down. The commands are
      * one line, so that an agent that is killed sends all or none.
      */
-    private void add(String instance, String address, int weight) throws IOException {
-        String server = HaproxyConfig.BACKEND + "/" + instance;
+    private void add(String instance, String address, int weight, String options) throws IOException {
+        String server = backend + "/" + instance;
         String answer = api.execute(String.join(
                 ";",
-                "add server %s %s weight 0 %s".formatted(server, address, HaproxyConfig.CHECK),
+                "add server %s %s weight 0 %s".formatted(server, address, options),
                 "enable health " + server,
                 "enable server " + server,
                 "set server " + server + " health down",
@@ -188,10 +215,11 @@ final class HaproxyLoadBalancer implements AutoCloseable {
         sendCommand("set server %s state maint", instance);
         sendCommand("shutdown sessions server %s", instance);
         sendCommand("del server %s", instance);
+        StickySessions.forget(api, instance);
     }
 
     private void sendCommand(String command, String instance) throws IOException {
-        String answer = api.execute(command.formatted(HaproxyConfig.BACKEND + "/" + instance));
+        String answer = api.execute(command.formatted(backend + "/" + instance));
         LOG.debug("{} {}: {}", command, instance, answer);
     }
 

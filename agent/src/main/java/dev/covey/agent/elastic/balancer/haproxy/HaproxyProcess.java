@@ -2,7 +2,6 @@ package dev.covey.agent.elastic.balancer.haproxy;
 
 import dev.covey.agent.elastic.balancer.LoadBalancerException;
 import dev.covey.agent.platform.process.ManagedDaemon;
-import dev.covey.pki.Sha256Digests;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
@@ -11,18 +10,23 @@ import dev.covey.wire.v1.CertificateItem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
- * Starts, reloads and stops the HAProxy of one load balancer. It keeps no state: the process tells which configuration
- * it runs, so a new agent adopts it by asking. Blocks; for one thread.
+ * Starts, reloads and stops one HAProxy. It keeps no state: the process tells which configuration it runs, so a new
+ * agent adopts it by asking. Blocks; for one thread.
  */
 final class HaproxyProcess {
 
@@ -51,9 +55,24 @@ final class HaproxyProcess {
 
     /** A digest of everything that HAProxy cannot change at run time. */
     String fingerprint(BalancerItem balancer) {
-        StringBuilder all = new StringBuilder(HaproxyConfig.text(balancer, List.of(), api.socket(), certificates));
-        balancer.getCertificatesList().forEach(each -> all.append(each.getChain()));
-        return Sha256Digests.hex(all.toString());
+        return files(balancer, List.of()).fingerprint();
+    }
+
+    private HaproxyFiles files(BalancerItem balancer, List<HaproxyRuntimeApi.Server> healthy) {
+        return new HaproxyFiles(
+                HaproxyConfig.text(balancer, healthy, api.socket(), certificates),
+                Map.of(),
+                balancer.getCertificatesList());
+    }
+
+    /** The directory of the configuration file and its maps. */
+    Path directory() {
+        return directory;
+    }
+
+    /** The file of the certificate with an id. */
+    Path certificate(String id) {
+        return certificates.resolve(id + ".pem");
     }
 
     /** The fingerprint of the process that accepts connections; empty if none does. */
@@ -75,8 +94,13 @@ final class HaproxyProcess {
      */
     void start(BalancerItem balancer, List<HaproxyRuntimeApi.Server> healthy)
             throws IOException, LoadBalancerException {
+        start(files(balancer, healthy), fingerprint(balancer));
+    }
+
+    /** Starts a process that reads these files and has this fingerprint, in the same way. */
+    void start(HaproxyFiles files, String fingerprint) throws IOException, LoadBalancerException {
         List<String> arguments =
-                new ArrayList<>(List.of("-db", "-f", write(balancer, healthy).toString()));
+                new ArrayList<>(List.of("-db", "-f", write(files, fingerprint).toString()));
         Optional<ProcessHandle> previous = serving();
         previous.ifPresent(
                 old -> arguments.addAll(List.of("-x", api.socket().toString(), "-sf", Long.toString(old.pid()))));
@@ -103,6 +127,20 @@ final class HaproxyProcess {
         }
     }
 
+    /** Ends the oldest processes beyond {@code kept}, except the serving one and those younger than {@code grace}. */
+    void endOldest(int kept, Duration grace) throws IOException {
+        Optional<ProcessHandle> serving = serving();
+        Instant now = clock.instant();
+        Function<ProcessHandle, Instant> started =
+                each -> each.info().startInstant().orElse(now);
+        daemon.processes().stream()
+                .sorted(Comparator.comparing(started).reversed())
+                .skip(kept)
+                .filter(each -> !serving.equals(Optional.of(each)))
+                .filter(each -> started.apply(each).plus(grace).isBefore(now))
+                .forEach(ProcessHandle::destroy);
+    }
+
     /** Stops all processes at once and deletes their files. */
     void remove() throws IOException {
         daemon.remove();
@@ -123,27 +161,36 @@ final class HaproxyProcess {
         }
     }
 
-    private Path write(BalancerItem balancer, List<HaproxyRuntimeApi.Server> healthy) throws IOException {
+    private Path write(HaproxyFiles files, String fingerprint) throws IOException {
         SecretFile.ensurePrivateDirectory(directory);
-        writeCertificates(balancer);
-        String text = HaproxyConfig.text(balancer, healthy, api.socket(), certificates)
-                + "global\n    description "
-                + fingerprint(balancer)
-                + "\n";
+        writeCertificates(files.certificates());
+        for (Map.Entry<String, String> map : files.maps().entrySet()) {
+            writeIfChanged(directory.resolve(map.getKey()), map.getValue());
+        }
         Path file = directory.resolve("haproxy.cfg");
-        SecretFile.write(file, text.getBytes(StandardCharsets.UTF_8));
+        writeIfChanged(file, files.text() + "global\n    description " + fingerprint + "\n");
         return file;
     }
 
+    /** Each write is synced, and a reload leaves most of the files of many sites as they are. */
+    private static void writeIfChanged(Path file, String text) throws IOException {
+        byte[] content = text.getBytes(StandardCharsets.UTF_8);
+        boolean same = Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
+                && Files.size(file) == content.length
+                && Arrays.equals(Files.readAllBytes(file), content);
+        if (!same) {
+            SecretFile.write(file, content);
+        }
+    }
+
     /** HAProxy loads the whole directory, so other files are deleted. */
-    private void writeCertificates(BalancerItem balancer) throws IOException {
+    private void writeCertificates(List<CertificateItem> all) throws IOException {
         SecretFile.ensurePrivateDirectory(certificates);
         Set<String> kept = new HashSet<>();
-        for (CertificateItem each : balancer.getCertificatesList()) {
-            String name = each.getId() + ".pem";
-            String both = each.getChain().strip() + "\n" + each.getKey().strip() + "\n";
-            SecretFile.write(certificates.resolve(name), both.getBytes(StandardCharsets.UTF_8));
-            kept.add(name);
+        for (CertificateItem each : all) {
+            Path file = certificate(each.getId());
+            writeIfChanged(file, each.getChain().strip() + "\n" + each.getKey().strip() + "\n");
+            kept.add(file.getFileName().toString());
         }
         String[] there = certificates.toFile().list();
         for (String name : there == null ? new String[0] : there) {

@@ -220,7 +220,12 @@ final class HaproxyDriverTest {
                     .setPort(UnresponsiveBackend.PORT);
             BalancerItem both =
                     balancer(member("one"), gone).toBuilder().setHealthPath("").build();
-            until(both, "one", MemberStatus.newBuilder().setUp(true));
+            // Only a request that has been answered before is retried.
+            until(
+                    both.toBuilder().removeMembers(1).build(),
+                    "one",
+                    MemberStatus.newBuilder().setUp(true));
+            assertThat(get("/")).isEqualTo("one");
             until(both, "gone", MemberStatus.newBuilder().setUp(true).setIdle(false));
             List<Future<String>> asked = new ArrayList<>();
             for (int i = 0; i < 4; i++) {
@@ -265,7 +270,8 @@ final class HaproxyDriverTest {
         MemberItem.Builder two = member("two");
         until(balancer(one, two), "two", MemberStatus.newBuilder().setUp(true));
         servers.getLast().stop(0);
-        until(balancer(one, two), "two", MemberStatus.newBuilder());
+        String why = "GET /health with Host localhost got 'Connection refused', not 200-399";
+        until(balancer(one, two), "two", MemberStatus.newBuilder().setFailedCheck(why));
         assertThat(answers()).containsExactly("one");
     }
 

@@ -13,6 +13,7 @@ import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.BalancerItem;
+import dev.covey.wire.v1.BalancerTraffic;
 import dev.covey.wire.v1.MemberStatus;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -29,6 +30,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -116,6 +118,27 @@ final class HaproxyTrafficTest {
         int requests = two.requests.get();
         until(() -> two.requests.get() > requests + 20);
         assertNoClientFailed();
+    }
+
+    @Test
+    void requestsThatFindNoMemberCountAsErrors() throws Exception {
+        awaitMembers();
+        until(() -> post("/", "").startsWith(OK) && hasRates(rates -> rates.getRequestsPerSecond() > 0));
+        assertThat(haproxy.rates()).singleElement().satisfies(rates -> {
+            assertThat(rates.getBalancer()).isEqualTo("b");
+            assertThat(rates.getErrorsPerSecond()).isZero();
+        });
+
+        one.healthy = false;
+        until(() -> !serve().getFirst().getUp());
+        int reached = one.requests.get();
+        until(() -> post("/", "").startsWith("HTTP/1.1 503") && hasRates(rates -> rates.getErrorsPerSecond() > 0));
+        assertThat(one.requests).hasValue(reached);
+    }
+
+    private boolean hasRates(Predicate<BalancerTraffic> expected) throws Exception {
+        serve();
+        return haproxy.rates().stream().anyMatch(expected);
     }
 
     @Test
@@ -207,6 +230,14 @@ X-Real-IP: evil\r
             }
         }
         assertThat(one.requests).hasValue(0);
+    }
+
+    @Test
+    void largeHeadersPassAndASilentMemberIsGivenUpAfterTheResponseTimeout() throws Exception {
+        balancer.setResponseTimeoutSeconds(1).setIdleTimeoutSeconds(604_800);
+        awaitMembers();
+        assertThat(post("/", "Cookie: " + "c".repeat(24_000) + "\r\n")).startsWith(OK);
+        assertThat(post("/slow", "")).startsWith("HTTP/1.1 504");
     }
 
     @Test

@@ -1,0 +1,80 @@
+package dev.covey.agent.elastic.balancer.haproxy;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The backend rules that keep one request, or one client, from ending every member.
+ *
+ * <p>A request is <em>lost</em> if a member accepted it and closed without an answer. It is <em>proven</em> if the same
+ * method and URL have been answered before. Only a proven, safe request is retried, once, within a budget. An unproven
+ * one that was lost may have caused the crash, so it is refused for a minute.
+ *
+ * <p>HAProxy 2.6 has one counter for failed connects and lost requests, and the former need many retries. But it runs
+ * {@code tcp-response} rules anew for each connection that it establishes, and they can wait for the answer.
+ */
+final class RetryRules {
+
+    /** Counter 1 follows the client, and counter 2 the request. Behind a trusted proxy, the client is what that saw. */
+    private static final String TRACKING = """
+            stick-table type binary len 16 size 100k expire 1h store gpc0,gpc1_rate(1m)
+            http-request track-sc1 req.hdr_ip(x-forwarded-for,-2),ipmask(32,64)
+            http-request track-sc1 src,ipmask(32,64)
+            http-request set-var-fmt(txn.request) '%[method] %[base]?%[query]'
+            http-request track-sc2 var(txn.request),sha1
+            http-request set-var(txn.incidents) sc_get_gpc0(1)
+            http-response sc-inc-gpc0(2)
+            acl proven sc_get_gpc0(2) gt 0
+            acl lately_lost sc_gpc1_rate(2) gt 0
+            """;
+
+    /** A client that varies the URL is recognised by its second incident. */
+    private static final String REFUSAL = """
+            http-request return status 503 content-type text/plain hdr Retry-After 60 \
+            string "An earlier request ended without an answer. Try again in a minute.\\n" \
+            if !proven lately_lost || !proven { sc_gpc1_rate(1) ge 2 }
+            """;
+
+    /**
+     * The budget is a token bucket of 100 retries that gains ten a second. Its variable holds the time at which it will
+     * be full again.
+     */
+    private static final String RETRY = """
+            retry-on conn-failure empty-response
+            acl retriable var(txn.retriable) -m found
+            acl sent var(txn.sent) -m found
+            acl retried var(txn.retried) -m found
+            http-request set-var(txn.retriable) bool(true) \
+            if { method GET HEAD OPTIONS TRACE } proven !lately_lost !{ date(10000,ms),sub(BUDGET) lt 0 }
+            http-request disable-l7-retry unless retriable
+            tcp-response inspect-delay 24h
+            tcp-response content set-var(BUDGET) date(0,ms) if sent !retried !{ date(0,ms),sub(BUDGET) lt 0 }
+            tcp-response content set-var(BUDGET) var(BUDGET),add(100) if sent !retried
+            tcp-response content set-var(txn.retried) bool(true) if sent
+            tcp-response content set-var(txn.sent) bool(true) if retriable
+            tcp-response content accept if retriable !retried
+            """;
+
+    /**
+     * The last attempt waits for its answer. A client's requests that were in flight together are one incident, so the
+     * bystanders of a crash have only one.
+     */
+    private static final String LOSS = """
+            tcp-response content accept if { status -m found }
+            tcp-response content sc-inc-gpc1(2)
+            tcp-response content reject if retried
+            tcp-response content accept if proven || { sc_get_gpc0(1),sub(txn.incidents) gt 0 }
+            tcp-response content sc-inc-gpc0(1)
+            tcp-response content sc-inc-gpc1(1)
+            """;
+
+    private RetryRules() {}
+
+    /** Returns the rules of the HTTP backend with this name. */
+    static List<String> lines(String backend) {
+        String budget = "proc.retries_" + backend.replaceAll("[^a-z0-9]", "_");
+        return Stream.of(TRACKING, REFUSAL, RETRY.replace("BUDGET", budget), LOSS)
+                .flatMap(String::lines)
+                .toList();
+    }
+}

@@ -1,0 +1,274 @@
+package dev.covey.agent.elastic.balancer.haproxy;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.covey.runtime.time.Clock;
+import dev.covey.wire.v1.BalancerItem;
+import dev.covey.wire.v1.MemberStatus;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** How the real HAProxy checks, chooses and retries members. */
+final class HaproxyBackendTest {
+
+    private static final Duration BOUND = Duration.ofSeconds(30);
+    private static final String OK = "HTTP/1.1 200";
+    private static final String REFUSED = "Try again in a minute";
+
+    private final List<ScriptedMember> members = new ArrayList<>();
+    private final BalancerItem.Builder balancer =
+            BalancerItem.newBuilder().setId("b").setHttp(true).setRequestTimeoutSeconds(10);
+
+    /** How many of the next requests for /page get no answer. */
+    private final AtomicInteger losses = new AtomicInteger();
+
+    private HaproxyDriver haproxy;
+
+    @BeforeEach
+    void begin(@TempDir Path directory) throws IOException {
+        haproxy = new HaproxyDriver(directory, System.getenv(), Clock.system());
+        assumeTrue(haproxy.isAvailable(), "haproxy is not installed");
+        balancer.setPort(freePort());
+        for (String name : List.of("one", "two", "three")) {
+            members.add(new ScriptedMember(name, this::application));
+            balancer.addMembers(members.getLast().item());
+        }
+    }
+
+    @AfterEach
+    void end() throws IOException {
+        haproxy.keepOnly(Set.of());
+        for (ScriptedMember member : members) {
+            member.close();
+        }
+    }
+
+    private String application(String head) {
+        if (head.startsWith("GET /health ")) {
+            return head.contains("host: shop.example.org\n") ? "401 Unauthorized" : "400 Bad, \"unknown\" host";
+        }
+        boolean lost = head.contains(" /crash") || (head.contains(" /page ") && losses.getAndDecrement() > 0);
+        return lost ? "" : "200 OK";
+    }
+
+    @Test
+    void aRequestThatCrashesAMemberReachesOneHoweverOftenItIsRepeated() throws IOException {
+        awaitMembers();
+        assertThat(request("GET /", "")).startsWith(OK);
+        assertThat(request("GET /crash", "")).startsWith("HTTP/1.1 502");
+        for (int i = 0; i < 10; i++) {
+            assertThat(request("127.0.0." + (1 + i), "GET /crash", "")).contains("503", "retry-after: 60", REFUSED);
+        }
+        assertThat(received("/crash")).isEqualTo(1);
+        assertThat(request("GET /new", "")).startsWith(OK);
+    }
+
+    @Test
+    void aClientThatVariesTheUrlIsStoppedAfterItsSecondCrash() throws IOException {
+        awaitMembers();
+        assertThat(request("GET /", "")).startsWith(OK);
+        for (int i = 0; i < 10; i++) {
+            // On a reused connection, HAProxy closes instead of answering 502.
+            String first = "GET / HTTP/1.1\r\nHost: shop\r\n\r\nPOST /crash?" + i;
+            assertThat(request(first, "X-Forwarded-For: 192.0.2." + i + "\r\n")).startsWith(OK);
+        }
+        assertThat(received("/crash")).isEqualTo(2);
+        assertThat(request("127.0.0.2", "GET /new", "")).startsWith(OK);
+    }
+
+    @Test
+    void theClientsOfATrustedProxyAreCountedSeparately() throws IOException {
+        balancer.addTrustedProxies("127.0.0.1");
+        awaitMembers();
+        for (int i = 0; i < 4; i++) {
+            request("GET /crash?" + i, "X-Forwarded-For: 192.0.2.1\r\n");
+        }
+        assertThat(received("/crash")).isEqualTo(2);
+        assertThat(request("GET /new", "X-Forwarded-For: 192.0.2.2\r\n")).startsWith(OK);
+    }
+
+    @Test
+    void aSafeRequestIsRetriedOnceAndAnUnsafeOneNever() throws IOException {
+        awaitMembers();
+        assertThat(request("GET /page", "")).startsWith(OK);
+        assertThat(request("POST /page", "")).startsWith(OK);
+        losses.set(1);
+        assertThat(request("GET /page", "")).startsWith(OK);
+        losses.set(100);
+        assertThat(request("POST /page", "")).startsWith("HTTP/1.1 502");
+        assertThat(losses).hasValue(99);
+        assertThat(request("GET /page", "")).doesNotStartWith(OK);
+        assertThat(losses).hasValue(97);
+        assertThat(request("GET /page", "")).startsWith("HTTP/1.1 502");
+        assertThat(losses).hasValue(96);
+        losses.set(0);
+        assertThat(request("GET /page", "")).startsWith(OK);
+    }
+
+    @Test
+    void retriesHaveABudget() throws IOException {
+        awaitMembers();
+        int retried = -1;
+        while (retried < 2_000 && request("GET /page", "").startsWith(OK)) {
+            losses.set(1);
+            retried++;
+        }
+        assertThat(retried).isBetween(100, 1_000);
+    }
+
+    @Test
+    void aRequestPassesSeveralMembersThatRefuseToConnect() throws IOException {
+        balancer.getBackendBuilder().setHealthIntervalSeconds(300);
+        awaitMembers();
+        assertThat(request("GET /", "")).startsWith(OK);
+        members.get(0).close();
+        members.get(1).close();
+        for (String line : List.of("GET /", "GET /", "GET /", "POST /", "POST /", "POST /")) {
+            assertThat(request(line, "")).startsWith(OK);
+        }
+    }
+
+    @Test
+    void aFailedCheckIsQuotedAndItsHostAndStatusAreSettings() {
+        balancer.setHealthPath("/health");
+        awaitFailure("GET /health with Host localhost got '400 Bad, unknown host', not 200-399");
+        balancer.getBackendBuilder().setHealthHost("shop.example.org");
+        awaitFailure("GET /health with Host shop.example.org got '401 Unauthorized', not 200-399");
+        balancer.getBackendBuilder().setHealthStatus("200,401");
+        awaitMembers();
+        assertThat(heads()).anyMatch(head -> head.startsWith("GET /health HTTP/1.1\n"));
+    }
+
+    @Test
+    void aSessionStaysOnItsMemberUntilThatDrains() throws Exception {
+        balancer.getBackendBuilder().setStickyCookie("covey-b");
+        awaitMembers();
+        String first = request("GET /", "");
+        assertThat(first).contains("set-cookie: covey-b=" + member(first) + "; Path=/; HttpOnly; SameSite=Lax\r\n");
+        assertStaysOn("two");
+        balancer.setRequestTimeoutSeconds(11);
+        awaitMembers();
+        assertStaysOn("two");
+
+        balancer.getMembersBuilder(1).setLeaving(true);
+        until(() -> serve().get(1).getIdle());
+        for (String cookie : List.of("two", "nobody", "")) {
+            String moved = request("GET /", "Cookie: covey-b=" + cookie + "\r\n");
+            assertThat(member(moved)).isIn("one", "three");
+            assertThat(moved).contains("set-cookie: covey-b=" + member(moved));
+        }
+        balancer.getMembersBuilder(1).setLeaving(false);
+        serve();
+        assertStaysOn("two");
+
+        members.get(1).close();
+        assertThat(request("POST /", "Cookie: covey-b=two\r\n")).startsWith(OK).contains("set-cookie");
+    }
+
+    @Test
+    void anotherBalancerHonoursTheSameCookie() throws IOException {
+        balancer.getBackendBuilder().setStickyCookie("covey-b");
+        awaitMembers();
+        String member = member(request("GET /", ""));
+        balancer.setId("other").setPort(freePort()).clearMembers();
+        members.reversed().forEach(each -> balancer.addMembers(each.item()));
+        awaitMembers();
+        assertStaysOn(member);
+    }
+
+    @Test
+    void theProxyProtocolNamesTheClientAndPrecedesChecks() throws IOException {
+        balancer.setHttp(false).getBackendBuilder().setProxyProtocol(1);
+        awaitMembers();
+        until(() -> heads().anyMatch(head -> head.startsWith("PROXY ")));
+        assertThat(request("127.0.0.7", "GET /", "")).startsWith(OK);
+        assertThat(heads())
+                .anyMatch(head -> head.matches(
+                        "(?s)PROXY TCP4 127.0.0.7 127.0.0.1 [0-9]+ %d\nGET / .*".formatted(balancer.getPort())));
+
+        balancer.getBackendBuilder().setProxyProtocol(2);
+        awaitMembers();
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), balancer.getPort())) {
+            // The signature of version 2 starts with an empty line, which the members answer.
+            socket.setSoTimeout((int) BOUND.toMillis());
+            assertThat(new String(socket.getInputStream().readNBytes(OK.length()), ISO_8859_1))
+                    .isEqualTo(OK);
+        }
+    }
+
+    private void assertStaysOn(String member) throws IOException {
+        for (int i = 0; i < 6; i++) {
+            String answer = request("GET /", "Cookie: a=b; covey-b=" + member + "\r\n");
+            assertThat(member(answer)).isEqualTo(member);
+            assertThat(answer).doesNotContain("set-cookie");
+        }
+    }
+
+    private static String member(String answer) {
+        return answer.replaceFirst("(?s).*member: ([a-z]+).*", "$1");
+    }
+
+    private Stream<String> heads() {
+        return members.stream().flatMap(member -> member.heads.stream());
+    }
+
+    private long received(String path) {
+        return heads().filter(head -> head.contains(" " + path)).count();
+    }
+
+    private List<MemberStatus> serve() throws Exception {
+        return haproxy.serve(balancer.build());
+    }
+
+    private void awaitMembers() {
+        until(() -> serve().stream().allMatch(MemberStatus::getUp));
+    }
+
+    private void awaitFailure(String text) {
+        await().atMost(BOUND)
+                .untilAsserted(() -> assertThat(serve())
+                        .extracting(MemberStatus::getFailedCheck)
+                        .containsOnly(text));
+    }
+
+    private static void until(Callable<Boolean> condition) {
+        await().atMost(BOUND).until(condition);
+    }
+
+    private static int freePort() throws IOException {
+        try (ServerSocket free = new ServerSocket(0)) {
+            return free.getLocalPort();
+        }
+    }
+
+    private String request(String line, String headers) throws IOException {
+        return request("127.0.0.1", line, headers);
+    }
+
+    private String request(String from, String line, String headers) throws IOException {
+        try (Socket socket =
+                new Socket(InetAddress.ofLiteral("127.0.0.1"), balancer.getPort(), InetAddress.ofLiteral(from), 0)) {
+            socket.setSoTimeout((int) BOUND.toMillis());
+            String request = "%s HTTP/1.1\r\nHost: shop\r\nConnection: close\r\n%s\r\n".formatted(line, headers);
+            socket.getOutputStream().write(request.getBytes(ISO_8859_1));
+            return new String(socket.getInputStream().readAllBytes(), ISO_8859_1);
+        }
+    }
+}

@@ -1,0 +1,381 @@
+package dev.covey.agent.elastic.balancer.haproxy;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.covey.agent.elastic.balancer.LoadBalancerException;
+import dev.covey.agent.platform.process.ManagedDaemon;
+import dev.covey.runtime.task.TaskRunner;
+import dev.covey.runtime.time.Clock;
+import dev.covey.wire.v1.BalancerItem;
+import dev.covey.wire.v1.CertificateItem;
+import dev.covey.wire.v1.MemberItem;
+import dev.covey.wire.v1.MemberStatus;
+import dev.covey.wire.v1.SiteRoute;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Sites that share two ports of the real HAProxy. */
+final class HaproxySitesTest {
+
+    private static final Duration BOUND = Duration.ofSeconds(30);
+
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final Map<String, BalancerItem.Builder> items = new TreeMap<>();
+    private volatile boolean finished;
+    private Path directory;
+    private HaproxyDriver haproxy;
+    private WebMember one;
+    private WebMember two;
+    private int http;
+    private int tls;
+
+    @BeforeEach
+    void begin(@TempDir Path temporary) throws IOException {
+        directory = temporary;
+        one = new WebMember();
+        two = new WebMember();
+        haproxy = new HaproxyDriver(directory, System.getenv(), Clock.system());
+        assumeTrue(haproxy.isAvailable(), "haproxy is not installed");
+        http = freePort();
+        tls = freePort();
+    }
+
+    @AfterEach
+    void end() {
+        finished = true;
+        haproxy.keepOnly(Set.of());
+        one.close();
+        two.close();
+        threads.close();
+    }
+
+    @Test
+    void sitesAreToldApartByHostAndPath() throws Exception {
+        site("shop", one, "shop.example.org", "*.example.org");
+        site("api", two, "shop.example.org/api", "only.example.org/v1", "blog.example.org", "a b\nc");
+        awaitMembers();
+        for (String host : List.of("shop.example.org", "SHOP.example.org.:80", "x.example.org")) {
+            assertReaches(one, () -> plain(host, "/"));
+        }
+        for (String path : List.of("/api", "/api/", "/api/x?y")) {
+            assertReaches(two, () -> plain("shop.example.org", path));
+        }
+        assertReaches(one, () -> plain("shop.example.org", "/apiary"));
+        assertReaches(one, () -> plain("shop.example.org/api", "/"));
+        assertReaches(two, () -> plain("blog.example.org", "/"));
+        assertReaches(two, () -> secure("shop.example.org", "/api"));
+        assertReaches(one, () -> secure("x.example.org", "/api"));
+        assertThat(one.lastHeaders.get("X-Forwarded-Proto")).containsExactly("https");
+        for (String host : List.of("example.org", "a.b.example.org", "only.example.org", "localhost")) {
+            assertThat(plain(host, "/")).isEqualTo("Not Found\n404");
+            assertThat(secure(host, "/")).isEqualTo("Not Found\n404");
+        }
+
+        site("fallback", two).getSiteBuilder().setFallback(true).clearTlsPort();
+        awaitMembers();
+        assertReaches(two, () -> plain("localhost", "/"));
+        assertThat(plain("only.example.org", "/")).endsWith("404");
+        assertThat(secure("localhost", "/")).endsWith("404");
+    }
+
+    @Test
+    void aSiteHasItsCertificateAndItsRedirect() throws Exception {
+        BalancerItem.Builder shop = certified(site("shop", one, "shop.example.org"), "shop.example.org");
+        shop.setAccount("print").addTrustedProxies("127.0.0.2");
+        shop.getSiteBuilder().getRoutesBuilder(0).setRedirectPort(443);
+        certified(site("blog", two, "*.example.net"), "*.example.net");
+        awaitMembers();
+        assertThat(SelfSignedCertificate.shown(tls, "shop.example.org")).contains("CN=shop.example.org");
+        assertThat(SelfSignedCertificate.shown(tls, "a.example.net")).contains("CN=*.example.net");
+        assertThat(SelfSignedCertificate.shown(tls, "other.example.org")).contains("CN=localhost");
+        assertThat(plain("shop.example.org", "/x?y")).isEqualTo("308https://shop.example.org/x?y");
+        assertThat(plain("shop.example.org", "/.well-known/acme-challenge/t")).isEqualTo("t.print200");
+        assertReaches(two, () -> plain("a.example.net", "/.well-known/acme-challenge/t"));
+        assertThat(plain("shop.example.org", "/", "-HX-Forwarded-Proto:https")).startsWith("308");
+        assertReaches(
+                one, () -> plain("shop.example.org", "/", "-HX-Forwarded-Proto:https", "--interface", "127.0.0.2"));
+    }
+
+    @Test
+    void tlsIsPassedThroughOrEndedByName() throws Exception {
+        int application = freePort();
+        certified(site("app", two, "own.example.org"), "own.example.org")
+                .clearSite()
+                .clearPort()
+                .setTlsPort(application);
+        site("own", two, "own.example.org", "*.own.example.org")
+                .setHttp(false)
+                .setMembers(0, two.item().setPort(application))
+                .getSiteBuilder()
+                .getRoutesBuilderList()
+                .forEach(route -> route.setPassthrough(true));
+        certified(site("stream", two, "stream.example.org"), "stream.example.org")
+                .setHttp(false);
+        certified(site("shop", one, "*.example.org"), "*.example.org");
+        awaitMembers();
+        assertThat(SelfSignedCertificate.shown(tls, "own.example.org")).contains("CN=own.example.org");
+        assertThat(SelfSignedCertificate.shown(tls, "a.own.example.org")).contains("CN=own.example.org");
+        assertReaches(two, () -> secure("own.example.org", "/"));
+        assertReaches(two, () -> secure("stream.example.org", "/"));
+        assertThat(two.lastHeaders.get("X-Forwarded-For")).isNull();
+        assertReaches(one, () -> secure("shop.example.org", "/", "--interface", "127.0.0.7"));
+        assertThat(one.lastHeaders.get("X-Forwarded-For")).containsExactly("127.0.0.7");
+        assertThat(secure("shop.example.org", "/", "-HHost:own.example.org")).isEqualTo("421");
+        assertThat(secure("example.net", "/")).endsWith("404");
+    }
+
+    @Test
+    void eachSiteKeepsItsOwnClientRules() throws Exception {
+        site("shop", one, "shop.example.org").setMaxConnectionsPerClient(1).setRequestTimeoutSeconds(1);
+        site("blog", two, "blog.example.org").addTrustedProxies("127.0.0.1");
+        awaitMembers();
+        plain("shop.example.org", "/", "-HX-Forwarded-For:evil");
+        plain("blog.example.org", "/", "-HX-Forwarded-For:kept");
+        assertThat(one.lastHeaders.get("X-Forwarded-For")).containsExactly("127.0.0.1");
+        assertThat(two.lastHeaders.get("X-Forwarded-For")).containsExactly("kept", "127.0.0.1");
+        assertThat(plain("shop.example.org", "/", "-HContent-Length:9", "-dx")).endsWith("408");
+
+        Future<String> slow = startSlowRequest();
+        assertThat(plain("shop.example.org", "/")).endsWith("429");
+        assertReaches(one, () -> plain("shop.example.org", "/", "--interface", "127.0.0.2"));
+        assertReaches(two, () -> plain("blog.example.org", "/"));
+        one.release.complete(true);
+        assertThat(slow.get()).isEqualTo("200");
+        until(() -> serve() && haproxy.loads().size() == 2);
+    }
+
+    @Test
+    void addingAndRemovingTwoHundredSitesCutsNoConnection() throws Exception {
+        int own = freePort();
+        site("shop", one, "shop.example.org").setPort(own);
+        awaitMembers();
+        Future<String> slow = startSlowRequest();
+        List<Future<Integer>> clients =
+                List.of(threads.submit(() -> keepPosting(http)), threads.submit(() -> keepPosting(own)));
+        site("blog", two, "blog.example.org");
+        serve();
+        assertReaches(two, () -> plain("blog.example.org", "/"));
+        for (int i = 0; i < 200; i++) {
+            site("s" + i, two, "s" + i + ".example.org");
+        }
+        awaitMembers();
+        assertReaches(two, () -> secure("s199.example.org", "/"));
+        items.keySet().retainAll(Set.of("shop"));
+        serve();
+        assertThat(plain("s199.example.org", "/")).endsWith("404");
+
+        ManagedDaemon daemon = new ManagedDaemon("haproxy", directory.resolve("sites"));
+        List<ProcessHandle> before = daemon.processes();
+        haproxy = new HaproxyDriver(directory, System.getenv(), Clock.system());
+        assertThat(serve()).isTrue();
+        assertThat(before).containsAll(daemon.processes());
+        finished = true;
+        for (Future<Integer> client : clients) {
+            assertThat(client.get()).isPositive();
+        }
+        one.release.complete(true);
+        assertThat(slow.get()).isEqualTo("200");
+    }
+
+    @Test
+    void aBadCertificateHoldsUpNoOtherSite() throws Exception {
+        site("shop", one, "shop.example.org");
+        awaitMembers();
+        BalancerItem.Builder bad = certified(site("bad", two, "bad.example.org"), "bad.example.org");
+        bad.getCertificatesBuilder(0).setKey(SelfSignedCertificate.of("other").key());
+        site("blog", two, "blog.example.org");
+        until(() -> {
+            haproxy.share(built());
+            haproxy.serve(item("shop"));
+            return plain("blog.example.org", "/").equals("200");
+        });
+        assertThat(haproxy.serve(item("blog"))).hasSize(1);
+        assertThatThrownBy(() -> haproxy.serve(item("bad"))).hasMessageContaining("does not accept a certificate");
+    }
+
+    @Test
+    void aTakenPortFailsOnlyTheSiteThatNeedsIt() throws Exception {
+        site("shop", one, "shop.example.org").getSiteBuilder().clearTlsPort();
+        awaitMembers();
+        Future<Integer> client = threads.submit(() -> keepPosting(http));
+        site("blog", two, "blog.example.org");
+        try (ServerSocket _ = new ServerSocket(tls)) {
+            haproxy.share(built());
+            assertThatThrownBy(() -> haproxy.serve(item("blog"))).hasMessageContaining("port " + tls);
+            assertThat(haproxy.serve(item("shop"))).hasSize(1).allMatch(MemberStatus::getUp);
+        }
+        awaitMembers();
+        assertReaches(two, () -> secure("blog.example.org", "/"));
+        finished = true;
+        assertThat(client.get()).isPositive();
+    }
+
+    @Test
+    void thePortsCloseWithTheLastSite() throws Exception {
+        BalancerItem.Builder shop = site("shop", one, "shop.example.org");
+        BalancerItem.Builder blog = site("blog", two, "blog.example.org");
+        awaitMembers();
+        Future<String> slow = startSlowRequest();
+        shop.setClosing(true);
+        haproxy.share(built());
+        assertThat(haproxy.drain("shop")).isFalse();
+        assertReaches(one, () -> plain("shop.example.org", "/"));
+        blog.setClosing(true);
+        haproxy.share(built());
+        until(() -> plain("blog.example.org", "/").equals("000"));
+        assertThat(haproxy.drain("shop")).isFalse();
+        one.release.complete(true);
+        assertThat(slow.get()).isEqualTo("200");
+        until(() -> haproxy.drain("shop"));
+
+        blog.setClosing(false);
+        serve();
+        assertReaches(two, () -> plain("blog.example.org", "/"));
+    }
+
+    @Test
+    void aDeletedSiteIsDrainedOnceItsRequestsHaveEnded() throws Exception {
+        BalancerItem.Builder shop = site("shop", one, "shop.example.org");
+        site("blog", two, "blog.example.org");
+        awaitMembers();
+        Future<String> slow = startSlowRequest();
+        shop.setClosing(true).getSiteBuilder().clearRoutes();
+        haproxy.share(built());
+        until(() -> plain("shop.example.org", "/").endsWith("404"));
+        assertThat(haproxy.drain("shop")).isFalse();
+        one.release.complete(true);
+        assertThat(slow.get()).isEqualTo("200");
+        until(() -> haproxy.drain("shop"));
+        assertReaches(two, () -> plain("blog.example.org", "/"));
+    }
+
+    private BalancerItem.Builder site(String id, WebMember member, String... addresses) {
+        MemberItem.Builder named = member.item().setInstance(id + "-1");
+        BalancerItem.Builder item = BalancerItem.newBuilder()
+                .setId(id)
+                .setPort(http)
+                .setHttp(true)
+                .setRequestTimeoutSeconds(60)
+                .setMaxConnectionsPerClient(500)
+                .addMembers(named);
+        item.getSiteBuilder().setHttpPort(http).setTlsPort(tls);
+        for (String address : addresses) {
+            String host = address.split("/", 2)[0];
+            item.getSiteBuilder()
+                    .addRoutes(SiteRoute.newBuilder().setHost(host).setPath(address.substring(host.length())));
+        }
+        items.put(id, item);
+        return item;
+    }
+
+    private BalancerItem.Builder certified(BalancerItem.Builder site, String name) throws Exception {
+        SelfSignedCertificate made = SelfSignedCertificate.of(name);
+        site.getSiteBuilder().getRoutesBuilder(0).setCertificate(site.getId());
+        return site.setTlsPort(tls)
+                .addCertificates(CertificateItem.newBuilder()
+                        .setId(site.getId())
+                        .setChain(made.certificate())
+                        .setKey(made.key()));
+    }
+
+    private BalancerItem item(String id) {
+        return built().stream()
+                .filter(each -> each.getId().equals(id))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private List<BalancerItem> built() {
+        return items.values().stream().map(BalancerItem.Builder::build).toList();
+    }
+
+    /** Does what the reconciler does; returns whether all members are up. */
+    private boolean serve() throws LoadBalancerException {
+        haproxy.keepOnly(items.keySet());
+        haproxy.share(built());
+        List<MemberStatus> statuses = new ArrayList<>();
+        for (BalancerItem item : built()) {
+            statuses.addAll(haproxy.serve(item));
+        }
+        return statuses.size() == items.size() && statuses.stream().allMatch(MemberStatus::getUp);
+    }
+
+    private void awaitMembers() {
+        until(this::serve);
+    }
+
+    private static void until(Callable<Boolean> condition) {
+        await().atMost(BOUND).until(condition);
+    }
+
+    private static void assertReaches(WebMember member, Callable<String> request) throws Exception {
+        int before = member.requests.get();
+        assertThat(request.call()).isEqualTo("200");
+        assertThat(member.requests).hasValue(before + 1);
+    }
+
+    private Future<String> startSlowRequest() {
+        Future<String> slow = threads.submit(() -> plain("shop.example.org", "/slow"));
+        until(() -> one.held.get() == 1);
+        return slow;
+    }
+
+    /** Nothing retries these requests. Returns how many there were. */
+    private int keepPosting(int port) throws IOException {
+        String request = "POST / HTTP/1.1\r\nHost: shop.example.org\r\nContent-Length: 0\r\nConnection: close\r\n\r\n";
+        int sent = 0;
+        for (; !finished; sent++) {
+            try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+                socket.getOutputStream().write(request.getBytes(UTF_8));
+                assertThat(new String(socket.getInputStream().readAllBytes(), UTF_8))
+                        .startsWith("HTTP/1.1 200");
+            }
+            TaskRunner.pause(Duration.ofMillis(10));
+        }
+        return sent;
+    }
+
+    private String plain(String host, String path, String... options) throws IOException {
+        return curl(List.of("-HHost:" + host, "http://127.0.0.1:" + http + path), options);
+    }
+
+    private String secure(String host, String path, String... options) throws IOException {
+        return curl(List.of("--connect-to", "::127.0.0.1:" + tls, "https://" + host + path), options);
+    }
+
+    /** Returns the body, the status and the target of a redirect. */
+    private static String curl(List<String> target, String... options) throws IOException {
+        List<String> command =
+                new ArrayList<>(List.of("curl", "-sk", "-m120", "--noproxy", "*", "-w%{http_code}%{redirect_url}"));
+        command.addAll(target);
+        command.addAll(List.of(options));
+        return new String(new ProcessBuilder(command).start().getInputStream().readAllBytes(), UTF_8);
+    }
+
+    private static int freePort() throws IOException {
+        try (ServerSocket free = new ServerSocket(0)) {
+            return free.getLocalPort();
+        }
+    }
+}
