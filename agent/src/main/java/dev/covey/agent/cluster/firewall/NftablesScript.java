@@ -2,6 +2,7 @@ package dev.covey.agent.cluster.firewall;
 
 import dev.covey.model.CidrBlock;
 import dev.covey.model.FieldChecks;
+import dev.covey.model.NetworkNames;
 import dev.covey.wire.v1.FirewallAddressSet;
 import dev.covey.wire.v1.FirewallChain;
 import dev.covey.wire.v1.FirewallRule;
@@ -36,7 +37,12 @@ final class NftablesScript {
                     "prerouting priority -140",
                     "iif lo accept\nfib daddr type != local accept"),
             new Hook(FirewallChain.NODE_IN, "input priority 10", "iif lo accept"),
-            new Hook(FirewallChain.INSTANCE_IN, "forward priority 10", "ct status dnat accept"),
+            // Published ports have had their rules, but connections to a cluster's name have not.
+            new Hook(
+                    FirewallChain.INSTANCE_IN,
+                    "forward priority 10",
+                    "meta nfproto ipv6 ct status dnat accept\nct status dnat ct original ip daddr != %s accept"
+                            .formatted(NetworkNames.SERVICE_RANGE)),
             new Hook(FirewallChain.NODE_OUT, "output priority -140", "oif lo accept"));
 
     private record Hook(FirewallChain chain, String position, String exemptions) {

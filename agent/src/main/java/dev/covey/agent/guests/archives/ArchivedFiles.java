@@ -1,5 +1,6 @@
 package dev.covey.agent.guests.archives;
 
+import dev.covey.agent.guests.volumes.ConfinedDisk;
 import dev.covey.model.json.Json;
 import dev.covey.wire.v1.ArchiveRequest;
 import java.io.IOException;
@@ -7,7 +8,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,9 +24,6 @@ import tools.jackson.databind.JsonNode;
 record ArchivedFiles(ArchiveRequest.FileSink wanted, ArchiveWorkspace work) {
     private static final Pattern DEVICE = Pattern.compile("\\((loop0|lvm/)[^)\\s]*\\)");
     private static final int MAX_DEVICES = 64;
-    private static final String CONFINE =
-            "mount --bind \"$0\" /tmp && exec setpriv --no-new-privs --reuid=65534 --regid=65534"
-                    + " --clear-groups \"$@\"";
 
     /** Finds the file in an archive and writes it. */
     void copy(InputStream archive, OutputStream to) throws IOException {
@@ -48,11 +45,10 @@ record ArchivedFiles(ArchiveRequest.FileSink wanted, ArchiveWorkspace work) {
             return;
         }
         int mount = wanted.getVolume().isEmpty() ? mountOf(disk.get()).length() : 1;
-        Path visible = Files.createDirectory(work.directory().resolve("visible"));
-        Files.setPosixFilePermissions(visible, PosixFilePermissions.fromString("rwxr-xr-x"));
-        Path file = ArchiveFormat.extract(tar, visible.resolve("disk"));
-        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("r--r--r--"));
-        copyFromDisk(file, wanted.getPath().substring(mount - 1), to);
+        ConfinedDisk copy = ConfinedDisk.in(work.directory());
+        Files.setPosixFilePermissions(
+                ArchiveFormat.extract(tar, copy.file()), PosixFilePermissions.fromString("r--r--r--"));
+        copyFromDisk(copy, wanted.getPath().substring(mount - 1), to);
     }
 
     private Optional<JsonNode> choose(List<JsonNode> disks) throws IOException {
@@ -100,7 +96,7 @@ record ArchivedFiles(ArchiveRequest.FileSink wanted, ArchiveWorkspace work) {
         }
     }
 
-    private void copyFromDisk(Path disk, String path, OutputStream to) throws IOException {
+    private void copyFromDisk(ConfinedDisk disk, String path, OutputStream to) throws IOException {
         String partition = wanted.getPartition() == 0 ? ".*" : ".*,[a-z]+%d\\)".formatted(wanted.getPartition());
         List<String> devices = DEVICE.matcher(ask(disk, "ls"))
                 .results()
@@ -126,7 +122,7 @@ record ArchivedFiles(ArchiveRequest.FileSink wanted, ArchiveWorkspace work) {
         throw missing();
     }
 
-    private boolean succeeds(Path disk, String... arguments) throws IOException {
+    private boolean succeeds(ConfinedDisk disk, String... arguments) throws IOException {
         try (ArchiveProgram reader = start(disk, arguments)) {
             byte[] _ = reader.result();
             return true;
@@ -136,30 +132,16 @@ record ArchivedFiles(ArchiveRequest.FileSink wanted, ArchiveWorkspace work) {
         }
     }
 
-    private String ask(Path disk, String... arguments) throws IOException {
+    private String ask(ConfinedDisk disk, String... arguments) throws IOException {
         try (ArchiveProgram reader = start(disk, arguments)) {
             return new String(reader.result(), StandardCharsets.UTF_8);
         }
     }
 
-    /** The user nobody cannot enter the data directory, so the disk appears in a private /tmp. */
-    private ArchiveProgram start(Path disk, String... arguments) throws IOException {
-        String reader = work.require("grub-common", "grub-fstest");
-        List<String> words = new ArrayList<>(
-                System.getProperty("user.name", "").equals("root")
-                        ? List.of(
-                                "unshare",
-                                "--mount",
-                                "--net",
-                                "sh",
-                                "-c",
-                                CONFINE,
-                                disk.resolveSibling(".").toString(),
-                                reader,
-                                "/tmp/disk")
-                        : List.of("setpriv", "--no-new-privs", reader, disk.toString()));
+    private ArchiveProgram start(ConfinedDisk disk, String... arguments) throws IOException {
+        List<String> words = new ArrayList<>(List.of(work.require("grub-common", "grub-fstest"), disk.path()));
         words.addAll(List.of(arguments));
-        return work.start(work.command("util-linux", words));
+        return work.start(work.command("util-linux", disk.command(words)));
     }
 
     private IOException missing() {

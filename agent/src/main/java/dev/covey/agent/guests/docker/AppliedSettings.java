@@ -38,6 +38,10 @@ record AppliedSettings(Path directory) {
                             .map(volume -> volume.getId() + volume.getPath())
                             .toList()));
 
+    static {
+        FIXED.put("secrets", InstanceItem::getSecretsList);
+    }
+
     /** Returns the names of the settings that differ and need a new container. */
     static List<String> differences(InstanceItem applied, InstanceItem wanted) {
         return FIXED.entrySet().stream()

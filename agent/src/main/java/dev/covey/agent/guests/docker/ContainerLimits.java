@@ -6,7 +6,7 @@ import dev.covey.wire.v1.InstanceItem;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The resource limits and capabilities of a new container. */
+/** The resource limits, log size and capabilities of a new container. */
 final class ContainerLimits {
     private ContainerLimits() {}
 
@@ -16,6 +16,12 @@ final class ContainerLimits {
                 .put("Memory", instance.getMemoryBytes())
                 .put("NanoCpus", instance.getCpuMillis() * 1_000_000L)
                 .put("PidsLimit", processes(instance));
+        // Docker keeps the previous file as well. Podman has only one, and starts it anew.
+        host.putObject("LogConfig")
+                .put("Type", "json-file")
+                .putObject("Config")
+                .put("max-size", "10m")
+                .put("max-file", "2");
         // Engines differ in their defaults, so each capability is added or dropped explicitly.
         ArrayNode added = host.putArray("CapAdd");
         ArrayNode dropped = host.putArray("CapDrop");

@@ -5,33 +5,19 @@ import dev.covey.agent.guests.instances.InstanceEngine;
 import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.guests.migration.MigrationEngine;
 import dev.covey.agent.guests.migration.OutgoingMigration;
-import dev.covey.agent.guests.transfer.TransferChannel;
-import dev.covey.agent.guests.volumes.BlockSync;
 import dev.covey.agent.guests.volumes.DiskFiles;
 import dev.covey.agent.guests.volumes.VolumeStore;
-import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.MigrationOffer;
 import dev.covey.wire.v1.MigrationProgress;
-import dev.covey.wire.v1.TransferRequest;
 import dev.covey.wire.v1.VolumeItem;
 import java.io.IOException;
-import java.io.RandomAccessFile;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 
-/**
- * Migrates containers: copies their files while they run, stops them, and copies the difference.
- *
- * @param scratch holds the archive of a container's own files while it is copied
- */
-public record ContainerMigration(DockerEngine engine, VolumeStore volumes, Path scratch, Clock clock)
-        implements MigrationEngine {
-
-    private static final long MAX_ROOT_BYTES = 1L << 40;
+/** Migrates containers: copies their files while they run, stops them, and copies the difference. */
+public record ContainerMigration(DockerEngine engine, VolumeStore volumes, Clock clock) implements MigrationEngine {
 
     /** What stopping, creating and starting a container take, apart from the copying. */
     private static final Duration RESTART_TIME = Duration.ofSeconds(2);
@@ -53,34 +39,32 @@ public record ContainerMigration(DockerEngine engine, VolumeStore volumes, Path 
     @Override
     public void send(InstanceItem instance, MigrationOffer offer, OutgoingMigration migration)
             throws InstanceException, IOException {
-        Path root = archive(instance);
-        try {
+        long sent;
+        // Closed before the wait for the volumes, so that it cannot keep them mounted.
+        try (RootSender root = new RootSender(engine, instance.getId(), migration, clock)) {
             if (offer.getRunning()) {
-                copy(instance, root, migration);
-                announcePause(instance, root, migration);
+                root.sendWhileRunning();
+                migration.sendVolumes();
+                announcePause(root, migration);
                 migration.awaitMaster();
                 migration.paused();
                 engine.stop(instance.getId(), instance.getShutdownSeconds());
             }
-            awaitClosed(instance, migration);
             migration.stage(MigrationProgress.Stage.MEMORY, "");
-            migration.stage(
-                    MigrationProgress.Stage.MEMORY,
-                    "Sent the last %d KiB. The checksums match.".formatted(copy(instance, root, migration) >> 10));
-        } finally {
-            Files.deleteIfExists(root);
+            sent = root.sendRest();
         }
+        awaitClosed(instance, migration);
+        sent += migration.sendVolumes();
+        migration.stage(
+                MigrationProgress.Stage.MEMORY, "Sent the last %d KiB. The checksums match.".formatted(sent >> 10));
     }
 
-    /** A second pass costs what the last one will. The target's import takes about as long again. */
-    private void announcePause(InstanceItem instance, Path root, OutgoingMigration migration)
-            throws InstanceException, IOException {
+    /** A second pass over the volumes costs what the last one will. */
+    private void announcePause(RootSender root, OutgoingMigration migration) throws InstanceException, IOException {
         long start = clock.nanos();
-        copyRoot(instance, root, migration);
-        Duration rootTime = clock.since(start);
         migration.sendVolumes();
         long seconds = Math.ceilDiv(
-                clock.since(start).plus(rootTime).plus(RESTART_TIME).toMillis(), 1000);
+                clock.since(start).plus(root.estimateRest()).plus(RESTART_TIME).toMillis(), 1000);
         int allowed = migration.limits().getMaxPauseSeconds();
         if (allowed > 0 && seconds > allowed) {
             throw new InstanceException(
@@ -91,21 +75,6 @@ public record ContainerMigration(DockerEngine engine, VolumeStore volumes, Path 
                 MigrationProgress.Stage.MEMORY,
                 "Stopping the container. Expect a pause of about %d s, plus the time it takes to shut down."
                         .formatted(seconds));
-    }
-
-    private long copy(InstanceItem instance, Path root, OutgoingMigration migration)
-            throws InstanceException, IOException {
-        return copyRoot(instance, root, migration) + migration.sendVolumes();
-    }
-
-    private long copyRoot(InstanceItem instance, Path root, OutgoingMigration migration)
-            throws InstanceException, IOException {
-        engine.roots().export(instance.getId(), root);
-        return migration.sendDisk(
-                "The container's files",
-                root,
-                Files.size(root),
-                TransferRequest.newBuilder().setPurpose(TransferRequest.Purpose.MIGRATION_ROOT));
     }
 
     /** The kernel writes a volume's last data when it unmounts it, after the container has ended. */
@@ -123,40 +92,9 @@ public record ContainerMigration(DockerEngine engine, VolumeStore volumes, Path 
         }
     }
 
-    private Path archive(InstanceItem instance) {
-        SecretFile.ensurePrivateDirectory(scratch);
-        return scratch.resolve(instance.getId() + ".tar");
-    }
-
     @Override
-    public Arrival receive(InstanceItem instance, MigrationOffer offer) throws InstanceException, IOException {
+    public Arrival receive(InstanceItem instance, MigrationOffer offer) throws InstanceException {
         engine.remove(instance.getId());
-        Path root = archive(instance);
-        Files.deleteIfExists(root);
-        DiskFiles.extend(root, 0);
-        return new Arrival() {
-            @Override
-            public void serve(TransferRequest.Purpose purpose, TransferChannel channel) throws IOException {
-                channel.reply("");
-                long bytes = BlockSync.acceptSize(channel, 1, MAX_ROOT_BYTES);
-                try (RandomAccessFile file = new RandomAccessFile(root.toFile(), "rw")) {
-                    file.setLength(bytes);
-                }
-                BlockSync.receive(root, bytes, channel);
-                channel.reply("");
-            }
-
-            @Override
-            public void finish() throws InstanceException, IOException {
-                engine.createFromRoot(instance, root, offer.getSettings().toByteArray());
-                Files.delete(root);
-            }
-
-            @Override
-            public void abort() throws InstanceException, IOException {
-                Files.deleteIfExists(root);
-                engine.remove(instance.getId());
-            }
-        };
+        return new ArrivingContainer(engine, instance, offer.getSettings().toByteArray());
     }
 }

@@ -3,22 +3,21 @@ package dev.covey.agent.guests.docker;
 import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.guests.volumes.DiskFiles;
 import dev.covey.model.json.Json;
-import dev.covey.pki.Sha256Digests;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
-import java.util.HexFormat;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -26,9 +25,17 @@ import tools.jackson.databind.JsonNode;
  * migrates. A commit would not do: it keeps the container's environment, and leaves out the directories that the image
  * declares as volumes, where databases keep their data.
  *
- * @param repository holds at most one such image for each instance, tagged with its id
+ * @param repository holds these images, tagged with the ids of their instances
  */
 public record ContainerRoots(DockerConnection access, String repository) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ContainerRoots.class);
+    private static final String BASE = "-base";
+
+    /** Returns the name of the image that holds the lower layer of a migrated instance's root image. */
+    String baseImage(String instance) {
+        return image(instance + BASE);
+    }
 
     /** Returns the name of an instance's root image. */
     String image(String instance) {
@@ -47,20 +54,9 @@ public record ContainerRoots(DockerConnection access, String repository) {
     /** Writes a container's files as a tar file, without those in Covey's volumes. */
     public void export(String instance, Path file) throws InstanceException {
         access.call("to save the container's files", docker -> {
-            List<String> anonymous = docker.inspect(instance)
-                    .path("Mounts")
-                    .valueStream()
-                    .filter(mount -> !mount.path("Name").asString("").isEmpty())
-                    .map(mount -> mount.required("Destination").asString().replaceAll("^/+|/+$", ""))
-                    .sorted()
-                    .toList();
-            Files.deleteIfExists(file);
-            DiskFiles.extend(file, 0);
-            try (TarArchiveOutputStream tar =
-                    new TarArchiveOutputStream(new BufferedOutputStream(Files.newOutputStream(file)))) {
-                tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
-                tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
-                tar.setAddPaxHeadersForNonAsciiNames(true);
+            List<String> anonymous =
+                    List.copyOf(anonymousVolumes(docker.inspect(instance)).keySet());
+            try (TarArchiveOutputStream tar = createTar(file)) {
                 append(docker.container("GET", instance, "/export"), "", anonymous, tar);
                 for (String path : anonymous) {
                     append(
@@ -76,29 +72,63 @@ public record ContainerRoots(DockerConnection access, String repository) {
         });
     }
 
+    /** Returns the engine's directories for the volumes that the image declares, by {@link #plain} mount point. */
+    static SortedMap<String, Path> anonymousVolumes(JsonNode container) {
+        SortedMap<String, Path> volumes = new TreeMap<>();
+        container
+                .path("Mounts")
+                .valueStream()
+                .filter(mount -> !mount.path("Name").asString("").isEmpty())
+                .forEach(mount -> volumes.put(
+                        plain(mount.required("Destination").asString()),
+                        Path.of(mount.path("Source").asString(""))));
+        return volumes;
+    }
+
+    /** Returns a path relative to the container's root, without a final slash; empty for the root. */
+    static String plain(String path) {
+        return path.replaceFirst("^(\\.?/)*(\\.\\z)?", "").replaceFirst("/+\\z", "");
+    }
+
+    /** Creates or replaces a tar file that only its owner can read. */
+    static TarArchiveOutputStream createTar(Path file) throws IOException {
+        Files.deleteIfExists(file);
+        DiskFiles.extend(file, 0);
+        TarArchiveOutputStream tar = new TarArchiveOutputStream(new BufferedOutputStream(Files.newOutputStream(file)));
+        tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
+        tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
+        tar.setAddPaxHeadersForNonAsciiNames(true);
+        return tar;
+    }
+
+    private static void append(
+            EngineRequest request, String directory, List<String> excluded, TarArchiveOutputStream to)
+            throws IOException {
+        try (InputStream archive = request.timeout(EngineRequest.COPY_TIMEOUT).open()) {
+            append(archive, directory, excluded, to);
+        }
+    }
+
     /**
      * Copies the entries of an archive, except those in some directories.
      *
      * @param directory where its first entry belongs; empty to keep all names
      */
-    private static void append(
-            EngineRequest request, String directory, List<String> excluded, TarArchiveOutputStream to)
+    static void append(InputStream archive, String directory, List<String> excluded, TarArchiveOutputStream to)
             throws IOException {
-        InputStream archive = request.timeout(EngineRequest.COPY_TIMEOUT).open();
-        try (TarArchiveInputStream from = new TarArchiveInputStream(new BufferedInputStream(archive))) {
-            TarArchiveEntry entry = from.getNextEntry();
-            // Docker names the first entry after the directory, and Podman names it "/".
-            String top = directory.isEmpty() || entry == null ? "" : relative(entry.getName(), "");
-            for (; entry != null; entry = from.getNextEntry()) {
-                String name = directory + relative(entry.getName(), top);
-                if (excluded.stream().noneMatch(path -> (name + "/").startsWith(path + "/"))) {
-                    entry.setName(name);
-                    entry.setLinkName(
-                            entry.isLink() ? directory + relative(entry.getLinkName(), top) : entry.getLinkName());
-                    to.putArchiveEntry(entry);
-                    from.transferTo(to);
-                    to.closeArchiveEntry();
-                }
+        TarArchiveInputStream from = new TarArchiveInputStream(new BufferedInputStream(archive));
+        TarArchiveEntry entry = from.getNextEntry();
+        // Docker names the first entry after the directory, and Podman names it "/".
+        String top = directory.isEmpty() || entry == null ? "" : relative(entry.getName(), "");
+        for (; entry != null; entry = from.getNextEntry()) {
+            String name = directory + relative(entry.getName(), top);
+            if (excluded.stream().noneMatch(path -> (name + "/").startsWith(path + "/"))) {
+                entry.setName(name);
+                entry.setLinkName(
+                        entry.isLink() ? directory + relative(entry.getLinkName(), top) : entry.getLinkName());
+                to.putArchiveEntry(entry);
+                from.transferTo(to);
+                to.closeArchiveEntry();
             }
         }
     }
@@ -109,21 +139,45 @@ public record ContainerRoots(DockerConnection access, String repository) {
 
     /** Opens an exported file as an image archive. */
     public static InputStream archive(Path file, String name, byte[] configuration) throws IOException {
-        MessageDigest digest = Sha256Digests.newDigest();
-        try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
-            in.transferTo(OutputStream.nullOutputStream());
-        }
-        return new RootArchive(file, HexFormat.of().formatHex(digest.digest()), name, Json.readTree(configuration))
-                .open();
+        return new RootArchive(List.of(RootArchive.ImageLayer.of(file)), name, Json.readTree(configuration)).open();
     }
 
     /** Makes an exported file the instance's root image. */
     void load(String instance, Path file, byte[] configuration) throws InstanceException {
         access.call("to import the container's files", docker -> {
-            try (InputStream in = archive(file, image(instance), configuration)) {
-                docker.load(in, repository, instance);
+            load(docker, instance, List.of(RootArchive.ImageLayer.of(file)), configuration);
+            return null;
+        });
+    }
+
+    /** Imports the files of a container that still runs elsewhere, as the layer below {@link #loadChanges}. */
+    RootArchive.ImageLayer loadBase(String instance, Path file, byte[] configuration) throws InstanceException {
+        return access.call("to import the container's files", docker -> {
+            RootArchive.ImageLayer base = RootArchive.ImageLayer.of(file);
+            load(docker, instance + BASE, List.of(base), configuration);
+            return base;
+        });
+    }
+
+    /** Makes the instance's root image of an imported layer and the changes to it. */
+    void loadChanges(String instance, RootArchive.ImageLayer base, Path changes, byte[] configuration)
+            throws InstanceException {
+        access.call("to import the container's last changes", docker -> {
+            RootArchive.ImageLayer top = RootArchive.ImageLayer.of(changes);
+            try {
+                load(docker, instance, List.of(base.withoutContent(), top), configuration);
+            } catch (IOException e) {
+                LOG.info("the engine wants the first layer of instance {} again: {}", instance, e.getMessage());
+                load(docker, instance, List.of(base, top), configuration);
             }
             return null;
         });
+    }
+
+    private void load(DockerConnection docker, String tag, List<RootArchive.ImageLayer> layers, byte[] configuration)
+            throws IOException {
+        try (InputStream in = new RootArchive(layers, image(tag), Json.readTree(configuration)).open()) {
+            docker.load(in, repository, tag);
+        }
     }
 }

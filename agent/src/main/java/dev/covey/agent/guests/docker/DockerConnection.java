@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -102,6 +103,17 @@ final class DockerConnection {
         }
     }
 
+    /** Returns the ids of all images that have a name, by name. */
+    Map<String, String> imageNames() throws IOException {
+        Map<String, String> names = new TreeMap<>();
+        for (JsonNode image : request("GET", "/images/json").json()) {
+            image.path("RepoTags")
+                    .forEach(name ->
+                            names.put(name.asString(), image.required("Id").asString()));
+        }
+        return names;
+    }
+
     void removeImage(String image) throws IOException {
         request("DELETE", "/images/" + image).send();
     }
@@ -119,7 +131,11 @@ final class DockerConnection {
         if ("".equals(image.get())) {
             throw new IOException("the archive contains no image");
         }
-        request("POST", "/images/" + image.get() + "/tag")
+        tag(image.get(), repository, tag);
+    }
+
+    void tag(String image, String repository, String tag) throws IOException {
+        request("POST", "/images/" + image + "/tag")
                 .query("repo", repository)
                 .query("tag", tag)
                 .send();

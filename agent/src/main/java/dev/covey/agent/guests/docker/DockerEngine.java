@@ -10,6 +10,8 @@ import dev.covey.agent.guests.volumes.VolumeMounts;
 import dev.covey.agent.guests.volumes.VolumeStore;
 import dev.covey.agent.platform.host.ControlGroups;
 import dev.covey.model.InstanceExit;
+import dev.covey.model.NetworkNames;
+import dev.covey.model.json.EnumNames;
 import dev.covey.model.json.Json;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.task.TaskRunner;
@@ -19,6 +21,7 @@ import dev.covey.wire.v1.VolumeItem;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,6 +44,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class DockerEngine implements InstanceEngine {
 
     private static final Logger LOG = LoggerFactory.getLogger(DockerEngine.class);
+    private static final int LIST_ATTEMPTS = 5;
 
     /** The label that names the node that owns a container or network. */
     static final String NODE = "covey.node";
@@ -56,11 +60,14 @@ public final class DockerEngine implements InstanceEngine {
     private final String repository;
     private final DockerConnection access;
     private final DockerNetworks networks;
+    private final HostPrograms programs;
     private final LogArchive logs;
     private final Storage storage;
     private final Clock clock;
     private final AppliedSettings applied;
+    private final SecretMounts secrets;
     private final ContainerRoots roots;
+    private final Set<String> inSnapshot = ConcurrentHashMap.newKeySet();
 
     /** The assignment whose sizes each running container has; none since its last start. */
     private final Map<String, InstanceItem> resized = new ConcurrentHashMap<>();
@@ -71,6 +78,13 @@ public final class DockerEngine implements InstanceEngine {
      * @param directory for this engine's own files
      */
     public record Storage(Path directory, VolumeStore volumes, VolumeMounts mounts) {}
+
+    /** The temporary archives that an instance can have. */
+    enum ScratchFile {
+        ROOT,
+        CHANGES,
+        SNAPSHOT
+    }
 
     /**
      * Runs the containers of one node.
@@ -90,10 +104,12 @@ public final class DockerEngine implements InstanceEngine {
         this.storage = storage;
         this.clock = clock;
         this.applied = new AppliedSettings(storage.directory());
+        this.secrets = new SecretMounts(storage.directory());
         this.node = node;
         this.logs = logs;
         this.repository = REPOSITORY + node;
-        this.networks = new DockerNetworks(node, files, new HostPrograms(environment.getOrDefault("PATH", "")));
+        this.programs = new HostPrograms(environment.getOrDefault("PATH", ""));
+        this.networks = new DockerNetworks(node, files, programs);
         this.access = new DockerConnection(new EngineSocket(socket, environment, clock));
         this.roots = new ContainerRoots(access, repository + "-root");
     }
@@ -110,22 +126,35 @@ public final class DockerEngine implements InstanceEngine {
 
     /** Returns the log, command and image operations for these containers, which use {@code tasks}. */
     public InstanceOperations operations(TaskRunner tasks) {
-        return new DockerOperations(access, logs, tasks);
+        return new DockerOperations(this, access, logs, tasks);
     }
 
     @Override
     public Map<String, Container> containers() throws InstanceException {
         return access.call("to list containers", docker -> {
-            Map<String, Container> all = new HashMap<>();
-            for (JsonNode each : docker.containersOf(node).query("all", true).json()) {
-                String id = each.required("Id").asString();
-                // The engine pauses a container while it takes a snapshot.
-                String state = each.path("State").asString("");
-                boolean running = state.equals("running") || state.equals("paused");
-                all.put(instanceOf(each), running ? new Container(id, true, 0) : exited(docker, id));
+            // The engine refuses if a container is deleted while it is listed or inspected.
+            for (int attempt = 1; ; attempt++) {
+                try {
+                    return list(docker);
+                } catch (EngineRequest.Refused e) {
+                    if (attempt == LIST_ATTEMPTS) {
+                        throw e;
+                    }
+                }
             }
-            return all;
         });
+    }
+
+    private Map<String, Container> list(DockerConnection docker) throws IOException {
+        Map<String, Container> all = new HashMap<>();
+        for (JsonNode each : docker.containersOf(node).query("all", true).json()) {
+            String id = each.required("Id").asString();
+            // The engine pauses a container while it takes a snapshot.
+            String state = each.path("State").asString("");
+            boolean running = state.equals("running") || state.equals("paused");
+            all.put(instanceOf(each), running ? new Container(id, true, 0) : exited(docker, id));
+        }
+        return all;
     }
 
     @Override
@@ -165,7 +194,9 @@ public final class DockerEngine implements InstanceEngine {
 
     @Override
     public boolean hasFiles(String instance) throws InstanceException {
-        return applied.find(instance).isPresent() && exists(roots.image(instance));
+        return (applied.find(instance).isPresent() && exists(roots.image(instance)))
+                || exists(roots.baseImage(instance))
+                || Files.exists(scratch(instance, ScratchFile.ROOT));
     }
 
     private boolean exists(String image) throws InstanceException {
@@ -189,13 +220,33 @@ public final class DockerEngine implements InstanceEngine {
     @Override
     public void load(String digest, String layout, Path content) throws InstanceException {
         access.call("to import the image", docker -> {
+            Map<String, String> before = docker.imageNames();
             try (InputStream in = layout.equals("root")
                     ? new RootArchive(content, digest, image(digest)).open()
                     : Files.newInputStream(content)) {
                 docker.load(in, repository, digest);
-                return null;
             }
+            restoreNames(docker, image(digest), before);
+            return null;
         });
+    }
+
+    /**
+     * An archive brings its own names. They would keep the image after Covey has deleted its tag, and displace the
+     * administrator's images of the same name.
+     */
+    private static void restoreNames(DockerConnection docker, String image, Map<String, String> before)
+            throws IOException {
+        for (JsonNode each : docker.inspectImage(image).path("RepoTags")) {
+            String name = each.asString();
+            String earlier = before.get(name);
+            if (earlier != null) {
+                int colon = name.lastIndexOf(':');
+                docker.tag(earlier, name.substring(0, colon), name.substring(colon + 1));
+            } else if (!name.startsWith(REPOSITORY)) {
+                docker.removeImage(name);
+            }
+        }
     }
 
     @Override
@@ -229,7 +280,7 @@ public final class DockerEngine implements InstanceEngine {
     }
 
     private ObjectNode settings(DockerConnection docker, InstanceItem instance, String image) throws IOException {
-        ObjectNode container = Json.object().put("Image", image).put("Hostname", HostsFiles.host(instance.getName()));
+        ObjectNode container = Json.object().put("Image", image).put("Hostname", NetworkNames.host(instance.getName()));
         container.putObject("Labels").put(NODE, node).put(INSTANCE, instance.getId());
         container.putObject("Volumes");
         instance.getEnvironmentList().forEach(container.putArray("Env")::add);
@@ -252,6 +303,7 @@ public final class DockerEngine implements InstanceEngine {
         for (VolumeItem volume : instance.getVolumesList()) {
             binds.add(storage.mounts().mountPoint(volume) + ":" + volume.getPath() + ":rw");
         }
+        secrets.write(instance).forEach(binds::add);
         command(docker, instance, image, container);
         return container;
     }
@@ -280,7 +332,7 @@ public final class DockerEngine implements InstanceEngine {
         String id = instance.getId();
         Optional<String> previous = access.call("to look up an image", docker -> docker.imageId(roots.image(id)));
         if (hasAssignedImage(instance)) {
-            Path file = storage.directory().resolve(id + ".tar");
+            Path file = scratch(id, ScratchFile.ROOT);
             try {
                 roots.export(id, file);
                 roots.load(id, file, roots.configuration(id));
@@ -293,14 +345,40 @@ public final class DockerEngine implements InstanceEngine {
             if (previous.isPresent() && !previous.equals(docker.imageId(roots.image(id)))) {
                 remove(docker, previous.get());
             }
+            removeIfPresent(docker, roots.baseImage(id));
             return null;
         });
         create(instance);
     }
 
-    /** Creates a container from the files of one that has migrated here. */
-    void createFromRoot(InstanceItem instance, Path root, byte[] configuration) throws InstanceException {
-        roots.load(instance.getId(), root, configuration);
+    /** Returns the path of a temporary archive, which is deleted with the instance at the latest. */
+    Path scratch(String instance, ScratchFile file) {
+        SecretFile.ensurePrivateDirectory(storage.directory());
+        return storage.directory().resolve(instance + "." + EnumNames.of(file) + ".tar");
+    }
+
+    /** Opens the files of a running container. */
+    ContainerFiles files(String instance) throws InstanceException {
+        return access.call(
+                "to open the container's files", docker -> new ContainerFiles(docker.inspect(instance), programs));
+    }
+
+    /** Writes an image of a container's files; see {@link ContainerSnapshot}. */
+    void snapshot(String instance, OutputStream to) throws InstanceException {
+        InstanceItem created = applied.find(instance).orElse(InstanceItem.getDefaultInstance());
+        if (!inSnapshot.add(instance)) {
+            throw new InstanceException("Another snapshot of the instance is being taken. Try again when it is done.");
+        }
+        try {
+            new ContainerSnapshot(roots, instance, created.getCommandList())
+                    .write(scratch(instance, ScratchFile.SNAPSHOT), to);
+        } finally {
+            inSnapshot.remove(instance);
+        }
+    }
+
+    /** Creates a container from the root image of one that has migrated here. */
+    void createFromRoot(InstanceItem instance) throws InstanceException {
         applied.save(instance);
         create(instance);
     }
@@ -381,6 +459,9 @@ public final class DockerEngine implements InstanceEngine {
             next.addVolumes(grown(mounted, instance));
         }
         resized.put(instance.getId(), next.build());
+        if (InstanceEngine.hasRotatedSecret(created, instance)) {
+            return Details.RESTART;
+        }
         return new Details(pending, List.of());
     }
 
@@ -436,6 +517,10 @@ public final class DockerEngine implements InstanceEngine {
             removeContainer(docker, instance);
             return removeRoot(docker, instance);
         });
+        secrets.delete(instance);
+        for (ScratchFile file : ScratchFile.values()) {
+            SecretFile.delete(scratch(instance, file));
+        }
         applied.delete(instance);
         resized.remove(instance);
     }
@@ -457,9 +542,15 @@ public final class DockerEngine implements InstanceEngine {
 
     /** Returns whether the instance had a root image. */
     private boolean removeRoot(DockerConnection docker, String instance) throws IOException {
-        boolean present = docker.imageId(roots.image(instance)).isPresent();
+        boolean present = removeIfPresent(docker, roots.image(instance));
+        removeIfPresent(docker, roots.baseImage(instance));
+        return present;
+    }
+
+    private static boolean removeIfPresent(DockerConnection docker, String image) throws IOException {
+        boolean present = docker.imageId(image).isPresent();
         if (present) {
-            remove(docker, roots.image(instance));
+            remove(docker, image);
         }
         return present;
     }
@@ -467,13 +558,9 @@ public final class DockerEngine implements InstanceEngine {
     @Override
     public void keepImages(Set<String> digests) throws InstanceException {
         access.call("to delete images", docker -> {
-            for (JsonNode each : docker.request("GET", "/images/json").json()) {
-                for (JsonNode name : each.path("RepoTags")) {
-                    String tag = name.asString();
-                    boolean ours = tag.startsWith(repository + ":");
-                    if (ours && !digests.contains(tag.substring(repository.length() + 1))) {
-                        remove(docker, tag);
-                    }
+            for (String tag : docker.imageNames().keySet()) {
+                if (tag.startsWith(repository + ":") && !digests.contains(tag.substring(repository.length() + 1))) {
+                    remove(docker, tag);
                 }
             }
             return null;
@@ -485,7 +572,7 @@ public final class DockerEngine implements InstanceEngine {
             docker.removeImage(image);
         } catch (EngineRequest.Refused e) {
             e.rethrowUnless(409);
-            LOG.info("{} is still in use", image);
+            LOG.debug("{} is still in use", image);
         }
     }
 }

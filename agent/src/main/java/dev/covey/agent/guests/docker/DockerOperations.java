@@ -22,7 +22,8 @@ import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Reads logs, runs commands and exports images through the Docker Engine API. */
-record DockerOperations(DockerConnection access, LogArchive logs, TaskRunner tasks) implements InstanceOperations {
+record DockerOperations(DockerEngine engine, DockerConnection access, LogArchive logs, TaskRunner tasks)
+        implements InstanceOperations {
 
     private static final long POLL_MILLIS = 500;
     private static final int CHUNK_BYTES = 16 << 10;
@@ -91,22 +92,7 @@ record DockerOperations(DockerConnection access, LogArchive logs, TaskRunner tas
 
     @Override
     public void save(String instance, OutputStream to) throws InstanceException {
-        access.call("to take a snapshot of the instance", docker -> {
-            String image = docker.request("POST", "/commit")
-                    .query("container", DockerConnection.name(instance))
-                    .query("pause", true)
-                    .body(Json.object())
-                    .timeout(EngineRequest.COPY_TIMEOUT)
-                    .json()
-                    .required("Id")
-                    .asString();
-            try (InputStream content = export(docker, image)) {
-                content.transferTo(to);
-            } finally {
-                docker.removeImage(image);
-            }
-            return null;
-        });
+        engine.snapshot(instance, to);
     }
 
     @Override

@@ -1,6 +1,6 @@
 package dev.covey.agent.guests.docker;
 
-import dev.covey.agent.guests.network.HostsFiles;
+import dev.covey.model.NetworkNames;
 import dev.covey.wire.v1.InstanceItem;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -63,7 +63,8 @@ record InstanceBootstrapFiles(InstanceItem instance) {
     }
 
     private String metadata() {
-        return "instance-id: %s\nlocal-hostname: %s\n".formatted(instance.getId(), HostsFiles.host(instance.getName()));
+        return "instance-id: %s\nlocal-hostname: %s\n"
+                .formatted(instance.getId(), NetworkNames.host(instance.getName()));
     }
 
     private static void folder(TarArchiveOutputStream tar, String name, int mode) throws IOException {

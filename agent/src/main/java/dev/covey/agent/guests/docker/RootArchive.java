@@ -1,52 +1,88 @@
 package dev.covey.agent.guests.docker;
 
 import dev.covey.model.json.Json;
+import dev.covey.pki.Sha256Digests;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.SequenceInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Wraps a root file system in a single-layer image archive for {@code docker load} (Docker Image Specification 1.2),
- * without copying it.
+ * Wraps tar files as the layers of an image archive for {@code docker load} (Docker Image Specification 1.2), without
+ * copying them.
  *
- * @param digest SHA-256 of the file, hexadecimal
+ * @param layers the root file system, then changes to it
  * @param name the image's name; empty for none
  * @param settings the image's execution parameters, such as its entry point
  */
-record RootArchive(Path file, String digest, String name, JsonNode settings) {
+record RootArchive(List<ImageLayer> layers, String name, JsonNode settings) {
 
     private static final int BLOCK = 512;
-    private static final String LAYER = "layer.tar";
     private static final String CONFIG = "config.json";
     private static final String PATH = "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
-    /** Creates an archive whose only parameter is the usual {@code PATH}. */
+    /**
+     * One layer.
+     *
+     * @param file absent if the engine has the layer already
+     * @param digest SHA-256 of the file, hexadecimal
+     */
+    record ImageLayer(Optional<Path> file, String digest) {
+        /** Reads a file to compute its digest. */
+        static ImageLayer of(Path file) throws IOException {
+            MessageDigest digest = Sha256Digests.newDigest();
+            try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
+                in.transferTo(OutputStream.nullOutputStream());
+            }
+            return new ImageLayer(Optional.of(file), HexFormat.of().formatHex(digest.digest()));
+        }
+
+        ImageLayer withoutContent() {
+            return new ImageLayer(Optional.empty(), digest);
+        }
+    }
+
+    /** Creates an archive of one layer, whose only parameter is the usual {@code PATH}. */
     RootArchive(Path file, String digest, String name) {
-        this(file, digest, name, Json.tree(Map.of("Env", List.of(PATH))));
+        this(List.of(new ImageLayer(Optional.of(file), digest)), name, Json.tree(Map.of("Env", List.of(PATH))));
     }
 
     /** Opens the archive as a stream. */
     InputStream open() throws IOException {
-        long size = Files.size(file);
-        return new SequenceInputStream(Collections.enumeration(List.of(
-                header(LAYER, size),
-                Files.newInputStream(file),
-                zeros(padding(size)),
-                entry(CONFIG, config()),
-                entry("manifest.json", manifest()),
-                zeros(2 * BLOCK))));
+        List<InputStream> parts = new ArrayList<>();
+        for (int index = 0; index < layers.size(); index++) {
+            Optional<Path> file = layers.get(index).file();
+            long size = file.isPresent() ? Files.size(file.get()) : 0;
+            parts.add(header(layerName(index), size));
+            parts.add(file.isPresent() ? Files.newInputStream(file.get()) : InputStream.nullInputStream());
+            parts.add(zeros(padding(size)));
+        }
+        parts.addAll(List.of(entry(CONFIG, config()), entry("manifest.json", manifest()), zeros(2 * BLOCK)));
+        return new SequenceInputStream(Collections.enumeration(parts));
+    }
+
+    private static String layerName(int index) {
+        return "layer" + index + ".tar";
     }
 
     private byte[] config() {
+        List<String> digests =
+                layers.stream().map(layer -> "sha256:" + layer.digest()).toList();
         return Json.bytes(Map.of(
                 "architecture",
                 System.getProperty("os.arch", "").equals("aarch64") ? "arm64" : "amd64",
@@ -55,12 +91,15 @@ record RootArchive(Path file, String digest, String name, JsonNode settings) {
                 "config",
                 settings,
                 "rootfs",
-                Map.of("type", "layers", "diff_ids", List.of("sha256:" + digest))));
+                Map.of("type", "layers", "diff_ids", digests)));
     }
 
     private byte[] manifest() {
-        return Json.bytes(List.of(Map.of(
-                "Config", CONFIG, "RepoTags", name.isEmpty() ? List.of() : List.of(name), "Layers", List.of(LAYER))));
+        List<String> files = IntStream.range(0, layers.size())
+                .mapToObj(RootArchive::layerName)
+                .toList();
+        return Json.bytes(List.of(
+                Map.of("Config", CONFIG, "RepoTags", name.isEmpty() ? List.of() : List.of(name), "Layers", files)));
     }
 
     private static InputStream entry(String name, byte[] content) {

@@ -84,7 +84,16 @@ final class ContainerLoadMeter {
                 .setCpuDemand(Math.min(1, used * (1 + stealRatio) / (1 - stalled)))
                 .setCpuStalled(stalled)
                 .setQueuedRequests(standingQueue)
+                .setHasClients(hasClients())
                 .build();
+    }
+
+    /** The sockets of a virtual machine are not visible, so it always may have clients. */
+    private boolean hasClients() {
+        return instance.hasNetwork()
+                && instance.getPortsCount() > 0
+                && (instance.hasMachine()
+                        || groups.threads(container).stream().limit(1).anyMatch(contention::hasClients));
     }
 
     /** Pressure includes throttling, so the larger one counts, not the sum. */

@@ -44,10 +44,26 @@ public interface InstanceEngine {
      *
      * @param afterRestart the settings that could not be applied while it runs
      * @param addresses its IP addresses, if the engine learns them from the guest
+     * @param restart whether it must restart now, without a request
      */
-    record Details(List<String> afterRestart, List<String> addresses) {
+    record Details(List<String> afterRestart, List<String> addresses, boolean restart) {
         /** Nothing to report. */
         public static final Details NONE = new Details(List.of(), List.of());
+
+        /** It runs with the old value of a secret. */
+        public static final Details RESTART = new Details(List.of("secrets"), List.of(), true);
+
+        /** Of an instance that may keep running. */
+        public Details(List<String> afterRestart, List<String> addresses) {
+            this(afterRestart, addresses, false);
+        }
+    }
+
+    /** Returns whether a secret that an instance was created with has another value in its assignment. */
+    static boolean hasRotatedSecret(InstanceItem created, InstanceItem assigned) {
+        return created.getSecretsList().stream()
+                .anyMatch(old -> assigned.getSecretsList().stream()
+                        .anyMatch(next -> next.getId().equals(old.getId()) && next.getVersion() != old.getVersion()));
     }
 
     /** Returns the type of instance that this engine runs. */
@@ -71,7 +87,7 @@ public interface InstanceEngine {
     /** Returns why an instance cannot start yet, such as a volume that is being created. */
     Optional<String> whyNotReady(InstanceItem instance) throws InstanceException;
 
-    /** Returns whether an instance that does not exist has files here, after a failed rebuild. */
+    /** Returns whether an instance that does not exist has files here, after a failed rebuild or migration. */
     default boolean hasFiles(String instance) throws InstanceException {
         return false;
     }

@@ -178,7 +178,7 @@ final class InstanceLifecycle {
                         now);
             }
         }
-        return running ? keepRunning(one, container, now) : bringUp(one, container, neighbours, now);
+        return running ? keepRunning(one, container, neighbours, now) : bringUp(one, container, neighbours, now);
     }
 
     private static boolean isSwitched(InstanceItem one) {
@@ -192,7 +192,8 @@ final class InstanceLifecycle {
                         .noneMatch(mark -> marks.has(one, mark));
     }
 
-    private ItemStatus keepRunning(InstanceItem one, Optional<InstanceEngine.Container> container, long now)
+    private ItemStatus keepRunning(
+            InstanceItem one, Optional<InstanceEngine.Container> container, List<InstanceItem> neighbours, long now)
             throws InstanceException {
         started = false; // so that a stop by the watchdog or the quota is not taken for a crash
         if (!mayRun(one, container)) {
@@ -207,6 +208,11 @@ final class InstanceLifecycle {
         }
         awaitsImage = one.hasMachine() && !loadImage(one); // a new ISO is inserted at once
         details = engine.update(one);
+        if (details.restart()) {
+            dependencies.boot().forget(one.getId());
+            EngineCall stop = () -> engine.stop(one.getId(), one.getShutdownSeconds());
+            return begin(one, ItemStatus.State.ACTIVE, "Restarting with a secret's new value.", stop, neighbours, now);
+        }
         dependencies.boot().settled(one, now);
         started = true;
         boolean changesIso = one.hasMachine() && details.afterRestart().contains("image");
@@ -269,22 +275,45 @@ final class InstanceLifecycle {
                     "Waiting for instance '%s', which has a lower boot order."
                             .formatted(predecessor.get().getName()));
         }
-        engine.start(one);
+        startProcess(one);
         started = true;
         neverStarted = false;
         readySince = Optional.empty();
         dependencies.boot().started(one, now);
-        if (marks.hasExited(one.getId())) {
+        if (marks.hasExited(one.getId()) && !runsOnce(one)) {
             marks.clear(one.getId());
         }
         return report(one, ItemStatus.State.ACTIVE, "");
+    }
+
+    /** What runs once is marked first, so that neither a crash of the agent nor a power cut makes it run again. */
+    private void startProcess(InstanceItem one) throws InstanceException {
+        if (!runsOnce(one)) {
+            engine.start(one);
+            return;
+        }
+        marks.set(one, InstanceMarks.Mark.EXITED);
+        try {
+            engine.start(one);
+        } catch (InstanceException e) {
+            if (current(one).filter(InstanceEngine.Container::running).isEmpty()) {
+                marks.clear(one.getId());
+            }
+            throw e;
+        }
+    }
+
+    private static boolean runsOnce(InstanceItem one) {
+        return one.getRestartPolicy().equals("once");
     }
 
     private void noteExit(InstanceItem one, Optional<InstanceEngine.Container> container) throws InstanceException {
         started = false;
         InstanceExit exit = dependencies.exits().inspect(one, container);
         lastExit = Optional.of(exit);
-        if (one.getRestartPolicy().equals("never") || (exit.endedCleanly() && restartsOnlyOnRequest(one))) {
+        if (runsOnce(one)
+                || one.getRestartPolicy().equals("never")
+                || (exit.endedCleanly() && restartsOnlyOnRequest(one))) {
             marks.set(one, InstanceMarks.Mark.EXITED);
             return;
         }
@@ -292,7 +321,9 @@ final class InstanceLifecycle {
     }
 
     private static boolean restartsOnlyOnRequest(InstanceItem one) {
-        return one.getRestartPolicy().equals("never") || one.getRestartPolicy().equals("onFailure");
+        return runsOnce(one)
+                || one.getRestartPolicy().equals("never")
+                || one.getRestartPolicy().equals("onFailure");
     }
 
     /**

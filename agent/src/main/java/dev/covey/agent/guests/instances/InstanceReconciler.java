@@ -40,17 +40,24 @@ public final class InstanceReconciler implements StepLoop.Step {
     private static final Duration BUSY_POLL_INTERVAL = Duration.ofMillis(250);
     private static final Duration IDLE = Duration.ofSeconds(30);
 
+    /** An image that was still in use, as by an instance that waits for its restart, is tried again this often. */
+    private static final Duration PRUNE_INTERVAL = Duration.ofMinutes(1);
+
     private final DesiredState desired;
     private final Dependencies dependencies;
     private final InstanceEngine engine;
     private final StatusReporter report;
     private final AssignmentHistory history;
     private final UnassignedGrace grace;
+    private final GracefulRemoval shutdowns;
     private final String source;
     private final Map<String, InstanceLifecycle> lifecycles = new HashMap<>();
 
     /** The images kept by the last pruning; empty before this agent's first one. */
     private Optional<Set<String>> kept = Optional.empty();
+
+    private long prunedAt;
+    private boolean wasSettled;
 
     /**
      * The reconciler's dependencies. All but the first two are shared between the engines.
@@ -93,6 +100,7 @@ public final class InstanceReconciler implements StepLoop.Step {
         this.report = report;
         this.history = new AssignmentHistory(memory);
         this.grace = new UnassignedGrace(dependencies.inTouch());
+        this.shutdowns = new GracefulRemoval(engine, dependencies.background());
         this.source = PREFIX + engine.workload();
     }
 
@@ -127,6 +135,7 @@ public final class InstanceReconciler implements StepLoop.Step {
                         lifecycle.step(one, Optional.ofNullable(containers.get(one.getId())), neighbours, now));
             }
             lifecycles.keySet().retainAll(wanted.keySet());
+            shutdowns.remember(wanted.values(), containers.keySet());
             clean(assigned, containers.keySet(), section.incarnation(), now);
         } catch (InstanceException e) {
             wanted.values()
@@ -172,16 +181,36 @@ public final class InstanceReconciler implements StepLoop.Step {
     /** A failed cleanup is only a warning, because it affects no instance. */
     private void clean(Map<String, InstanceItem> assigned, Set<String> there, long incarnation, long now) {
         try {
-            remove(assigned.keySet(), there, incarnation, now);
-            boolean allValid =
-                    assigned.values().stream().allMatch(one -> one.getError().isEmpty());
-            if (allValid && assigned.keySet().containsAll(there)) {
-                pruneImages(assigned);
+            Set<String> present = withLeftovers(there, assigned.keySet());
+            remove(assigned.keySet(), present, incarnation, now);
+            boolean settled = assigned.keySet().containsAll(present)
+                    && assigned.values().stream().allMatch(one -> one.getError().isEmpty());
+            if (settled && !wasSettled) {
+                // The last pruning had to spare the images of containers that are gone now.
+                kept = Optional.empty();
+            }
+            wasSettled = settled;
+            // A container engine refuses to delete an image in use, but nothing protects a machine's ISO.
+            if (settled || engine.workload() == InstanceEngine.Workload.CONTAINERS) {
+                pruneImages(assigned, now);
+            }
+            if (settled) {
                 forgetOthers(assigned.keySet());
             }
         } catch (InstanceException | IOException e) {
             report.warnings(source, List.of(String.valueOf(e.getMessage())));
         }
+    }
+
+    /** Adds the former instances of which an interrupted rebuild or migration has left only files. */
+    private Set<String> withLeftovers(Set<String> there, Set<String> assigned) throws InstanceException {
+        Set<String> present = new TreeSet<>(there);
+        for (String instance : history.known()) {
+            if (!assigned.contains(instance) && !there.contains(instance) && engine.hasFiles(instance)) {
+                present.add(instance);
+            }
+        }
+        return present;
     }
 
     private void forgetOthers(Set<String> assigned) throws InstanceException, IOException {
@@ -203,7 +232,7 @@ public final class InstanceReconciler implements StepLoop.Step {
         report.warnings(source, forgotten.isEmpty() ? List.of() : List.of(orphanWarning(forgotten)));
         forgotten.forEach(unnamed::remove);
         for (String instance : grace.expired(unnamed, now)) {
-            if (dependencies.marks().tryLock(instance)) {
+            if (shutdowns.hasShutDown(instance) && dependencies.marks().tryLock(instance)) {
                 try {
                     engine.remove(instance);
                 } finally {
@@ -226,11 +255,12 @@ public final class InstanceReconciler implements StepLoop.Step {
     }
 
     /** Deletes an image once its last instance is gone. */
-    private void pruneImages(Map<String, InstanceItem> assigned) throws InstanceException {
+    private void pruneImages(Map<String, InstanceItem> assigned, long now) throws InstanceException {
         Set<String> digests =
                 assigned.values().stream().map(InstanceItem::getImage).collect(Collectors.toSet());
-        if (!kept.equals(Optional.of(digests))) {
+        if (!kept.equals(Optional.of(digests)) || now - prunedAt >= PRUNE_INTERVAL.toNanos()) {
             engine.keepImages(digests);
+            prunedAt = now;
             kept = Optional.of(digests);
         }
         // The target of a migration may be downloading an image, too.

@@ -1,5 +1,6 @@
 package dev.covey.agent.guests.instances;
 
+import dev.covey.runtime.task.OnDemandTimer;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.request.BlockingBidiStream;
 import dev.covey.wire.v1.NodeReply;
@@ -28,12 +29,13 @@ final class ResumableRequests {
     private static final int MAX_RESULTS = 256;
 
     private final TaskRunner tasks;
+    private final OnDemandTimer timer;
     private final Map<String, ResumableRequest> byKey = new LinkedHashMap<>();
     private volatile @Nullable Supplier<BlockingBidiStream<NodeRequestInput, NodeReply>> session;
 
     ResumableRequests(TaskRunner tasks) {
         this.tasks = tasks;
-        tasks.every(CHECK_INTERVAL, this::check);
+        this.timer = tasks.whileNeeded(CHECK_INTERVAL, this::check);
     }
 
     void onSession(Supplier<BlockingBidiStream<NodeRequestInput, NodeReply>> calls) {
@@ -55,11 +57,12 @@ final class ResumableRequests {
             return Optional.empty();
         }
         ResumableRequest resumable = byKey.computeIfAbsent(key, _ -> new ResumableRequest(tasks));
+        timer.start();
         resumable.attach(request, answer);
         return isNew ? Optional.of(resumable) : Optional.empty();
     }
 
-    private synchronized void check() {
+    private synchronized boolean check() {
         List<String> over = byKey.entrySet().stream()
                 .filter(each -> each.getValue().isOver())
                 .map(Map.Entry::getKey)
@@ -73,6 +76,7 @@ final class ResumableRequests {
                 tasks.execute(() -> releaseIfUnwanted(key, request));
             }
         });
+        return !byKey.isEmpty();
     }
 
     private void releaseIfUnwanted(String key, ResumableRequest request) {

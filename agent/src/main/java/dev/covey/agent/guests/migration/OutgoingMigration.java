@@ -135,6 +135,11 @@ public final class OutgoingMigration implements AutoCloseable {
                 .setMigration(MigrationProgress.newBuilder().setStage(next).setText(text)));
     }
 
+    /** Adds a line to the operation's log. */
+    public void note(String text) throws IOException {
+        stage(stage, text);
+    }
+
     /** Checks the migration, and every few seconds logs how much is done. */
     public void progress(String what, long doneBytes, long totalBytes) throws IOException {
         check();

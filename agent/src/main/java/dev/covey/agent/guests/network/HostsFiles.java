@@ -1,8 +1,9 @@
 package dev.covey.agent.guests.network;
 
-import dev.covey.model.DisplayNames;
+import dev.covey.model.NetworkNames;
 import dev.covey.wire.v1.NeighbourItem;
 import dev.covey.wire.v1.SegmentItem;
+import dev.covey.wire.v1.ServiceItem;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -13,7 +14,6 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -26,8 +26,6 @@ public final class HostsFiles {
             127.0.0.1 localhost
             ::1 localhost ip6-localhost ip6-loopback
             """;
-
-    private static final int MAX_HOST_LENGTH = 63;
 
     private final String node;
     private final Path directory;
@@ -42,14 +40,6 @@ public final class HostsFiles {
     public HostsFiles(String node, Path directory) {
         this.node = node;
         this.directory = directory;
-    }
-
-    /** Converts an instance's name to a host name. */
-    public static String host(String name) {
-        String plain = name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9-]+", "-");
-        // A resolver would read a name without letters as an address.
-        String named = plain.matches("[0-9-]*") ? "instance-" + plain.replaceAll("^-+", "") : plain;
-        return DisplayNames.prefix(named.replaceAll("^-+", ""), MAX_HOST_LENGTH).replaceAll("-+$", "");
     }
 
     /** Returns the hosts file of a bridge, creating it if necessary. */
@@ -86,10 +76,14 @@ public final class HostsFiles {
 
     private static String text(SegmentItem segment) {
         StringBuilder text = new StringBuilder(LOCALHOST_ENTRIES);
+        // These lines come first, so that they do not move while instances come and go.
+        for (ServiceItem each : segment.getServicesList()) {
+            each.getNamesList().forEach(name -> text.append(each.getAddress() + " " + name + "\n"));
+        }
         for (NeighbourItem each : segment.getNeighboursList()) {
             text.append(each.getAddress())
                     .append(' ')
-                    .append(host(each.getName()))
+                    .append(NetworkNames.host(each.getName()))
                     .append('\n');
         }
         return text.toString();

@@ -30,11 +30,16 @@ public final class NetworkReconciler implements StepLoop.Step {
         this.report = report;
     }
 
-    @Override
-    public Duration step(long now) {
-        List<SegmentItem> segments = desired.withPrefix(PREFIX).items().values().stream()
+    /** Returns this worker's parts of private networks. */
+    static List<SegmentItem> segments(DesiredState desired) {
+        return desired.withPrefix(PREFIX).items().values().stream()
                 .map(Item::getSegment)
                 .toList();
+    }
+
+    @Override
+    public Duration step(long now) {
+        List<SegmentItem> segments = segments(desired);
         // Tunnels and hosts files are independent: a failure of one must not block the other.
         List<String> warnings = new ArrayList<>();
         try {

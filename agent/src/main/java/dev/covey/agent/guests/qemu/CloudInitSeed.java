@@ -1,7 +1,7 @@
 package dev.covey.agent.guests.qemu;
 
 import dev.covey.agent.guests.network.HostPrograms;
-import dev.covey.agent.guests.network.HostsFiles;
+import dev.covey.model.NetworkNames;
 import dev.covey.model.json.Json;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.pki.secretfile.SecretFile;
@@ -29,7 +29,7 @@ final class CloudInitSeed {
         return "instance-id: %s\nlocal-hostname: %s\npublic-keys: %s\n"
                 .formatted(
                         id,
-                        Json.text(HostsFiles.host(instance.getName())),
+                        Json.text(NetworkNames.host(instance.getName())),
                         Json.text(instance.getAuthorizedKey().lines().toList()));
     }
 

@@ -9,10 +9,12 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
 /**
- * Writes the root disk of a virtual machine as a qcow2 image, also while it runs. Thread-safe.
+ * Writes the root disk of a virtual machine as a qcow2 image, also while it runs, without the guest's keys and
+ * identity. Thread-safe.
  *
  * @param scratch holds the image meanwhile
  */
@@ -25,20 +27,26 @@ public record RootDiskExporter(DesiredState desired, VolumeStore store, HostProg
                 .filter(volume -> volume.getPath().equals(VolumeMount.ROOT))
                 .findFirst()
                 .orElseThrow(() -> new IOException("Its root disk is not on this worker."));
-        Path image = Files.createTempFile(Files.createDirectories(scratch), "image", ".qcow2");
-        try (VolumeStore.TemporarySnapshot snapshot = store.temporarySnapshot(List.of(root))) {
-            programs.output(
-                    "qemu-img",
-                    "convert",
-                    "-f",
-                    "raw",
-                    "-O",
-                    "qcow2",
-                    snapshot.path(root).toString(),
-                    image.toString());
+        Path work = Files.createTempDirectory(Files.createDirectories(scratch), "image");
+        ConfinedDisk copy = ConfinedDisk.in(work);
+        Path image = work.resolve("image.qcow2");
+        try {
+            try (VolumeStore.TemporarySnapshot snapshot = store.temporarySnapshot(List.of(root))) {
+                convert(snapshot.path(root), "raw", copy.file());
+            }
+            Files.setPosixFilePermissions(copy.file(), PosixFilePermissions.fromString("rw-rw-rw-"));
+            new IdentityEraser(copy, programs).erase();
+            convert(copy.file(), "qcow2", image);
+            Files.delete(copy.file());
             Files.copy(image, to);
         } finally {
-            Files.deleteIfExists(image);
+            for (Path each : List.of(image, copy.file(), copy.file().getParent(), work)) {
+                Files.deleteIfExists(each);
+            }
         }
+    }
+
+    private void convert(Path raw, String format, Path to) throws IOException {
+        programs.output("qemu-img", "convert", "-f", "raw", "-O", format, raw.toString(), to.toString());
     }
 }

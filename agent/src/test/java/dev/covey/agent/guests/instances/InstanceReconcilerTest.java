@@ -308,6 +308,39 @@ final class InstanceReconcilerTest {
     }
 
     @Test
+    void aDeletedContainerWithAShutdownTimeoutIsStoppedBeforeItIsRemoved() {
+        engine.delivered = true;
+        Item.Builder item = item(true).toBuilder();
+        item.getInstanceBuilder().setShutdownSeconds(30);
+        want(item.build());
+        step();
+        want();
+        for (int i = 0; i < 8; i++) {
+            step();
+        }
+        assertThat(engine.containers).isEmpty();
+        assertThat(engine.stops).isEqualTo(1);
+    }
+
+    @Test
+    void whatRunsOnceIsMarkedFromItsStartOnAndNeverStartedAgain() {
+        engine.delivered = true;
+        engine.portTaken = true;
+        Item.Builder item = item(true).toBuilder();
+        item.getInstanceBuilder().setRestartPolicy("once");
+        want(item.build());
+        assertThat(step()).isEqualTo("unstartable");
+        engine.portTaken = false;
+        assertThat(step()).isEqualTo("active");
+        assertThat(marks.hasExited("a")).as("what a new agent would find").isTrue();
+        assertThat(step()).isEqualTo("active");
+        engine.containers.put("a", new InstanceEngine.Container("c", false, 3));
+        assertThat(step()).isEqualTo("stopped");
+        assertThat(step(Duration.ofMinutes(5))).isEqualTo("stopped");
+        assertThat(report.current().getItems(0).getExit().getCode()).isEqualTo(3);
+    }
+
+    @Test
     void anInstanceUnknownToARestoredClusterIsKeptWithAWarning() {
         engine.delivered = true;
         want(item(true));

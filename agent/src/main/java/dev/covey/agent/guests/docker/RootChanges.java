@@ -1,0 +1,130 @@
+package dev.covey.agent.guests.docker;
+
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+
+/**
+ * Finds what a container has changed since its files were exported, and writes it as an image layer, in which a
+ * deletion is a whiteout (OCI Image Format 1.1, "Layer Changeset"). For one thread.
+ */
+final class RootChanges implements AutoCloseable {
+
+    /** Each takes about 200 bytes of the heap. */
+    private static final int MAX_FILES = 200_000;
+
+    /** The stamp of an exported file that appeared after the scan. */
+    private static final long UNKNOWN = 0;
+
+    private final ContainerFiles files;
+    private final Map<String, Long> scanned = new HashMap<>();
+
+    /** The files that the export has, with their stamps from before it. */
+    private final Map<String, Long> exported = new HashMap<>();
+
+    /** How the files differ from the export. */
+    private final class Difference {
+        final NavigableSet<String> changed = new TreeSet<>();
+        final Set<String> deleted = new HashSet<>(exported.keySet());
+        final Set<String> directories = new HashSet<>(Set.of(""));
+        long bytes;
+
+        void add(ContainerFiles.FileState file) throws IOException {
+            deleted.remove(file.name());
+            if (file.directory()) {
+                directories.add(file.name());
+            }
+            if (file.stamp() != exported.getOrDefault(file.name(), UNKNOWN)) {
+                changed.add(file.name());
+                bytes += file.bytes();
+            }
+            checkCount(changed.size());
+        }
+    }
+
+    /** Takes over the files; {@link #beforeExport} comes next. */
+    RootChanges(ContainerFiles files) {
+        this.files = files;
+    }
+
+    /** Records the state of all files. What changes from now on counts as changed, whether the export has it or not. */
+    void beforeExport() throws IOException {
+        var _ = files.scan(file -> {
+            scanned.put(file.name(), file.stamp());
+            checkCount(scanned.size());
+        });
+        files.flush();
+    }
+
+    /** Records which files the export has. */
+    void afterExport(Path export) throws IOException {
+        try (TarArchiveInputStream tar =
+                new TarArchiveInputStream(new BufferedInputStream(Files.newInputStream(export)))) {
+            for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+                String name = ContainerRoots.plain(entry.getName());
+                if (files.isOwn(name)) {
+                    exported.put(name, Objects.requireNonNullElse(scanned.remove(name), UNKNOWN));
+                }
+                checkCount(exported.size());
+            }
+        }
+        scanned.clear();
+    }
+
+    private static void checkCount(int count) throws IOException {
+        if (count > MAX_FILES) {
+            throw new IOException("the container has more than %d files".formatted(MAX_FILES));
+        }
+    }
+
+    /** Returns the size of the files that have changed so far. */
+    long changedBytes() throws IOException {
+        Difference difference = new Difference();
+        var _ = files.scan(difference::add);
+        return difference.bytes;
+    }
+
+    /** Writes the layer. The container must have stopped. */
+    void write(Path layer) throws IOException {
+        Difference difference = new Difference();
+        if (!files.scan(difference::add)) {
+            throw new IOException("find cannot read all files");
+        }
+        List<String> deleted = difference.deleted.stream()
+                .filter(name -> difference.directories.contains(ContainerFiles.parent(name)))
+                .sorted()
+                .toList();
+        // An engine gives a directory that the layer does not name a default owner and mode.
+        NavigableSet<String> names = new TreeSet<>();
+        Stream.concat(difference.changed.stream(), deleted.stream().map(ContainerFiles::parent))
+                .flatMap(name -> Stream.iterate(name, path -> !path.isEmpty(), ContainerFiles::parent))
+                .filter(files::isOwn)
+                .forEach(names::add);
+        try (TarArchiveOutputStream tar = ContainerRoots.createTar(layer)) {
+            files.archive(names, layer.resolveSibling(layer.getFileName() + ".list"), tar);
+            for (String name : deleted) {
+                int start = name.lastIndexOf('/') + 1;
+                tar.putArchiveEntry(new TarArchiveEntry(name.substring(0, start) + ".wh." + name.substring(start)));
+                tar.closeArchiveEntry();
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        files.close();
+    }
+}

@@ -1,0 +1,140 @@
+package dev.covey.agent.guests.network;
+
+import dev.covey.agent.platform.desired.DesiredState;
+import dev.covey.agent.platform.report.StatusReporter;
+import dev.covey.model.CidrBlock;
+import dev.covey.runtime.task.StepLoop;
+import dev.covey.wire.v1.Item;
+import dev.covey.wire.v1.MemberPortGroup;
+import dev.covey.wire.v1.MemberPortsItem;
+import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets only load balancers connect to the ports of elastic clusters' members, whether or not the firewall is on. It
+ * filters the first packet of a connection, so no change cuts an open one. Not thread-safe; a step may wait for DNS.
+ */
+public final class MemberPortGuard implements StepLoop.Step {
+
+    private static final Logger LOG = LoggerFactory.getLogger(MemberPortGuard.class);
+
+    /** A deleted member's container runs for some more seconds. */
+    private static final Duration LINGER = Duration.ofMinutes(1);
+
+    private static final Duration IDLE = Duration.ofSeconds(30);
+
+    private final DesiredState desired;
+    private final NftablesTable table;
+    private final StatusReporter report;
+
+    /** The guarded ports of this worker, and when each was last assigned. */
+    private final Map<Integer, Long> guarded = new TreeMap<>();
+
+    private final Map<String, List<InetAddress>> resolved = new HashMap<>();
+    private MemberPortsItem latest = MemberPortsItem.getDefaultInstance();
+
+    /** Creates a guard for the node with this id. */
+    public MemberPortGuard(String node, DesiredState desired, HostPrograms programs, StatusReporter report) {
+        this.desired = desired;
+        this.table = new NftablesTable(BridgeNames.name(node, "") + "-members", programs);
+        this.report = report;
+    }
+
+    @Override
+    public Duration step(long now) {
+        latest = desired.withPrefix("member-ports/").items().values().stream()
+                .map(Item::getMemberPorts)
+                .findFirst()
+                .orElse(latest.toBuilder().clearLocal().clearPorts().build());
+        guarded.values().removeIf(since -> now - since > LINGER.toNanos());
+        // Another instance may have got a deleted member's port.
+        latest.getPublishedList().forEach(guarded::remove);
+        latest.getLocalList().forEach(group -> group.getPortsList().forEach(port -> guarded.put(port, now)));
+        boolean unused = guarded.isEmpty() && latest.getPortsCount() == 0;
+        List<String> warnings = new ArrayList<>();
+        try {
+            table.apply(unused ? "" : rules(), now);
+        } catch (IOException e) {
+            warnings.add("The ports of elastic clusters' instances are open to everybody: " + e.getMessage());
+        }
+        report.warnings("member-ports", warnings);
+        return unused ? IDLE : NftablesTable.REPAIR_INTERVAL;
+    }
+
+    /**
+     * The chain runs before destination NAT. A load balancer on this worker does not pass it. This worker's guests do,
+     * and are stopped here, because NAT would give them the worker's address.
+     */
+    private String rules() {
+        resolved.keySet()
+                .removeIf(host -> !latest.getBalancersList().contains(host)
+                        && !latest.getWorkersList().contains(host));
+        StringBuilder rules = new StringBuilder("""
+                chain incoming {
+                type filter hook prerouting priority -150; policy accept;
+                iif lo accept
+                meta l4proto tcp tcp flags & (syn | ack) == syn jump connecting
+                }
+                chain connecting {
+                """);
+        rules.append(byFamily(latest.getBalancersList(), "saddr", "accept"));
+        for (MemberPortGroup group : latest.getLocalList()) {
+            group.getTrustedProxiesList().stream()
+                    .flatMap(range -> CidrBlock.tryParse(range).stream())
+                    .forEach(range -> rules.append("%s saddr %s tcp dport %s accept\n"
+                            .formatted(family(range.address()), range, set(group.getPortsList()))));
+        }
+        if (!guarded.isEmpty()) {
+            rules.append("tcp dport %s fib daddr type local counter drop\n".formatted(set(guarded.keySet())));
+        }
+        if (latest.getPortsCount() > 0) {
+            String drop = "tcp dport %s fib daddr type != local counter drop".formatted(set(latest.getPortsList()));
+            rules.append(byFamily(latest.getWorkersList(), "daddr", drop));
+        }
+        return rules.append("}\n").toString();
+    }
+
+    /** Returns a rule for each address family that the hosts have. */
+    private String byFamily(List<String> hosts, String field, String rest) {
+        Map<String, Set<String>> families = new TreeMap<>();
+        hosts.stream()
+                .flatMap(host -> addresses(host).stream())
+                .filter(address -> !address.isLinkLocalAddress() && !address.isLoopbackAddress())
+                .forEach(address -> families.computeIfAbsent(family(address), _ -> new TreeSet<>())
+                        .add(address.getHostAddress().replaceFirst("%.*", "")));
+        return families.entrySet().stream()
+                .map(each -> "%s %s %s %s\n".formatted(each.getKey(), field, set(each.getValue()), rest))
+                .collect(Collectors.joining());
+    }
+
+    private List<InetAddress> addresses(String host) {
+        try {
+            resolved.put(host, List.of(InetAddress.getAllByName(host)));
+        } catch (UnknownHostException e) {
+            LOG.debug("keeping the last addresses of {}", host, e);
+        }
+        return resolved.getOrDefault(host, List.of());
+    }
+
+    private static String family(InetAddress address) {
+        return address instanceof Inet4Address ? "ip" : "ip6";
+    }
+
+    private static String set(Collection<?> elements) {
+        return elements.stream().map(String::valueOf).collect(Collectors.joining(", ", "{ ", " }"));
+    }
+}

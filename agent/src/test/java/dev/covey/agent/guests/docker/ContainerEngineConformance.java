@@ -1,0 +1,297 @@
+package dev.covey.agent.guests.docker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.covey.agent.guests.instances.InstanceException;
+import dev.covey.agent.guests.instances.InstanceOperations;
+import dev.covey.agent.guests.instances.LogArchive;
+import dev.covey.agent.guests.network.HostPrograms;
+import dev.covey.agent.guests.network.HostsFiles;
+import dev.covey.agent.guests.volumes.VolumeMounts;
+import dev.covey.agent.guests.volumes.VolumeStore;
+import dev.covey.model.json.Json;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.task.TaskRunner;
+import dev.covey.runtime.time.Clock;
+import dev.covey.wire.v1.InstanceItem;
+import dev.covey.wire.v1.ReadLog;
+import dev.covey.wire.v1.RunCommand;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/** What Covey needs of a real container engine, which runs in namespaces of its own. Needs root and BusyBox. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Timeout(300)
+abstract class ContainerEngineConformance {
+
+    private static final HostPrograms PROGRAMS = new HostPrograms(System.getenv("PATH"));
+    private static final String IMAGE = "a".repeat(64);
+    private static final String IDLE = "trap exit TERM; while :; do sleep 1 & wait; done";
+    private static final String LISTING = "cd /; find app data bin/tool -exec stat -c '%n %F %u:%g %a %N' {} + | sort;"
+            + " find app data -type f -exec md5sum {} + | sort; stat -c %h app/new";
+
+    private final TaskRunner tasks = new TaskRunner("test");
+    private Path directory = Path.of("");
+    private @Nullable Process service;
+    private @Nullable DockerEngine engine;
+
+    /** Returns the engine's program. */
+    abstract String program();
+
+    /** Returns a script that runs the engine with all its files in the working directory, and its socket 'api'. */
+    abstract String script();
+
+    @BeforeAll
+    void startEngine(@TempDir Path temporary) throws Exception {
+        assumeTrue(
+                PROGRAMS.find(program()).isPresent() && PROGRAMS.tryRun("unshare", "-nm", "busybox", "true"),
+                "skipped: needs root, BusyBox and " + program());
+        directory = temporary;
+        service = new ProcessBuilder("unshare", "-nm", "sh", "-c", script())
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(directory.resolve("log").toFile())
+                .start();
+        VolumeStore volumes = new VolumeStore("n", directory.resolve("volumes"), PROGRAMS, IdGenerator.secure());
+        engine = new DockerEngine(
+                "n",
+                directory.resolve("unused"),
+                new HostsFiles("n", directory.resolve("names")),
+                new LogArchive(directory.resolve("logs"), Clock.system()),
+                new DockerEngine.Storage(directory.resolve("own"), volumes, new VolumeMounts(volumes, PROGRAMS, tasks)),
+                Map.of("COVEY_CONTAINERS", "unix://" + directory.resolve("api"), "PATH", PROGRAMS.path()),
+                Clock.system());
+        await().atMost(Duration.ofMinutes(1))
+                .ignoreExceptions()
+                .until(() -> engine().containers().isEmpty());
+        PROGRAMS.output("sh", "-ec", """
+                cd "$0"; mkdir -p root/bin root/app/old/deep root/app/a root/app/b root/data root/etc/ssh; cd root
+                cp "$(command -v busybox)" bin/
+                for each in $(busybox --list); do [ -e bin/$each ] || ln -s busybox bin/$each; done
+                for each in bin/tool app/gone app/same app/mode app/old/deep/file app/a/x app/b/x data/seed
+                do echo $each >$each; done
+                printf '#!/bin/sh\\ncat /proc/sys/kernel/random/uuid >/etc/ssh/ssh_host_rsa_key' >bin/ssh-keygen
+                chmod +x bin/ssh-keygen
+                tar -cf ../root.tar .
+                """, directory.toString());
+        loadImage(IMAGE, "", "{\"Env\":[\"PATH=/bin\",\"FROM_IMAGE=yes\"],\"Volumes\":{\"/data\":{}}}");
+    }
+
+    private DockerEngine engine() {
+        return Objects.requireNonNull(engine);
+    }
+
+    private void loadImage(String digest, String name, String settings) throws Exception {
+        Path file = directory.resolve("image.tar");
+        try (InputStream in = ContainerRoots.archive(directory.resolve("root.tar"), name, Json.utf8(settings))) {
+            Files.copy(in, file, StandardCopyOption.REPLACE_EXISTING);
+        }
+        engine().load(digest, "archive", file);
+    }
+
+    @AfterEach
+    void removeContainers() throws InstanceException {
+        for (String instance : engine().containers().keySet()) {
+            engine().stop(instance, 1);
+            engine().remove(instance);
+        }
+        engine().keepImages(Set.of(IMAGE));
+        assertThat(images()).as("no image is left over").hasSize(1);
+    }
+
+    @AfterAll
+    void stopEngine() {
+        if (service != null) {
+            service.destroy();
+            service.onExit().join();
+        }
+        tasks.close();
+    }
+
+    private List<JsonNode> images() throws InstanceException {
+        return engine().roots()
+                .access()
+                .call(
+                        "to list",
+                        docker -> docker.request("GET", "/images/json")
+                                .json()
+                                .valueStream()
+                                .toList());
+    }
+
+    private static InstanceItem.Builder instance(String id, String script) {
+        return InstanceItem.newBuilder()
+                .setId(id)
+                .setName(id)
+                .setImage(IMAGE)
+                .addAllCommand(List.of("sh", "-c", script));
+    }
+
+    private void start(InstanceItem instance) throws InstanceException {
+        engine().create(instance);
+        engine().start(instance);
+    }
+
+    /** Keeps the end of what it receives. */
+    private static final class LastOutput implements InstanceOperations.Output {
+        private static final int KEPT = 1 << 16;
+
+        private String text = "";
+        volatile boolean closed;
+
+        @Override
+        public void begun() {}
+
+        @Override
+        public synchronized void output(byte[] bytes) {
+            String all = text + new String(bytes, StandardCharsets.UTF_8);
+            text = all.substring(Math.max(0, all.length() - KEPT));
+        }
+
+        @Override
+        public void errors(byte[] bytes) {
+            output(bytes);
+        }
+
+        @Override
+        public boolean isDisconnected() {
+            return closed;
+        }
+
+        synchronized String text() {
+            return text;
+        }
+    }
+
+    private String run(String instance, String script) throws InstanceException {
+        LastOutput out = new LastOutput();
+        RunCommand command = RunCommand.newBuilder()
+                .addAllCommand(List.of("sh", "-ec", script))
+                .build();
+        int code = engine().operations(tasks).run(instance, command, _ -> InputStream.nullInputStream(), out);
+        assertThat(code).as(out.text()).isZero();
+        return out.text();
+    }
+
+    @Test
+    void aLogIsBoundedAndItsReaderFollowsPastTheRotation() throws Exception {
+        start(instance("loud", "echo first; " + IDLE).build());
+        LastOutput out = new LastOutput();
+        ReadLog follow = ReadLog.newBuilder().setLines(1).setFollow(true).build();
+        tasks.execute(() -> assertThatCode(() -> engine().operations(tasks).readLog("loud", follow, out))
+                .doesNotThrowAnyException());
+        await().atMost(Duration.ofMinutes(1)).until(() -> out.text().contains("first"));
+
+        run("loud", "yes $(printf %04000d 0) | head -c 35000000 >/proc/1/fd/1");
+
+        await().atMost(Duration.ofMinutes(1)).until(() -> {
+            run("loud", "echo last >/proc/1/fd/1");
+            return out.text().contains("last");
+        });
+        out.closed = true;
+        String sizes = PROGRAMS.output("find", directory.toString(), "-name", "*.log*", "-printf", "%s\\n");
+        assertThat(sizes.lines().mapToLong(Long::parseLong).sum()).isBetween(1L, 22_000_000L);
+    }
+
+    @Test
+    void anImageWithANameOfItsOwnIsDeletedWhenUnused() throws Exception {
+        loadImage("b".repeat(64), "example.org/shop:7", "{}");
+        assertThat(images()).hasSize(2);
+
+        engine().keepImages(Set.of(IMAGE));
+
+        assertThat(images()).hasSize(1);
+    }
+
+    @Test
+    void aSnapshotHasNothingOfItsSourcesIdentity() throws Exception {
+        start(instance("source", IDLE)
+                .addEnvironment("DB_PASSWORD=private-variable")
+                .setAuthorizedKey("private-key")
+                .setUserData("#!/bin/sh\n# private-script")
+                .build());
+        run("source", """
+                echo kept >/app/new; mkdir -p /home/a/.ssh
+                for each in etc/machine-id etc/ssh/ssh_host_rsa_key home/a/.ssh/id_rsa root/.ash_history data/rows
+                do echo private-file >/$each; done
+                """);
+        Path file = directory.resolve("snapshot.tar");
+
+        try (OutputStream to = Files.newOutputStream(file)) {
+            engine().operations(tasks).save("source", to);
+        }
+
+        String content = Files.readString(file, StandardCharsets.ISO_8859_1);
+        assertThat(Stream.of("variable", "key", "script", "file").filter(each -> content.contains("private-" + each)))
+                .isEmpty();
+        engine().load("c".repeat(64), "archive", file);
+        start(instance("copy", "").clearCommand().setImage("c".repeat(64)).build());
+        await().atMost(Duration.ofMinutes(1))
+                .ignoreExceptions()
+                .until(() -> !run("copy", "cat /etc/ssh/* || :").contains("No such"));
+        assertThat(run("copy", "echo $FROM_IMAGE-$DB_PASSWORD; cat /app/new /etc/machine-id /data/seed"))
+                .isEqualTo("yes-\nkept\ndata/seed\n");
+    }
+
+    @Test
+    void aMigratedContainerGetsOnlyTheChangesAndIsTheSame() throws Exception {
+        start(instance("here", "trap 'echo down >/data/shutdown; exit' TERM; while :; do sleep 1 & wait; done")
+                .build());
+        run(
+                "here",
+                "chown 7:8 /app /data; chmod 710 /app; echo 1 >/data/pid; echo 1 >/app/é;"
+                        + " head -c 2000000 /dev/urandom >/data/big");
+        Path root = directory.resolve("exported.tar");
+        Path layer = directory.resolve("layer.tar");
+        String expected;
+        try (RootChanges changes = new RootChanges(engine().files("here"))) {
+            changes.beforeExport();
+            engine().roots().export("here", root);
+            changes.afterExport(root);
+            assertThat(changes.changedBytes()).isZero();
+            run("here", """
+                    cd /app; rm -r gone old /data/pid; echo file >old; chmod 4711 mode; chown 5:6 /bin/tool /data/seed
+                    mv a c; mv b a; mv c b; echo new >new; ln new link; ln -s /etc/shadow out; mkfifo pipe; echo 2 >é
+                    mkdir -m 1777 'new dir' /data/sub; echo 1 >/data/sub/1; ln /data/sub/1 /data/sub/2
+                    touch /data/shutdown
+                    """);
+            expected = run("here", LISTING);
+            engine().stop("here", 30);
+            changes.write(layer);
+        }
+        byte[] configuration = engine().roots().configuration("here");
+        RootArchive.ImageLayer base = engine().roots().loadBase("there", root, configuration);
+        Files.delete(root); // the engine must not need it again
+        InstanceItem there = instance("there", IDLE).build();
+
+        engine().roots().loadChanges("there", base, layer, configuration);
+        engine().createFromRoot(there);
+        engine().start(there);
+
+        assertThat(Files.size(layer)).isLessThan(100_000);
+        assertThat(run("there", "cat /data/shutdown; : >/data/shutdown")).isEqualTo("down\n");
+        assertThat(run("there", LISTING)).isEqualTo(expected);
+    }
+}
