@@ -40,6 +40,11 @@ public record ReconcileContext(Resources resources, String epoch, Instant time, 
         return view() instanceof ReadTrackingView reads ? reads.untracked() : view();
     }
 
+    /** Returns the resources of {@link #untrackedView}. Only rows that have changed are decoded again. */
+    public Resources untrackedResources() {
+        return resources.at(untrackedView());
+    }
+
     /** Creates a transaction builder on this view. */
     public TransactionBuilder newTransaction() {
         return new TransactionBuilder(view());

@@ -7,6 +7,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -77,6 +78,11 @@ public final class TaskRunner implements Executor, AutoCloseable {
         Repeat repeat = new Repeat(delay, task);
         execute(repeat);
         return repeat;
+    }
+
+    /** Returns a timer that, once started, repeats a task with a fixed delay until the task returns false. */
+    public OnDemandTimer whileNeeded(Duration delay, BooleanSupplier task) {
+        return new OnDemandTimer(this, delay, task);
     }
 
     /** Sleeps; returns early with the interrupt flag set if interrupted. */

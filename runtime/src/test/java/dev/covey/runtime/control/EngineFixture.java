@@ -41,6 +41,7 @@ public final class EngineFixture {
     public final ClusterTime time = new ClusterTime(clock);
 
     private final List<Controller> controllers;
+    private final ResourceCache decoded = new ResourceCache();
     private ControllerEngine engine;
 
     /** An engine with these controllers. */
@@ -104,7 +105,7 @@ public final class EngineFixture {
 
     /** What the store says. */
     public Resources resources() {
-        return new Resources(store.view());
+        return new Resources(store.view(), decoded);
     }
 
     /** What was done, in words. */

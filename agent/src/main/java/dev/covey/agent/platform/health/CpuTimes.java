@@ -1,14 +1,14 @@
 package dev.covey.agent.platform.health;
 
-import java.io.BufferedReader;
+import dev.covey.agent.platform.host.KernelFiles;
+import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Arrays;
-import java.util.stream.Stream;
+import java.util.List;
 
 /**
  * CPU and garbage collection counters that can explain why this process paused. The first four are ticks of all
@@ -19,13 +19,17 @@ import java.util.stream.Stream;
  */
 record CpuTimes(long busy, long idle, long ioWait, long steal, long gcMillis) {
 
+    private static final List<GarbageCollectorMXBean> COLLECTORS = ManagementFactory.getGarbageCollectorMXBeans();
+    private static final int FIRST_LINE_BYTES = 256;
+
     /** Reads the counters; the ticks are zero where {@code /proc} is missing. */
     static CpuTimes read() {
-        long gcMillis = ManagementFactory.getGarbageCollectorMXBeans().stream()
-                .mapToLong(GarbageCollectorMXBean::getCollectionTime)
-                .sum();
-        try (BufferedReader stat = Files.newBufferedReader(Path.of("/proc/stat"))) {
-            return parse(String.valueOf(stat.readLine()), gcMillis);
+        long gcMillis = 0;
+        for (GarbageCollectorMXBean collector : COLLECTORS) {
+            gcMillis += collector.getCollectionTime();
+        }
+        try (InputStream stat = new FileInputStream("/proc/stat")) {
+            return parse(new String(stat.readNBytes(FIRST_LINE_BYTES), StandardCharsets.ISO_8859_1), gcMillis);
         } catch (IOException e) {
             return new CpuTimes(0, 0, 0, 0, gcMillis);
         }
@@ -33,9 +37,7 @@ record CpuTimes(long busy, long idle, long ioWait, long steal, long gcMillis) {
 
     /** The line is "cpu user nice system idle iowait irq softirq steal", see proc_stat(5). */
     static CpuTimes parse(String line, long gcMillis) {
-        long[] found =
-                Stream.of(line.split(" +")).skip(1).mapToLong(Long::parseLong).toArray();
-        long[] t = Arrays.copyOf(found, 8);
+        long[] t = KernelFiles.numbers(line, "cpu".length(), 8);
         return new CpuTimes(t[0] + t[1] + t[2] + t[5] + t[6], t[3], t[4], t[7], gcMillis);
     }
 

@@ -5,11 +5,11 @@ import dev.covey.runtime.task.StepLoop;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Measures free space and the time of a sync. Three samples in a row must agree before an alert begins or ends. One
@@ -65,14 +65,17 @@ final class DiskMonitor implements StepLoop.Step {
     }
 
     List<HostAlert> alerts() {
-        return Stream.concat(capacity.alert.stream(), latency.alert.or(this::hung).stream())
-                .toList();
+        List<HostAlert> alerts = new ArrayList<>();
+        capacity.alert.ifPresent(alerts::add);
+        latency.alert.or(this::hung).ifPresent(alerts::add);
+        return alerts;
     }
 
     /** A sync that never returns gives no sample. */
     private Optional<HostAlert> hung() {
         Duration limit = threshold.multipliedBy(40);
-        return syncingSince.stream().anyMatch(since -> clock.since(since).compareTo(limit) > 0)
+        OptionalLong since = syncingSince;
+        return since.isPresent() && clock.since(since.getAsLong()).compareTo(limit) > 0
                 ? slow("more than " + limit.toSeconds() + " s")
                 : Optional.empty();
     }

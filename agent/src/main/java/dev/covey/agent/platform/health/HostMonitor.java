@@ -9,8 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,10 +58,12 @@ public final class HostMonitor implements AutoCloseable {
 
     private void publish() {
         List<HostAlert> before = alerts;
-        alerts = Stream.of(pauses.alert().stream(), starvation.alert().stream(), disk.alerts().stream())
-                .flatMap(each -> each)
-                .toList();
-        if (!alerts.equals(before)) {
+        List<HostAlert> found = new ArrayList<>();
+        pauses.alert().ifPresent(found::add);
+        starvation.alert().ifPresent(found::add);
+        found.addAll(disk.alerts());
+        if (!found.equals(before)) {
+            alerts = List.copyOf(found);
             report.alerts("host", alerts);
             alerts.stream().filter(alert -> !before.contains(alert)).forEach(alert -> LOG.warn("{}", alert.text()));
         }

@@ -35,7 +35,8 @@ record ResourceWaits(long throttledPeriods, long cpuMicros, long memoryMicros) {
         return KernelFiles.read(root.resolve("proc/self/cgroup"))
                 .lines()
                 .map(line -> line.split(":", 3))
-                .filter(fields -> fields.length == 3 && fields[1].matches("|(.*,)?cpu(,.*)?"))
+                .filter(fields -> fields.length == 3)
+                .filter(fields -> fields[1].isEmpty() || ("," + fields[1] + ",").contains(",cpu,"))
                 .flatMap(fields -> {
                     Path top = root.resolve(fields[1].isEmpty() ? "sys/fs/cgroup" : "sys/fs/cgroup/cpu");
                     return Stream.iterate(

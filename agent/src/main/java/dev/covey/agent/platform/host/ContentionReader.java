@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,6 +22,11 @@ public record ContentionReader(Path proc) {
 
     /** A socket in the state LISTEN (0A): its port and the length of its accept queue. */
     private static final Pattern LISTENER = Pattern.compile(":([0-9A-F]{4}) \\S+ 0A [0-9A-F]{8}:([0-9A-F]{8}) ");
+
+    /** Any socket: its local address and port, its remote address, and its state. */
+    private static final Pattern SOCKET = Pattern.compile(": ([0-9A-F]+):([0-9A-F]{4}) ([0-9A-F]+):\\S+ (\\S\\S) ");
+
+    private static final int MAX_SOCKETS = 20_000;
 
     /**
      * Clock ticks of the whole machine since it booted.
@@ -65,6 +71,34 @@ public record ContentionReader(Path proc) {
     public int queuedConnections(String thread, Set<Integer> ports) {
         Path net = proc.resolve(thread, "net");
         return Math.clamp(queued(net.resolve("tcp"), ports) + queued(net.resolve("tcp6"), ports), 0, Integer.MAX_VALUE);
+    }
+
+    /** Returns whether another host is connected to a listening port in a thread's network. */
+    public boolean hasClients(String thread) {
+        Path net = proc.resolve(thread, "net");
+        return hasClients(net.resolve("tcp")) || hasClients(net.resolve("tcp6"));
+    }
+
+    private static boolean hasClients(Path table) {
+        Set<String> listening = new HashSet<>();
+        try (Stream<String> lines = Files.lines(table)) {
+            return lines.limit(MAX_SOCKETS)
+                    .map(SOCKET::matcher)
+                    .filter(Matcher::find)
+                    .anyMatch(socket -> isClient(socket, listening));
+        } catch (IOException | UncheckedIOException e) {
+            return false;
+        }
+    }
+
+    /** Collects the listening ports, which come first. ESTABLISHED is 01, and CLOSE_WAIT is 08. */
+    private static boolean isClient(Matcher socket, Set<String> listening) {
+        if (socket.group(4).equals("0A")) {
+            listening.add(socket.group(2));
+        }
+        return (socket.group(4).equals("01") || socket.group(4).equals("08"))
+                && listening.contains(socket.group(2))
+                && !socket.group(1).equals(socket.group(3));
     }
 
     private static long queued(Path table, Set<Integer> ports) {

@@ -2,9 +2,10 @@ package dev.covey.agent.platform.host;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.Arrays;
 
 /** Reads the load of a Linux machine from {@code proc(5)}. For one thread at a time. */
 public final class HostMetricsReader implements HostMetrics.Source {
@@ -61,52 +62,40 @@ public final class HostMetricsReader implements HostMetrics.Source {
     }
 
     private Cpu readCpu() throws IOException {
-        String[] fields = lines("stat").getFirst().split("\\s+", -1);
-        long all = 0;
-        long idle = 0;
         // Guest time is contained in user time already, so what follows steal is left out.
-        for (int i = 0; i <= STEAL && i + 1 < fields.length; i++) {
-            long ticks = Long.parseLong(fields[i + 1]);
-            all += ticks;
-            idle += i == IDLE || i == IO_WAIT ? ticks : 0;
-        }
-        return new Cpu(all - idle, all);
+        long[] ticks = KernelFiles.numbers(text("stat"), "cpu".length(), STEAL + 1);
+        long all = Arrays.stream(ticks).sum();
+        return new Cpu(all - ticks[IDLE] - ticks[IO_WAIT], all);
     }
 
     private long[] readMemory() throws IOException {
-        long total = 0;
-        long available = 0;
-        for (String line : lines("meminfo")) {
-            if (line.startsWith("MemTotal:")) {
-                total = kibibytes(line);
-            } else if (line.startsWith("MemAvailable:")) {
-                available = kibibytes(line);
-            }
-        }
-        return new long[] {total - available, total};
+        String memory = text("meminfo");
+        long total = bytesAfter(memory, "MemTotal:");
+        return new long[] {total - bytesAfter(memory, "MemAvailable:"), total};
     }
 
     private Traffic readTraffic() throws IOException {
         long received = 0;
         long sent = 0;
-        for (String line : lines("net/dev")) {
+        for (String line : text("net/dev").split("\n", -1)) {
             int colon = line.indexOf(':');
             if (colon < 0 || line.substring(0, colon).strip().equals("lo")) {
                 continue;
             }
-            String[] fields = line.substring(colon + 1).strip().split("\\s+", -1);
-            received += Long.parseLong(fields[RECEIVED]);
-            sent += Long.parseLong(fields[SENT]);
+            long[] fields = KernelFiles.numbers(line, colon + 1, SENT + 1);
+            received += fields[RECEIVED];
+            sent += fields[SENT];
         }
         return new Traffic(received, sent);
     }
 
-    private List<String> lines(String name) throws IOException {
-        return Files.readAllLines(proc.resolve(name));
+    private String text(String name) throws IOException {
+        return Files.readString(proc.resolve(name), StandardCharsets.ISO_8859_1);
     }
 
-    private static long kibibytes(String line) {
-        return Long.parseLong(line.replaceAll("\\D", "")) * 1024;
+    private static long bytesAfter(String text, String label) {
+        int at = text.indexOf(label);
+        return at < 0 ? 0 : KernelFiles.numbers(text, at + label.length(), 1)[0] * 1024;
     }
 
     private static double share(long part, long total) {

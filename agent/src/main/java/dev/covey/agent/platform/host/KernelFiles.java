@@ -1,21 +1,22 @@
 package dev.covey.agent.platform.host;
 
+import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalLong;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Reads small files of /proc and /sys that may be missing or vanish at any time. */
 public final class KernelFiles {
+    private static final int MAX_DIGITS = 18;
+
     private KernelFiles() {}
 
     /** Returns the text, or an empty one if the file cannot be read. */
     public static String read(Path file) {
-        try {
-            return Files.readString(file, StandardCharsets.ISO_8859_1);
+        try (InputStream in = new FileInputStream(file.toFile())) {
+            return new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
         } catch (IOException e) {
             return "";
         }
@@ -23,7 +24,40 @@ public final class KernelFiles {
 
     /** Returns the integer that follows the first occurrence of a label. */
     public static OptionalLong numberAfter(String text, String label) {
-        Matcher number = Pattern.compile(Pattern.quote(label) + "([0-9]{1,18})").matcher(text);
-        return number.find() ? OptionalLong.of(Long.parseLong(number.group(1))) : OptionalLong.empty();
+        for (int at = text.indexOf(label); at >= 0; at = text.indexOf(label, at + 1)) {
+            int start = at + label.length();
+            int end = endOfNumber(text, start);
+            if (end > start) {
+                return OptionalLong.of(Long.parseLong(text, start, end, 10));
+            }
+        }
+        return OptionalLong.empty();
+    }
+
+    /**
+     * Returns the first numbers from an index on, padded with zeros where they end. An idle node calls this too seldom
+     * for Java to compile it, so it avoids regular expressions and streams.
+     */
+    public static long[] numbers(String text, int from, int count) {
+        long[] numbers = new long[count];
+        int at = from;
+        for (int i = 0; i < count; i++) {
+            while (text.startsWith(" ", at)) {
+                at++;
+            }
+            int end = endOfNumber(text, at);
+            numbers[i] = end > at ? Long.parseLong(text, at, end, 10) : 0;
+            at = end;
+        }
+        return numbers;
+    }
+
+    private static int endOfNumber(String text, int start) {
+        int limit = Math.min(text.length(), start + MAX_DIGITS);
+        int end = start;
+        while (end < limit && text.charAt(end) >= '0' && text.charAt(end) <= '9') {
+            end++;
+        }
+        return end;
     }
 }

@@ -28,16 +28,14 @@ final class DaemonSandbox {
     private static final int LOW_UID_COUNT = 478;
 
     private static final List<String> UNSHARE = List.of("unshare", "--mount");
-    private static final List<String> SETPRIV = List.of(
-            "setpriv",
-            "--no-new-privs",
-            "--bounding-set=-all,+net_bind_service",
-            "--inh-caps=-all,+net_bind_service",
-            "--ambient-caps=-all,+net_bind_service");
 
     private final Path directory;
+    private final List<String> setpriv;
 
-    DaemonSandbox(Path directory) {
+    DaemonSandbox(Path directory, List<String> capabilities) {
+        String only = "-all,+" + String.join(",+", capabilities);
+        this.setpriv = List.of(
+                "setpriv", "--no-new-privs", "--bounding-set=" + only, "--inh-caps=" + only, "--ambient-caps=" + only);
         this.directory = directory;
     }
 
@@ -55,23 +53,23 @@ final class DaemonSandbox {
 
     /** Returns the user that the daemon will run as; root where it cannot be confined. */
     int user() throws IOException {
-        return DetachedCommand.works(join(UNSHARE, SETPRIV)) ? uid() : 0;
+        return DetachedCommand.works(join(UNSHARE, setpriv)) ? uid() : 0;
     }
 
     /** Gives the daemon access to its directory and returns the words that precede the program. */
     List<String> prepare(Path program) throws IOException {
 
-        if (!DetachedCommand.works(join(UNSHARE, SETPRIV))) {
+        if (!DetachedCommand.works(join(UNSHARE, setpriv))) {
             // Typically a container. Another user could not pass through the data directory there.
             LOG.warn("unshare or setpriv does not work here: {} runs as root", program);
             giveFilesTo(0);
-            return DetachedCommand.works(SETPRIV) ? SETPRIV : List.of();
+            return DetachedCommand.works(setpriv) ? setpriv : List.of();
         }
         int uid = uid();
         giveFilesTo(uid);
         List<String> newRoot = List.of("/bin/sh", script().toString(), directory.toString(), program.toString());
         List<String> newUser = List.of("--reuid=" + uid, "--regid=" + uid, "--clear-groups");
-        return join(join(UNSHARE, newRoot), join(SETPRIV, newUser));
+        return join(join(UNSHARE, newRoot), join(setpriv, newUser));
     }
 
     private static List<String> join(List<String> first, List<String> second) {

@@ -21,8 +21,8 @@ import java.util.stream.Stream;
  * Starts, finds and stops the processes of one long-running program.
  *
  * <p>The program outlives the agent. If the agent is root, the program runs as its own user with
- * {@code CAP_NET_BIND_SERVICE} only. It sees the system's programs, {@code /etc} and its directory at their usual
- * paths, and can write only to {@link #runDirectory}.
+ * {@code CAP_NET_BIND_SERVICE} only, unless it names other capabilities. It sees the system's programs, {@code /etc}
+ * and its directory at their usual paths, and can write only to {@link #runDirectory}.
  *
  * <p>A process is recognised by its working directory, so there is no pid file that could be stale or copied. Methods
  * block and are thread-safe.
@@ -36,6 +36,7 @@ public final class ManagedDaemon {
 
     private final String name;
     private final Path directory;
+    private final List<String> capabilities;
 
     /**
      * Creates a handle; touches nothing.
@@ -44,6 +45,12 @@ public final class ManagedDaemon {
      * @param directory belongs to this daemon alone; it can read what is there when it starts
      */
     public ManagedDaemon(String name, Path directory) {
+        this(name, directory, List.of("net_bind_service"));
+    }
+
+    /** Creates a handle for a daemon with these capabilities, as {@code setpriv} names them. */
+    public ManagedDaemon(String name, Path directory, List<String> capabilities) {
+        this.capabilities = List.copyOf(capabilities);
         this.name = name;
         this.directory = directory.toAbsolutePath();
     }
@@ -85,7 +92,7 @@ public final class ManagedDaemon {
         Path executable = program.toRealPath();
         List<String> command = new ArrayList<>();
         if (DaemonSandbox.isAvailable()) {
-            command.addAll(new DaemonSandbox(directory).prepare(executable));
+            command.addAll(new DaemonSandbox(directory, capabilities).prepare(executable));
         }
         command.add(executable.toString());
         command.addAll(arguments);
@@ -107,7 +114,7 @@ public final class ManagedDaemon {
 
     /** Returns the user id that a daemon will have, for a file that it must write from its start. */
     public int futureUser() throws IOException {
-        return new DaemonSandbox(directory).user();
+        return new DaemonSandbox(directory, capabilities).user();
     }
 
     /** Returns the user id of a started daemon; empty if it runs as the agent's user. */

@@ -56,7 +56,9 @@ public final class StatusReporter {
     /** Replaces the warnings of one source. */
     public void warnings(String source, List<String> now) {
         synchronized (this) {
-            List<String> bounded = now.stream().distinct().limit(MAX_WARNINGS).toList();
+            List<String> bounded = now.isEmpty()
+                    ? List.of()
+                    : now.stream().distinct().limit(MAX_WARNINGS).toList();
             if (bounded.equals(warnings.getOrDefault(source, List.of()))) {
                 return;
             }
@@ -80,7 +82,8 @@ public final class StatusReporter {
 
     /** Returns whether any source has an alert with this cause. */
     public synchronized boolean hasAlert(HostAlert.Cause cause) {
-        return alerts.values().stream().flatMap(List::stream).anyMatch(alert -> alert.cause() == cause);
+        return !alerts.isEmpty()
+                && alerts.values().stream().flatMap(List::stream).anyMatch(alert -> alert.cause() == cause);
     }
 
     /** Returns the current report. */

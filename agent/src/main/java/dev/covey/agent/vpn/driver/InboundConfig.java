@@ -6,6 +6,7 @@ import dev.covey.model.HostPort;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.wire.v1.InboundItem;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The settings that a VPN driver needs to open an inbound. {@code toString} omits the key.
@@ -15,6 +16,7 @@ import java.util.List;
  * @param privateKey X25519, base64url without padding
  * @param shortIds Reality short ids, hexadecimal
  * @param egress not part of the {@link #fingerprint}: it changes without a new listener
+ * @param localSite present if this machine serves the masquerade site
  */
 public record InboundConfig(
         String id,
@@ -24,9 +26,23 @@ public record InboundConfig(
         boolean blockTorrents,
         String privateKey,
         List<String> shortIds,
-        EgressPolicy egress) {
+        EgressPolicy egress,
+        Optional<LocalSite> localSite) {
 
     private static final int FINGERPRINT_LENGTH = 16;
+
+    /** Creates settings with a masquerade site elsewhere. */
+    public InboundConfig(
+            String id,
+            String protocol,
+            int port,
+            HostPort masquerade,
+            boolean blockTorrents,
+            String privateKey,
+            List<String> shortIds,
+            EgressPolicy egress) {
+        this(id, protocol, port, masquerade, blockTorrents, privateKey, shortIds, egress, Optional.empty());
+    }
 
     public InboundConfig {
         shortIds = List.copyOf(shortIds);
@@ -49,7 +65,8 @@ public record InboundConfig(
                 item.getBlockTorrents(),
                 item.getPrivateKey(),
                 item.getShortIdsList(),
-                EgressPolicy.of(item.getEgress()));
+                EgressPolicy.of(item.getEgress()),
+                LocalSite.at(item.getLocalPort(), item.getProxyProtocol()));
     }
 
     /** Returns a short hash of all settings of the core's listener. */
@@ -58,7 +75,7 @@ public record InboundConfig(
                 " ",
                 protocol,
                 Integer.toString(port),
-                masquerade.toString(),
+                masquerade + localSite.map(LocalSite::toString).orElse(""),
                 Boolean.toString(blockTorrents),
                 privateKey,
                 String.join(",", shortIds));

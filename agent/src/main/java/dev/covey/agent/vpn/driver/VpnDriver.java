@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /**
  * Controls a VPN core for the agent: its process, inbounds, users and counters. Every call is idempotent. Another
- * thread may call {@link #read} at any time; the other methods are for one thread at a time.
+ * thread may call {@link #read} and {@link #isQuiet} at any time; the other methods are for one thread at a time.
  */
 public interface VpnDriver {
 
@@ -59,6 +59,11 @@ public interface VpnDriver {
 
     /** Reads all counters without resetting them; empty if no core runs. */
     Optional<TrafficReading> read();
+
+    /** Returns whether no user has been connected since the last reading, so that no user's counter can have grown. */
+    default boolean isQuiet() {
+        return false;
+    }
 
     /** Returns warnings for the node's administrator. */
     List<String> warnings();

@@ -2,6 +2,7 @@ package dev.covey.agent.vpn.egress;
 
 import dev.covey.agent.guests.network.HostPrograms;
 import dev.covey.agent.guests.network.TunnelException;
+import dev.covey.agent.platform.host.NftablesGeneration;
 import dev.covey.agent.platform.process.ManagedDaemon;
 import dev.covey.model.CidrBlock;
 import dev.covey.model.HostLiterals;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -38,6 +40,9 @@ public final class EgressFilter {
     private Map<String, Integer> assigned = Map.of();
     private @Nullable EgressRuleset installed;
     private String failure = "";
+    private OptionalInt checkedGeneration = OptionalInt.empty();
+    private Map<String, List<InetAddress>> installedNames = Map.of();
+    private volatile List<String> names = List.of();
 
     /**
      * Creates a filter; installs nothing yet.
@@ -52,6 +57,10 @@ public final class EgressFilter {
     /** Enforces the policies of all inbounds, by inbound id. A failure shows in {@link #warnings}. */
     public synchronized void enforce(Map<String, EgressPolicy> wanted) {
         policies = new TreeMap<>(wanted);
+        names = nodeAddresses().stream()
+                .map(NodeAddress::getHost)
+                .filter(host -> !HostLiterals.isAddress(host))
+                .toList();
         assigned = classes.assign(policies);
         install();
     }
@@ -86,12 +95,8 @@ public final class EgressFilter {
                 .toList();
     }
 
-    /** Looks up the nodes that have DNS names, for the next {@link #repair}. It can be slow. */
-    public void resolveNames() {
-        List<String> names = nodeAddresses().stream()
-                .map(NodeAddress::getHost)
-                .filter(host -> !HostLiterals.isAddress(host))
-                .toList();
+    /** Looks up the nodes that have DNS names, for the next {@link #repair}. Slow; false if there are none. */
+    public boolean resolveNames() {
         resolved.keySet().retainAll(names);
         for (String name : names) {
             try {
@@ -104,21 +109,35 @@ public final class EgressFilter {
                 LOG.debug("keeping the last addresses of {}", name, e);
             }
         }
+        return !names.isEmpty();
     }
 
     /** Installs the table again if it is missing, for example after {@code nft flush ruleset}. */
     public synchronized void repair() {
-        if (installed != null
-                && !PROGRAMS.tryRun("nft", "list", "chain", "inet", EgressRuleset.tableName(installed.uid()), "pass")) {
+        if (installed != null && !isInKernel(installed)) {
             LOG.warn("another program removed the VPN egress filter; installing it again");
             installed = null;
         }
-        if (!policies.isEmpty()) {
+        if (isNeeded() && (installed == null || !resolved.equals(installedNames))) {
             install();
         }
     }
 
+    /** Returns whether there is a policy to enforce. */
+    public boolean isNeeded() {
+        return !policies.isEmpty();
+    }
+
+    private boolean isInKernel(EgressRuleset rules) {
+        OptionalInt generation = NftablesGeneration.read();
+        boolean present = (generation.isPresent() && generation.equals(checkedGeneration))
+                || PROGRAMS.tryRun("nft", "list", "chain", "inet", EgressRuleset.tableName(rules.uid()), "pass");
+        checkedGeneration = present ? generation : OptionalInt.empty();
+        return present;
+    }
+
     private void install() {
+        installedNames = Map.copyOf(resolved);
         Map<Integer, List<CidrBlock>> allowed = new TreeMap<>();
         policies.forEach((inbound, policy) -> allowed.put(classOf(inbound), policy.allowed()));
         allowed.remove(TrafficClasses.INTERNET);
@@ -157,6 +176,7 @@ public final class EgressFilter {
     /** Removes the table. Stop the core first. */
     public synchronized void remove() {
         policies = Map.of();
+        names = List.of();
         installed = null;
         removeTable(core);
     }

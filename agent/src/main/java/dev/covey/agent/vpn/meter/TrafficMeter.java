@@ -20,6 +20,11 @@ public final class TrafficMeter implements StepLoop.Step {
 
     private static final Logger LOG = LoggerFactory.getLogger(TrafficMeter.class);
     private static final Duration INTERVAL = Duration.ofSeconds(1);
+    /** How often the core is read while no user is connected. */
+    private static final Duration QUIET_INTERVAL = Duration.ofSeconds(15);
+    /** How often the host is read while no user is connected. */
+    private static final Duration HOST_INTERVAL = Duration.ofSeconds(5);
+
     private static final String SOURCE = "meter";
 
     private final VpnDriver driver;
@@ -28,6 +33,9 @@ public final class TrafficMeter implements StepLoop.Step {
     private final HostMetrics.Source hostMetricsSource;
     private final StatusReporter report;
     private Runnable listener = () -> {};
+    private Optional<TrafficReading> reading = Optional.empty();
+    private long coreDueAt = Long.MIN_VALUE;
+    private long hostDueAt = Long.MIN_VALUE;
 
     /** Creates a meter. */
     public TrafficMeter(
@@ -50,10 +58,18 @@ public final class TrafficMeter implements StepLoop.Step {
 
     @Override
     public Duration step(long now) {
-        Optional<TrafficReading> reading = driver.read();
-        metrics.update(readHostMetrics(now), reading, now);
+        boolean fresh = now >= coreDueAt || !driver.isQuiet();
+        Optional<TrafficReading> before = reading;
+        if (fresh) {
+            reading = driver.read();
+            coreDueAt = now + QUIET_INTERVAL.toNanos();
+        }
+        if (now >= hostDueAt || (fresh && (reading.isPresent() || before.isPresent()))) {
+            metrics.update(readHostMetrics(now), reading, now);
+            hostDueAt = now + HOST_INTERVAL.toNanos();
+        }
         try {
-            if (reading.isPresent()) {
+            if (fresh && reading.isPresent()) {
                 journal.count(reading.get());
             }
             if (journal.seal()) {

@@ -4,6 +4,7 @@ import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.agent.platform.session.ProbeRunner;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
+import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.net.SocketDirectory;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
@@ -41,7 +42,10 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs rounds of probes, one at a time and all targets in parallel. Thread-safe. */
+/**
+ * Runs rounds of probes, one at a time and all targets in parallel. A round without credentials consists of quick
+ * checks, which need no Xray client. Thread-safe.
+ */
 public final class InboundProber implements ProbeRunner, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(InboundProber.class);
@@ -65,6 +69,7 @@ public final class InboundProber implements ProbeRunner, AutoCloseable {
     private final StatusReporter report;
     private final TaskRunner tasks;
     private final Clock clock;
+    private final IdGenerator ids;
     private final ReentrantLock lock = new ReentrantLock();
     private final Queue<Future<?>> attempts = new ConcurrentLinkedQueue<>();
     private TaskRunner.Cancel idleTimer;
@@ -72,16 +77,18 @@ public final class InboundProber implements ProbeRunner, AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * Creates a prober. Its client runs only while requests keep coming.
+     * Creates a prober. Its client runs only while requests for full probes keep coming.
      *
      * @param directory for the client alone
      * @param report gets a warning while the client cannot be started
      */
-    public InboundProber(Path xray, Path directory, StatusReporter report, TaskRunner tasks, Clock clock) {
+    public InboundProber(
+            Path xray, Path directory, StatusReporter report, TaskRunner tasks, Clock clock, IdGenerator ids) {
         this.client = new ProbeClient(xray, directory);
         this.report = report;
         this.tasks = tasks;
         this.clock = clock;
+        this.ids = ids;
         this.idleTimer = tasks.after(IDLE_TIMEOUT, this::stopClient);
     }
 
@@ -96,10 +103,11 @@ public final class InboundProber implements ProbeRunner, AutoCloseable {
         }
         ProbeReport.Builder result = ProbeReport.newBuilder().setRound(request.getRound());
         try {
-            idleTimer.cancel();
-            idleTimer = tasks.after(IDLE_TIMEOUT, this::stopClient);
-            result.putAllOutcomes(probeAll(
-                    request.getTargetsList().stream().limit(MAX_TARGETS).toList()));
+            List<ProbeTarget> targets =
+                    request.getTargetsList().stream().limit(MAX_TARGETS).toList();
+            boolean quick =
+                    targets.stream().allMatch(target -> target.getCredential().isEmpty());
+            result.putAllOutcomes(quick ? checkAll(targets) : probeAll(targets));
             report.warnings("probe", List.of());
         } catch (IOException | ProblemException e) {
             report.warnings("probe", List.of("Cannot start the Xray client that probes inbounds: " + e.getMessage()));
@@ -110,7 +118,29 @@ public final class InboundProber implements ProbeRunner, AutoCloseable {
         return closed ? Optional.empty() : Optional.of(result.build());
     }
 
+    private Map<String, ProbeOutcome> checkAll(List<ProbeTarget> targets) {
+        if (client.isRunning()) {
+            stopClient();
+        }
+        long deadline = clock.nanos() + TIMEOUT.toNanos();
+        Map<String, Future<ProbeOutcome>> checks = new HashMap<>();
+        targets.forEach(target -> checks.put(target.getInbound(), attempt(() -> check(target))));
+        Map<String, ProbeOutcome> outcomes = new HashMap<>();
+        checks.forEach((inbound, check) -> outcomes.put(inbound, result(check, deadline, ProbeOutcome.FAILED)));
+        return outcomes;
+    }
+
+    private ProbeOutcome check(ProbeTarget target) {
+        if (MasqueradeCheck.answersThrough(
+                ProbeClientConfig.host(target), target.getPort(), target.getMasqueradeHost(), ids)) {
+            return ProbeOutcome.PASSED;
+        }
+        return hasRoute(target) ? ProbeOutcome.FAILED : ProbeOutcome.NOT_PROBED;
+    }
+
     private Map<String, ProbeOutcome> probeAll(List<ProbeTarget> targets) throws IOException {
+        idleTimer.cancel();
+        idleTimer = tasks.after(IDLE_TIMEOUT, this::stopClient);
         if (failingRounds >= FAILING_ROUNDS_PER_CLIENT) {
             failingRounds = 0;
             client.stop();
@@ -132,9 +162,7 @@ public final class InboundProber implements ProbeRunner, AutoCloseable {
         probes.forEach((target, probe) -> {
             if (target.getOwn()
                     && result(probe, start + SITE_CHECK_AFTER.toNanos(), ProbeOutcome.FAILED) == ProbeOutcome.FAILED) {
-                sites.put(
-                        target,
-                        attempt(() -> MasqueradeCheck.answers(target.getMasqueradeHost(), target.getMasqueradePort())));
+                sites.put(target, attempt(() -> MasqueradeCheck.answers(target)));
             }
         });
         long deadline = start + TIMEOUT.toNanos();

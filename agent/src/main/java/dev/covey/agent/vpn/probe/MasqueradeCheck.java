@@ -1,5 +1,8 @@
 package dev.covey.agent.vpn.probe;
 
+import dev.covey.agent.vpn.driver.LocalSite;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.wire.v1.ProbeTarget;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -8,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.channels.UnsupportedAddressTypeException;
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import javax.net.ssl.SSLContext;
@@ -28,18 +32,39 @@ final class MasqueradeCheck {
     private MasqueradeCheck() {}
 
     /** Blocks until the site has answered or the thread is interrupted. */
-    static boolean answers(String host, int port) {
+    static boolean answers(ProbeTarget target) {
+        String host = target.getMasqueradeHost();
+        try {
+            ByteBuffer hello = clientHello(host, target.getMasqueradePort());
+            if (target.getLocalPort() == 0) {
+                return answers(host, target.getMasqueradePort(), "", hello);
+            }
+            String header = target.getProxyProtocol() ? "PROXY UNKNOWN\r\n" : "";
+            return answers(LocalSite.HOST, target.getLocalPort(), header, hello);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Checks an inbound and its site at once: the core passes a stranger's ClientHello on to the site. Blocks too. */
+    static boolean answersThrough(String host, int port, String site, IdGenerator ids) {
+        int size = ShortClientHello.RANDOM_BYTES;
+        return answers(host, port, "", ShortClientHello.record(site, ids.secret(size), ids.secret(size)));
+    }
+
+    private static boolean answers(String host, int port, String header, ByteBuffer hello) {
         try {
             return Arrays.stream(InetAddress.getAllByName(host))
-                    .anyMatch(address -> answers(host, new InetSocketAddress(address, port)));
+                    .anyMatch(address -> answers(new InetSocketAddress(address, port), header, hello.duplicate()));
         } catch (UnknownHostException e) {
             return false;
         }
     }
 
-    private static boolean answers(String host, InetSocketAddress address) {
+    private static boolean answers(InetSocketAddress address, String header, ByteBuffer hello) {
         try (SocketChannel channel = SocketChannel.open(address)) {
-            channel.write(clientHello(host, address.getPort()));
+            channel.write(StandardCharsets.US_ASCII.encode(header));
+            channel.write(hello);
             byte[] start = Channels.newInputStream(channel).readNBytes(RECORD_HEADER_BYTES + 1);
             return start.length > RECORD_HEADER_BYTES
                     && start[0] == HANDSHAKE

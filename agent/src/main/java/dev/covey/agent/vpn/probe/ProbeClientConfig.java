@@ -15,6 +15,11 @@ final class ProbeClientConfig {
         return target + ".sock";
     }
 
+    /** Behind NAT, a machine often cannot reach its own public address. */
+    static String host(ProbeTarget target) {
+        return target.getOwn() ? "127.0.0.1" : target.getHost();
+    }
+
     static byte[] json(List<ProbeTarget> targets) {
         ObjectNode config = Json.object();
         config.putObject("log").put("access", "none").put("loglevel", "none");
@@ -39,13 +44,11 @@ final class ProbeClientConfig {
 
     /** Matches what subscriptions give to users. */
     private static void outbound(ObjectNode outbound, ProbeTarget target) {
-        // Behind NAT, a machine often cannot reach its own public address.
-        String host = target.getOwn() ? "127.0.0.1" : target.getHost();
         outbound.put("protocol", "vless")
                 .putObject("settings")
                 .putArray("vnext")
                 .addObject()
-                .put("address", host)
+                .put("address", host(target))
                 .put("port", target.getPort())
                 .putArray("users")
                 .addObject()

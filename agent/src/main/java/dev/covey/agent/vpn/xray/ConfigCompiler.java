@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Translates JSON settings into the protobuf messages of the core's API. The core's own program does it, so its checks
@@ -38,8 +39,8 @@ final class ConfigCompiler {
         this.listen = Files.exists(Path.of("/proc/net/if_inet6")) ? "::" : "0.0.0.0";
     }
 
-    Core.InboundHandlerConfig inbound(InboundConfig inbound, MasqueradeRelay relay) throws DriverException {
-        return listener(tree(inbound, relay));
+    Core.InboundHandlerConfig inbound(InboundConfig inbound, String target) throws DriverException {
+        return listener(tree(inbound, target));
     }
 
     Core.InboundHandlerConfig listener(Map<String, Object> config) throws DriverException {
@@ -88,7 +89,7 @@ final class ConfigCompiler {
         return compiled;
     }
 
-    private Map<String, Object> tree(InboundConfig inbound, MasqueradeRelay relay) {
+    private Map<String, Object> tree(InboundConfig inbound, String target) {
         return Map.of(
                 "tag", CoreTag.of(inbound).toString(),
                 "listen", listen,
@@ -96,24 +97,23 @@ final class ConfigCompiler {
                 "protocol", "vless",
                 "settings", Map.of("decryption", "none", "clients", List.of()),
                 "streamSettings",
-                        Map.of("network", "raw", "security", "reality", "realitySettings", reality(inbound, relay)),
+                        Map.of("network", "raw", "security", "reality", "realitySettings", reality(inbound, target)),
                 // Sniffing delays protocols in which the server sends first.
                 "sniffing", Map.of("enabled", inbound.blockTorrents(), "destOverride", List.of(), "routeOnly", true));
     }
 
-    private static Map<String, Object> reality(InboundConfig inbound, MasqueradeRelay relay) {
-        return Map.of(
-                "target",
-                relay.address(),
-                "serverNames",
-                relay.serverNames(),
-                "privateKey",
-                inbound.privateKey(),
-                "shortIds",
-                inbound.shortIds(),
-                "limitFallbackUpload",
-                FALLBACK_LIMIT,
-                "limitFallbackDownload",
-                FALLBACK_LIMIT);
+    private static Map<String, Object> reality(InboundConfig inbound, String target) {
+        Map<String, Object> settings = new TreeMap<>(Map.of(
+                "target", target,
+                "serverNames", MasqueradeRelay.serverNames(inbound.masquerade()),
+                "privateKey", inbound.privateKey(),
+                "shortIds", inbound.shortIds()));
+        if (inbound.localSite().isEmpty()) {
+            settings.put("limitFallbackUpload", FALLBACK_LIMIT);
+            settings.put("limitFallbackDownload", FALLBACK_LIMIT);
+        } else if (inbound.localSite().get().proxyProtocol()) {
+            settings.put("xver", 2);
+        }
+        return settings;
     }
 }

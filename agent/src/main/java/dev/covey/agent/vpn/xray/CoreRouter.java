@@ -2,6 +2,7 @@ package dev.covey.agent.vpn.xray;
 
 import dev.covey.agent.vpn.driver.DriverException;
 import dev.covey.agent.vpn.driver.InboundConfig;
+import dev.covey.agent.vpn.driver.LocalSite;
 import dev.covey.agent.vpn.egress.EgressFilter;
 import dev.covey.agent.vpn.egress.EgressPolicy;
 import dev.covey.model.HostPort;
@@ -42,12 +43,15 @@ final class CoreRouter {
         apply(api);
     }
 
-    /** Routes for an inbound that is about to be opened, and returns the relay to its site. */
-    MasqueradeRelay prepare(CoreApi api, InboundConfig inbound) throws DriverException {
+    /** Routes for an inbound that is about to be opened, and returns the address at which it reaches its site. */
+    String prepare(CoreApi api, InboundConfig inbound) throws DriverException {
         inbounds.put(inbound.id(), inbound);
-        MasqueradeRelay relay = relayTo(api, inbound.masquerade());
+        // A server on this machine leads nowhere else, so strangers may ask it for any name.
+        String target = inbound.localSite().isPresent()
+                ? LocalSite.HOST + ":" + inbound.localSite().get().port()
+                : relayTo(api, inbound.masquerade()).address();
         apply(api);
-        return relay;
+        return target;
     }
 
     private MasqueradeRelay relayTo(CoreApi api, HostPort site) throws DriverException {
@@ -84,7 +88,9 @@ final class CoreRouter {
 
     private void closeUnusedRelays(CoreApi api) throws DriverException {
         for (MasqueradeRelay relay : relays(api.tags())) {
-            if (inbounds.values().stream().noneMatch(each -> each.masquerade().equals(relay.site()))) {
+            if (inbounds.values().stream()
+                    .filter(each -> each.localSite().isEmpty())
+                    .noneMatch(each -> each.masquerade().equals(relay.site()))) {
                 api.removeInbound(relay.tag());
             }
         }

@@ -46,7 +46,7 @@ record MasqueradeRelay(int port, HostPort site) {
     }
 
     /** A client that knows only an address sends no server name (RFC 6066), or the address. */
-    List<String> serverNames() {
+    static List<String> serverNames(HostPort site) {
         return HostLiterals.isAddress(site.host()) ? List.of("", site.host()) : List.of(site.host());
     }
 

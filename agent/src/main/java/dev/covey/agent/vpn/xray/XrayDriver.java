@@ -5,10 +5,12 @@ import dev.covey.agent.platform.process.ManagedDaemon;
 import dev.covey.agent.vpn.driver.DriverException;
 import dev.covey.agent.vpn.driver.InboundConfig;
 import dev.covey.agent.vpn.driver.TrafficReading;
+import dev.covey.agent.vpn.driver.TrafficReading.Bytes;
 import dev.covey.agent.vpn.driver.VpnDriver;
 import dev.covey.agent.vpn.egress.EgressFilter;
 import dev.covey.model.HostAlert;
 import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.task.OnDemandTimer;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;
@@ -45,7 +47,7 @@ public final class XrayDriver implements VpnDriver {
     private final ConfigCompiler compiler;
     private final EgressFilter filter;
     private final CoreRouter router;
-    private final List<TaskRunner.Cancel> timers;
+    private final List<OnDemandTimer> timers;
     private final TaskRunner tasks;
     private final Clock clock;
     private final CoreSupervisor supervisor;
@@ -59,6 +61,10 @@ public final class XrayDriver implements VpnDriver {
     private final AtomicBoolean routingStale = new AtomicBoolean();
     private volatile List<HostAlert> alerts = List.of();
     private volatile Runnable listener = () -> {};
+    /** The core whose last reading found no user online. */
+    private volatile String quietCore = "";
+
+    private volatile Map<Long, Bytes> lastCounters = Map.of();
     private @Nullable EventSocket events;
     private String core = "";
     private long sweptAt;
@@ -74,8 +80,9 @@ public final class XrayDriver implements VpnDriver {
         this.tasks = tasks;
         this.clock = clock;
         this.supervisor = new CoreSupervisor(processes, home, tasks, clock);
-        this.timers =
-                List.of(tasks.every(FILTER_CHECK, this::repairFilter), tasks.every(FILTER_CHECK, filter::resolveNames));
+        this.timers = List.of(
+                tasks.whileNeeded(FILTER_CHECK, this::repairFilter),
+                tasks.whileNeeded(FILTER_CHECK, filter::resolveNames));
     }
 
     /** Stops the core that an agent left running in {@code home}, and removes its egress filter. */
@@ -85,13 +92,14 @@ public final class XrayDriver implements VpnDriver {
         EgressFilter.removeTable(daemon);
     }
 
-    private void repairFilter() {
+    private boolean repairFilter() {
         boolean wasActive = filter.isActive();
         filter.repair();
         if (filter.isActive() != wasActive) {
             routingStale.set(true);
             listener.run();
         }
+        return filter.isNeeded();
     }
 
     @Override
@@ -136,7 +144,11 @@ public final class XrayDriver implements VpnDriver {
 
     @Override
     public void route(Collection<InboundConfig> inbounds) throws DriverException {
-        router.route(api(), inbounds);
+        try {
+            router.route(api(), inbounds);
+        } finally {
+            timers.forEach(OnDemandTimer::start);
+        }
     }
 
     private void listen() throws DriverException {
@@ -198,6 +210,7 @@ public final class XrayDriver implements VpnDriver {
             }
         }
         router.apply(api);
+        timers.forEach(OnDemandTimer::start);
     }
 
     // The core uses SO_REUSEPORT, so two processes could listen on one port unnoticed.
@@ -276,16 +289,32 @@ public final class XrayDriver implements VpnDriver {
         return living.isEmpty() ? Optional.empty() : read(living.get());
     }
 
+    @Override
+    public boolean isQuiet() {
+        return connections.isEmpty()
+                && supervisor
+                        .runningCore()
+                        .filter(handle -> handle.core().epoch().equals(quietCore))
+                        .isPresent();
+    }
+
     private Optional<TrafficReading> read(CoreSupervisor.CoreHandle handle) {
         try {
             TrafficReading reading =
                     CounterReading.of(handle.core().epoch(), handle.api().counters(), connections.users());
             failedReadings = 0;
+            // The agent does not know the connections that were opened before it started.
+            boolean quiet = connections.isEmpty()
+                    && reading.users().equals(lastCounters)
+                    && handle.api().online().isEmpty();
+            lastCounters = reading.users();
+            quietCore = quiet ? reading.core() : "";
             sweepConnections(handle, reading);
             restartIfStale(handle);
             return Optional.of(reading);
         } catch (DriverException e) {
             LOG.warn("cannot read the core's counters: {}", e.getMessage());
+            quietCore = "";
             if (++failedReadings >= MAX_FAILED_READINGS) {
                 LOG.error("the core is not responding; killing it");
                 supervisor.kill(handle);
@@ -350,7 +379,7 @@ public final class XrayDriver implements VpnDriver {
 
     @Override
     public void stop(StopMode end) {
-        timers.forEach(TaskRunner.Cancel::cancel);
+        timers.forEach(OnDemandTimer::cancel);
         supervisor.stop(end);
         if (end == StopMode.ENDS) {
             filter.remove();

@@ -11,6 +11,7 @@ import dev.covey.agent.vpn.driver.InboundConfig;
 import dev.covey.agent.vpn.driver.TrafficReading;
 import dev.covey.agent.vpn.driver.VpnDriver;
 import dev.covey.agent.vpn.probe.InboundProber;
+import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.ProbeOutcome;
 import dev.covey.wire.v1.ProbeReport;
@@ -75,6 +76,22 @@ final class InboundProberTest extends XrayFixture {
     }
 
     @Test
+    void aQuickCheckNeedsNoClientAndFailsWithThePortOrTheSite() throws Exception {
+        ProbeTarget good = target(open()).toBuilder().clearCredential().build();
+        List<ProbeTarget> targets = List.of(
+                good,
+                good.toBuilder()
+                        .setInbound("closed")
+                        .setPort(RealCore.freePort())
+                        .build());
+        try (InboundProber prober = prober(directory.resolve("missing"), "probe")) {
+            awaitOutcomes(prober, targets, Map.of("a", PASSED, "closed", FAILED));
+            lab.site().close();
+            awaitOutcomes(prober, targets, Map.of("a", FAILED, "closed", FAILED));
+        }
+    }
+
+    @Test
     void theProbeCredentialCannotReachOtherHosts() throws Exception {
         try (VpnClient client = client(open(), ONE);
                 Socket socket = client.connect(lab.echo().port())) {
@@ -102,7 +119,7 @@ final class InboundProberTest extends XrayFixture {
     }
 
     private InboundProber prober(Path binary, String home) {
-        return new InboundProber(binary, directory.resolve(home), report, tasks, Clock.system());
+        return new InboundProber(binary, directory.resolve(home), report, tasks, Clock.system(), IdGenerator.secure());
     }
 
     private ProbeTarget target(InboundConfig inbound) {
