@@ -1,31 +1,47 @@
 package dev.covey.master.elastic;
 
 import dev.covey.master.cluster.certificates.AcmeAccount;
+import dev.covey.master.elastic.DomainEndpoints.AddDomainRequest;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.model.ClusterSpec;
-import dev.covey.model.ClusterStatus;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.model.AcmeSettings;
 import dev.covey.model.DomainSpec;
 import dev.covey.model.ElasticSpec;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.InstanceStatus;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.NoStatus;
+import dev.covey.model.PublishedPort;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
+import dev.covey.model.SiteAddress;
 import dev.covey.model.Type;
+import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
- * Adds a TLS domain to an elastic cluster.
+ * Adds a domain to an elastic cluster or a single instance.
  *
  * @param id that the domain will have, for whose row its key is sealed
- * @param account for ACME services, if the cluster has none yet
+ * @param cluster name or id; empty if the request names an instance
+ * @param supplied the user's own certificate
  */
-public record AddDomain(String id, String name, DomainSpec domain, Optional<AcmeAccount> account) implements Command {
-
-    private static final int HTTP = 80;
+record AddDomain(
+        String id,
+        SiteAddress address,
+        String cluster,
+        AddDomainRequest request,
+        Optional<DomainSpec.Certificate> supplied,
+        StoreSealer seals)
+        implements Command {
 
     @Override
     public Kind kind() {
@@ -39,29 +55,133 @@ public record AddDomain(String id, String name, DomainSpec domain, Optional<Acme
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        Resource<ClusterSpec, ClusterStatus> of = context.resources().require(Type.CLUSTER, domain.cluster());
-        ElasticSpec elastic = of.spec()
-                .elastic()
-                .filter(ElasticSpec::usesWorkerBalancers)
-                .orElseThrow(() -> CommandPreconditions.conflict(
-                        "not_on_workers",
-                        "Only an elastic cluster that is load-balanced by workers can have domains: a"
-                                + " cloud's load balancer has its own, and a VPN needs none."));
-        ElasticSpec.ListenerSpec spec = elastic.listener();
-        boolean answers = spec.protocol() == ElasticSpec.ListenerSpec.Protocol.HTTP
-                && spec.port().orElseThrow() == HTTP;
-        if (domain.acme().isPresent() && !answers) {
+        Resources resources = context.resources();
+        String name = address.toString();
+        resources.named(Type.DOMAIN, name).ifPresent(other -> {
             throw CommandPreconditions.conflict(
-                    "no_http",
-                    "The ACME challenge requires HTTP on port 80, and cluster '%s' has port %d. Provide a certificate with --cert and --key."
-                            .formatted(of.name(), spec.port().orElseThrow()));
-        }
-        ListenerPortCheck.mustBeFree(context.resources(), of.id(), elastic, true);
+                    "domain_taken",
+                    "'%s' already leads to %s. Change it there with 'domain update', remove it there, or add a path."
+                            .formatted(name, title(resources, other.spec())));
+        });
+        DomainSpec domain =
+                cluster.isEmpty() ? ofInstance(resources, context.now()) : ofCluster(resources, context.now());
         TransactionBuilder builder = context.newTransaction()
                 .expectUnchanged(Key.specPrefix(Kind.CLUSTER))
                 .expectUnchanged(Key.specPrefix(Kind.DOMAIN))
                 .create(ResourceMeta.first(id, name, context.now()), domain);
-        account.ifPresent(made -> made.putIfAbsent(context.resources().view(), builder));
-        return CommandPlan.of(builder, new Key(Kind.DOMAIN, id), "name %s, cluster %s".formatted(name, of.name()));
+        if (domain.acme().isPresent() && AcmeAccount.of(resources.view()).isEmpty()) {
+            AcmeAccount.generate(seals).putIfAbsent(resources.view(), builder);
+        }
+        return CommandPlan.of(
+                builder, new Key(Kind.DOMAIN, id), "name %s, %s".formatted(name, title(resources, domain)));
+    }
+
+    private static String title(Resources resources, DomainSpec domain) {
+        return domain.instance().isEmpty()
+                ? "cluster " + resources.require(Type.CLUSTER, domain.cluster()).name()
+                : "instance "
+                        + resources
+                                .get(Type.INSTANCE, domain.instance())
+                                .map(Resource::name)
+                                .orElse("");
+    }
+
+    private DomainSpec ofCluster(Resources resources, Instant now) {
+        var owner = resources.find(Type.CLUSTER, cluster);
+        if (owner.spec()
+                .elastic()
+                .filter(spec -> spec.runsInCloud() && spec.vpn().isEmpty())
+                .isPresent()) {
+            throw CommandPreconditions.conflict(
+                    "not_on_workers",
+                    "Cluster '%s' is behind Octavia, which cannot order or renew certificates".formatted(owner.name())
+                            + " and reads them only from the cloud's Barbican. Use protocol tcp on port 443"
+                            + " and end TLS in the servers, or run the cluster on workers.");
+        }
+        ElasticSpec elastic = owner.spec()
+                .elastic()
+                .filter(ElasticSpec::usesWorkerBalancers)
+                .orElseThrow(() -> CommandPreconditions.conflict(
+                        "not_on_workers", "Only an elastic cluster with load balancers can have domains."));
+        FieldChecks.require(request.port().orElse(0) == 0, "port", "is only for an instance. A cluster has its own.");
+        DomainSpec domain = secured(unsecured(owner.id(), "", 0), resources, now);
+        new DomainRules(resources).check(address.toString(), domain, elastic.listener());
+        ListenerPortCheck.mustBeFree(resources, owner.id(), elastic, true);
+        return domain;
+    }
+
+    private DomainSpec ofInstance(Resources resources, Instant now) {
+        var owner = resources.find(Type.INSTANCE, request.instance().orElseThrow());
+        if (owner.spec().owner().isPresent()) {
+            throw CommandPreconditions.conflict(
+                    "owned",
+                    "'%s' belongs to an elastic cluster. Add the domain to the cluster.".formatted(owner.name()));
+        }
+        DomainSpec domain = secured(unsecured("", owner.id(), port(owner)), resources, now);
+        new DomainRules(resources).check(address.toString(), domain, InstanceSitePlanner.listener(domain));
+        ListenerPortCheck.mustBeFreeForInstance(resources, owner.id());
+        return domain;
+    }
+
+    private int port(Resource<InstanceSpec, InstanceStatus> instance) {
+        List<Integer> published = instance.spec().ports().stream()
+                .map(PublishedPort::inside)
+                .distinct()
+                .toList();
+        if (published.isEmpty()) {
+            throw CommandPreconditions.conflict(
+                    "not_published",
+                    "Load balancers reach an instance through a published port, and '%s' has none."
+                                    .formatted(instance.name())
+                            + " Add one, for example with 'covey instance update NAME --port 8080:80'.");
+        }
+        int port = request.port().orElse(published.size() == 1 ? published.getFirst() : 0);
+        FieldChecks.require(
+                published.contains(port),
+                "port",
+                "must be one of the ports inside the instance that it publishes: " + published + ".");
+        return port;
+    }
+
+    private DomainSpec unsecured(String clusterId, String instanceId, int port) {
+        return new DomainSpec(
+                clusterId,
+                instanceId,
+                port,
+                request.passthrough().orElse(false),
+                request.allowHttp().orElse(false),
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    /** Another path of a host starts with the certificate that the host has. */
+    private DomainSpec secured(DomainSpec domain, Resources resources, Instant now) {
+        if (domain.passthrough() || supplied.isPresent()) {
+            return domain.issuedBy(Optional.empty(), supplied);
+        }
+        Optional<Resource<DomainSpec, NoStatus>> sibling =
+                new SiteDirectory(resources).domainsAt(address.host()).stream().findFirst();
+        if (sibling.isPresent() && request.directory().isEmpty()) {
+            DomainSpec other = sibling.get().spec();
+            return domain.issuedBy(other.acme(), other.certificate().map(held -> resealed(held, sibling.get())));
+        }
+        FieldChecks.require(
+                !address.isWildcard(),
+                "certificate",
+                "is required for a wildcard, because ACME cannot verify one over HTTP.");
+        FieldChecks.require(
+                request.agree().orElse(true), "agree", "cannot be false unless you provide a certificate and its key.");
+        Optional<AcmeSettings> usual =
+                resources.ownCluster().flatMap(own -> own.spec().acme());
+        AcmeSettings acme = new AcmeSettings(
+                request.directory().or(() -> usual.map(AcmeSettings::directory)).orElse(AcmeSettings.LETS_ENCRYPT),
+                request.email().or(() -> usual.map(AcmeSettings::email)).orElse(""),
+                now);
+        return domain.issuedBy(Optional.of(acme), Optional.empty());
+    }
+
+    private DomainSpec.Certificate resealed(DomainSpec.Certificate held, Resource<DomainSpec, NoStatus> holder) {
+        String key = seals.open(holder.key().specRow(), held.key());
+        return new DomainSpec.Certificate(held.chain(), seals.seal(new Key(Kind.DOMAIN, id).specRow(), key));
     }
 }

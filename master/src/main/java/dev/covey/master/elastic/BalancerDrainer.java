@@ -11,8 +11,11 @@ import dev.covey.model.ReportedState;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Takes a load balancer out of service, one {@link Phase} at a time.
@@ -23,6 +26,9 @@ record BalancerDrainer(Resources resources, Instant time) {
 
     /** The longest TTL of the DNS records that Covey publishes. */
     private static final int DNS_TTL_SECONDS = 30;
+
+    /** A floating address must have moved before the port closes. */
+    private static final int HANDOVER_SECONDS = 10;
 
     /** Whether a load balancer is in service and has a healthy instance to send requests to. */
     boolean takesRequests(Resource<LoadBalancerSpec, NoStatus> balancer) {
@@ -51,7 +57,8 @@ record BalancerDrainer(Resources resources, Instant time) {
                 // A silent worker may only have lost its agent, which must not find an order to
                 // close when it returns.
                 boolean due = isReady(resources, balancer.spec().node())
-                        && hasPassed(since, Math.min(DNS_TTL_SECONDS, timeout));
+                        && !expectsClients(balancer)
+                        && neighbors(balancer.spec()).noneMatch(this::expectsClients);
                 yield due ? enter(Phase.CLOSING) : current;
             }
             case CLOSING -> {
@@ -62,6 +69,24 @@ record BalancerDrainer(Resources resources, Instant time) {
             }
             case STOPPED -> current;
         };
+    }
+
+    /** Whether DNS may still lead clients to it. */
+    private boolean expectsClients(Resource<LoadBalancerSpec, NoStatus> balancer) {
+        int handover = balancer.spec().listener().floatingAddress().isEmpty() ? 0 : HANDOVER_SECONDS;
+        int seconds = Math.clamp(balancer.spec().listener().drainSeconds(), handover, DNS_TTL_SECONDS);
+        return balancer.spec()
+                .drain()
+                .map(drain -> drain.phase() == Phase.WITHDRAWN && !hasPassed(drain.since(), seconds))
+                .orElseGet(() -> takesRequests(balancer));
+    }
+
+    /** The sites of a worker close their ports together. One that left earlier would answer 404 in the meantime. */
+    private Stream<Resource<LoadBalancerSpec, NoStatus>> neighbors(LoadBalancerSpec balancer) {
+        return new SiteDirectory(resources)
+                .balancers().stream()
+                        .filter(other ->
+                                balancer.sharesPorts() && other.spec().node().equals(balancer.node()));
     }
 
     /** Whether one that is not chosen can be deleted, because it is not waiting for its worker. */
@@ -80,7 +105,27 @@ record BalancerDrainer(Resources resources, Instant time) {
         return balancer.drain().isEmpty() || (balancer.isIn(Phase.WITHDRAWN) && isReady(resources, balancer.node()));
     }
 
-    private static boolean isReady(Resources resources, String node) {
+    /** Closes the load balancers of a deleted cluster, and returns whether all have finished their requests. */
+    boolean closeAll(List<Resource<LoadBalancerSpec, NoStatus>> balancers, TransactionBuilder builder) {
+        boolean finished = true;
+        for (Resource<LoadBalancerSpec, NoStatus> balancer : balancers) {
+            LoadBalancerSpec spec = balancer.spec();
+            if (spec.isIn(Phase.STOPPED) || !isReady(resources, spec.node())) {
+                continue;
+            }
+            if (spec.isIn(Phase.CLOSING)) {
+                finished &= spec.withDrain(next(balancer, true)).isIn(Phase.STOPPED);
+            } else {
+                // Other sites may keep the shared ports open. The domains were deleted with the cluster.
+                builder.update(
+                        balancer, spec.withSite(spec.site().withDomainsOnly()).withDrain(enter(Phase.CLOSING)));
+                finished = false;
+            }
+        }
+        return finished;
+    }
+
+    static boolean isReady(Resources resources, String node) {
         return resources
                 .get(Type.NODE, node)
                 .flatMap(Resource::status)

@@ -57,7 +57,7 @@ record BastionPlanner(
     private boolean isOnDrainedWorker(Resource<InstanceSpec, InstanceStatus> bastion) {
         return bastion.status()
                 .flatMap(status -> resources.get(Type.NODE, status.node()))
-                .filter(node -> node.spec().availability() == NodeSpec.Availability.DRAINED)
+                .filter(node -> node.spec().availability() != NodeSpec.Availability.ACTIVE)
                 .isPresent();
     }
 

@@ -1,6 +1,7 @@
 package dev.covey.master.elastic;
 
 import dev.covey.master.guests.groups.ElasticState;
+import dev.covey.master.guests.instances.SecretBindings;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
@@ -12,6 +13,7 @@ import dev.covey.model.ClusterStatus;
 import dev.covey.model.ElasticClusterSpec;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.FieldChecks;
+import dev.covey.model.InstanceSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.Resource;
@@ -30,7 +32,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param cluster id
  * @param revision the expected revision, if any
  * @param operation id that the operation will have
- * @param fields of {@link ElasticClusterInput}
+ * @param fields of {@link ElasticClusterInput}, and the settings for this roll-out only
  * @param secrets environment and user data
  */
 public record ChangeElasticCluster(
@@ -60,26 +62,44 @@ public record ChangeElasticCluster(
         CommandPreconditions.revision(old, revision);
         ElasticSpec was = old.spec().elastic().orElseThrow();
         ElasticSpec asked = ElasticClusterInput.of(was)
-                .merged(fields)
+                .merged(fields.deepCopy().without(RolloutOverride.FIELD))
                 .spec(
                         context.resources(),
-                        secrets.after(Optional.of(was.member()), old.key().specRow(), seals),
+                        secrets.after(
+                                context.resources(),
+                                Optional.of(template(context, was)),
+                                old.key().specRow(),
+                                seals),
                         Optional.of(was));
         FieldChecks.require(
                 cloud(asked).equals(cloud(was)), "cloud", "cannot be changed. Create another cluster instead.");
         Optional<ElasticState> state = ElasticState.of(context.resources().view(), cluster);
         // A roll-back lowers the version, and the numbers up to the refused one are used up.
         int refused = state.map(ElasticState::refused).orElse(0);
-        ElasticSpec spec =
-                asked.version() == was.version() ? asked : asked.withVersion(Math.max(asked.version(), refused + 1));
+        boolean once = fields.hasNonNull(RolloutOverride.FIELD);
+        // The release command runs once for each version, so another attempt needs another version.
+        boolean retried = state.flatMap(s -> s.failedRelease(was.version())).isPresent()
+                && (once || !asked.lifecycle().equals(was.lifecycle()));
+        ElasticSpec numbered = asked.version() == was.version() && !retried
+                ? asked
+                : asked.withVersion(Math.max(was.version(), refused) + 1);
+        boolean unfinished = RolloutOverride.isUnfinished(
+                context.resources(), cluster, numbered, state.orElseGet(() -> ElasticState.first(0)));
+        if (once && !unfinished && refused > was.version() && fields.size() == 1 && secrets.isEmpty()) {
+            refuseAfterRollback(state.orElseThrow(), context);
+        }
+        ElasticSpec spec = numbered.overridingRollout(
+                RolloutOverride.after(was, numbered, fields).filter(_ -> unfinished));
         ListenerPortCheck.mustBeFree(
                 context.resources(), cluster, spec, ListenerPortCheck.isSecure(context.resources(), cluster));
+        new FloatingAddresses(context.resources())
+                .mustBeFree(cluster, spec.listener().floatingAddress());
         ResourceMeta next = labels.of(old.meta().named(name.orElse(old.name())));
         boolean replaced = spec.rollout().mode() == ElasticSpec.Rollout.Mode.ROLLING
                 && (was.rollout().mode() == ElasticSpec.Rollout.Mode.LAZY
                         || was.rollout().canary() != spec.rollout().canary()
                         || changesPace(was, spec, state));
-        boolean renewed = replaced || spec.version() != was.version();
+        boolean renewed = unfinished && (replaced || once || spec.version() != was.version());
         TransactionBuilder builder = renewed
                 ? CreateElasticCluster.rolloutOperation(operation, next.name(), cluster, spec)
                         .plan(context)
@@ -104,6 +124,14 @@ public record ChangeElasticCluster(
         return ElasticClusterInput.of(was).merged(fields).scale();
     }
 
+    /** Refuses a roll-out without changes after a roll-back, so that a deploy script does not report success. */
+    private static void refuseAfterRollback(ElasticState state, CommandContext context) {
+        RollbackNotice.warning(state.refusal(), context.now()).ifPresent(message -> {
+            throw CommandPreconditions.conflict(
+                    "rolled_back", "There is nothing to roll out. " + message + " To try again, repeat the change.");
+        });
+    }
+
     /** Whether an unfinished update gets other limits, so that the caller can follow it again. */
     private static boolean changesPace(ElasticSpec was, ElasticSpec spec, Optional<ElasticState> state) {
         boolean finished = state.flatMap(ElasticState::proven)
@@ -112,6 +140,12 @@ public record ChangeElasticCluster(
         return !finished
                 && (was.rollout().surge() != spec.rollout().surge()
                         || was.rollout().unavailable() != spec.rollout().unavailable());
+    }
+
+    /** A roll-out that is asked for also tries again the values of secrets that were rolled back. */
+    private InstanceSpec template(CommandContext context, ElasticSpec was) {
+        boolean rolls = fields.findPath("mode").asString("").equals("rolling");
+        return rolls ? SecretBindings.current(context.resources(), was.member()) : was.member();
     }
 
     private static String cloud(ElasticSpec spec) {

@@ -64,8 +64,13 @@ public record CreateElasticCluster(
         String row = new Key(Kind.CLUSTER, cluster).specRow();
         ElasticSpec spec = ElasticClusterInput.DEFAULTS
                 .merged(fields)
-                .spec(context.resources(), secrets.after(Optional.empty(), row, seals), Optional.empty());
+                .spec(
+                        context.resources(),
+                        secrets.after(context.resources(), Optional.empty(), row, seals),
+                        Optional.empty());
         ListenerPortCheck.mustBeFree(context.resources(), cluster, spec, false);
+        new FloatingAddresses(context.resources())
+                .mustBeFree(cluster, spec.listener().floatingAddress());
         TransactionBuilder builder =
                 rolloutOperation(operation, name, cluster, spec).plan(context).builder();
         builder.expectUnchanged(Key.specPrefix(Kind.CLUSTER))

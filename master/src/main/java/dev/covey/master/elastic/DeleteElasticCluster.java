@@ -13,7 +13,7 @@ import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.OptionalLong;
 
 /**
- * Deletes an elastic cluster. Its instances and load balancers follow a moment later.
+ * Deletes an elastic cluster. Its instances and load balancers follow once the requests in flight have finished.
  *
  * @param cluster id
  * @param revision the expected revision, if any
@@ -35,9 +35,9 @@ public record DeleteElasticCluster(String cluster, OptionalLong revision) implem
         Resource<ClusterSpec, ClusterStatus> old = context.resources().require(Type.CLUSTER, cluster);
         CommandPreconditions.revision(old, revision);
         TransactionBuilder builder = context.newTransaction().delete(old);
-        context.resources().list(Type.DOMAIN).stream()
-                .filter(domain -> domain.spec().cluster().equals(cluster))
-                .forEach(builder::delete);
+        SiteDirectory sites = new SiteDirectory(context.resources());
+        sites.checkRemoval(sites.domainsOf(cluster));
+        sites.domainsOf(cluster).forEach(builder::delete);
         return CommandPlan.of(builder, old.key(), "name " + old.name());
     }
 }

@@ -43,7 +43,7 @@ public final class ElasticClusterHandler {
 
     /** Request fields that are handled separately from the cluster's settings. */
     private static final List<String> SEPARATE_FIELDS =
-            List.of("name", "environment", "userData", "labels", "provider");
+            List.of("name", "environment", "secrets", "userData", "labels", "provider");
 
     /** Fields that name a resource that must exist in the cloud. */
     private static final List<String> CLOUD_RESOURCE_FIELDS = List.of("image", "flavor", "keypair", "backendNetwork");
@@ -89,7 +89,7 @@ public final class ElasticClusterHandler {
     }
 
     private static ElasticSecrets secrets(ElasticIdentityRequest body) {
-        return new ElasticSecrets(body.environment(), body.userData());
+        return new ElasticSecrets(body.environment(), body.userData(), body.secrets());
     }
 
     /** Returns the target cloud, or empty for workers. The name is optional if there is only one cloud. */
@@ -200,15 +200,21 @@ public final class ElasticClusterHandler {
         executor.reader().local().list(Type.INSTANCE).stream()
                 .filter(i -> owner(i.spec()).equals(Optional.of(cluster.id())))
                 .forEach(removes::add);
+        removes.addAll(new SiteDirectory(executor.reader().local()).domainsOf(cluster.id()));
         ElasticSpec elastic = cluster.spec().elastic().orElseThrow();
         String listenerSummary = elastic.runsInCloud()
                 ? "Its cloud stack is deleted, including its address and DNS name."
                 : elastic.usesWorkerBalancers()
-                        ? "Port %d is released on the workers that load-balance it."
+                        ? "Port %d and its domains no longer lead to it on the workers that load-balance it."
                                 .formatted(elastic.listener().port().orElseThrow())
                         : "Users are served by the other workers of its route.";
         return PlanView.deletion(
-                removes, List.of("Its instances are stopped and their disks are deleted.", listenerSummary));
+                removes,
+                List.of(
+                        elastic.usesWorkerBalancers()
+                                ? "Its instances finish their requests, then they are stopped and their disks are deleted."
+                                : "Its instances are stopped and their disks are deleted.",
+                        listenerSummary));
     }
 
     private static Optional<String> owner(InstanceSpec instance) {
@@ -230,6 +236,8 @@ public final class ElasticClusterHandler {
      * @param name The cluster's name.
      * @param labels Labels to set; null removes one.
      * @param environment Variables of each instance; null removes one.
+     * @param secrets Names of secrets by the variable or the absolute file path that holds them in a container; null
+     *     removes one.
      * @param userData A script that runs first if it begins with #!, else input for cloud-init.
      * @param cloud Name or id of the cloud to run in. Default: the cluster's own workers.
      * @param provider workers or openstack. Default: openstack if a cloud is named.
@@ -238,6 +246,7 @@ public final class ElasticClusterHandler {
             Optional<String> name,
             Map<String, Optional<String>> labels,
             Map<String, Optional<String>> environment,
+            Map<String, Optional<String>> secrets,
             Optional<String> userData,
             Optional<String> cloud,
             Optional<String> provider) {

@@ -3,8 +3,10 @@ package dev.covey.master.elastic;
 import dev.covey.master.guests.groups.ElasticWorkerSetup;
 import dev.covey.master.guests.instances.ImageChecks;
 import dev.covey.master.guests.instances.InstanceAccessInput;
+import dev.covey.master.guests.instances.SecretBindings;
 import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.master.platform.http.MergePatch;
+import dev.covey.model.BackendPolicy;
 import dev.covey.model.ClientPolicy;
 import dev.covey.model.CloudServerSpec;
 import dev.covey.model.CloudSpec;
@@ -16,6 +18,7 @@ import dev.covey.model.FieldChecks;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.LaunchSettings;
+import dev.covey.model.LifecyclePolicy;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.ScalingPolicy;
@@ -59,14 +62,28 @@ import tools.jackson.databind.node.ObjectNode;
  * @param requestTimeoutSeconds how long a client may take to send its HTTP request
  * @param maxConnectionsPerClient open connections from one address; 0 for no limit
  * @param trustedProxies addresses or ranges whose forwarded headers are kept
- * @param dnsName its label in the cluster's DNS zone; empty for its name
+ * @param healthHost the Host header of health checks; empty for the cluster's first domain
+ * @param healthStatus the statuses that pass a health check, such as 200-399,401
+ * @param healthIntervalSeconds time between the checks of a healthy instance
+ * @param healthTimeoutSeconds how long an instance may take to answer a check
+ * @param stickySessions whether a cookie keeps each browser on one instance
+ * @param proxyProtocol off, v1 or v2: the PROXY header that gives a tcp cluster the client's address
+ * @param floatingAddress a free IPv4 address in the workers' subnet, which one load balancer holds; empty for none
+ * @param dnsName a full name, or a label in Covey's or the cloud's DNS zone; empty for its name
  * @param createBastion whether its network gets an SSH bastion
  * @param bastionImage id or name; empty for that of the others
  * @param bastionPort the worker's port for the bastion; 0 for a free one
  * @param vpnRoute id or name of the route that its instances carry inbounds of; empty for none
  * @param masquerade the site that these inbounds look like
  * @param blockTorrents whether its inbounds block BitTorrent
- * @param rollout how instances are replaced after a change
+ * @param responseTimeoutSeconds how long an instance may stay silent before or during an HTTP response
+ * @param idleTimeoutSeconds how long a WebSocket or a TCP connection may stay without traffic
+ * @param startupTimeoutSeconds how long an instance may take to become healthy; 0 for 120, in a cloud 600
+ * @param unhealthyTimeoutSeconds how long it may then fail its checks before it is replaced; 0 for the same default
+ * @param shutdownSeconds how long a drained instance has between SIGTERM and SIGKILL
+ * @param releaseCommand runs once from each new version before its first instance starts; empty for none
+ * @param releaseTimeoutSeconds how long the release command may take
+ * @param rollout how instances are replaced after a change, unless a roll-out has settings of its own
  * @param rebalance whether instances move to stay spread over zones and workers
  */
 @MergePatch
@@ -97,6 +114,13 @@ public record ElasticClusterInput(
         int requestTimeoutSeconds,
         int maxConnectionsPerClient,
         List<String> trustedProxies,
+        String healthHost,
+        String healthStatus,
+        int healthIntervalSeconds,
+        int healthTimeoutSeconds,
+        boolean stickySessions,
+        String proxyProtocol,
+        String floatingAddress,
         String dnsName,
         boolean createBastion,
         String bastionImage,
@@ -104,6 +128,13 @@ public record ElasticClusterInput(
         String vpnRoute,
         String masquerade,
         boolean blockTorrents,
+        int responseTimeoutSeconds,
+        int idleTimeoutSeconds,
+        int startupTimeoutSeconds,
+        int unhealthyTimeoutSeconds,
+        int shutdownSeconds,
+        String releaseCommand,
+        int releaseTimeoutSeconds,
         RolloutInput rollout,
         boolean rebalance) {
 
@@ -117,7 +148,25 @@ public record ElasticClusterInput(
      * @param maxUnavailable how many may be missing during an update
      */
     @MergePatch
-    record RolloutInput(String mode, int maxSurge, int minReady, int canary, int maxUnavailable) {}
+    public record RolloutInput(String mode, int maxSurge, int minReady, int canary, int maxUnavailable) {
+
+        static RolloutInput of(Rollout rollout) {
+            return new RolloutInput(
+                    EnumNames.of(rollout.mode()),
+                    rollout.surge(),
+                    rollout.readySeconds(),
+                    rollout.canary(),
+                    rollout.unavailable());
+        }
+
+        Rollout spec(boolean rebalance) {
+            Rollout.Mode parsed = EnumNames.parse("rollout.mode", mode, Rollout.Mode.class);
+            return new Rollout(parsed, maxSurge, minReady, canary, maxUnavailable, rebalance);
+        }
+    }
+
+    /** The default time between SIGTERM and SIGKILL, as in Docker. */
+    static final int SHUTDOWN_SECONDS = 10;
 
     /** The default settings. */
     static final ElasticClusterInput DEFAULTS = new ElasticClusterInput(
@@ -147,6 +196,13 @@ public record ElasticClusterInput(
             ClientPolicy.DEFAULT.requestTimeoutSeconds(),
             ClientPolicy.DEFAULT.maxConnectionsPerClient(),
             ClientPolicy.DEFAULT.trustedProxies(),
+            BackendPolicy.DEFAULT.healthHost(),
+            BackendPolicy.DEFAULT.healthStatus(),
+            BackendPolicy.DEFAULT.healthIntervalSeconds(),
+            BackendPolicy.DEFAULT.healthTimeoutSeconds(),
+            BackendPolicy.DEFAULT.stickySessions(),
+            EnumNames.of(BackendPolicy.DEFAULT.proxyProtocol()),
+            "",
             "",
             false,
             "",
@@ -154,6 +210,13 @@ public record ElasticClusterInput(
             "",
             "",
             false,
+            ClientPolicy.DEFAULT.responseTimeoutSeconds(),
+            ClientPolicy.DEFAULT.idleTimeoutSeconds(),
+            0,
+            0,
+            SHUTDOWN_SECONDS,
+            "",
+            LifecyclePolicy.ON_WORKERS.releaseTimeoutSeconds(),
             new RolloutInput("lazy", 1, 10, 0, 0),
             true);
 
@@ -189,6 +252,13 @@ public record ElasticClusterInput(
                 spec.listener().clients().requestTimeoutSeconds(),
                 spec.listener().clients().maxConnectionsPerClient(),
                 spec.listener().clients().trustedProxies(),
+                spec.listener().backend().healthHost(),
+                spec.listener().backend().healthStatus(),
+                spec.listener().backend().healthIntervalSeconds(),
+                spec.listener().backend().healthTimeoutSeconds(),
+                spec.listener().backend().stickySessions(),
+                EnumNames.of(spec.listener().backend().proxyProtocol()),
+                spec.listener().floatingAddress(),
                 spec.dnsName(),
                 spec.bastion().isPresent(),
                 spec.bastion().map(ElasticSpec.Bastion::image).orElse(""),
@@ -196,13 +266,22 @@ public record ElasticClusterInput(
                 spec.vpn().map(ElasticSpec.Vpn::route).orElse(""),
                 spec.vpn().map(ElasticSpec.Vpn::masquerade).orElse(""),
                 spec.vpn().map(ElasticSpec.Vpn::blockTorrents).orElse(false),
-                new RolloutInput(
-                        EnumNames.of(spec.rollout().mode()),
-                        spec.rollout().surge(),
-                        spec.rollout().readySeconds(),
-                        spec.rollout().canary(),
-                        spec.rollout().unavailable()),
+                spec.listener().clients().responseTimeoutSeconds(),
+                spec.listener().clients().idleTimeoutSeconds(),
+                spec.lifecycle().startupTimeoutSeconds(),
+                spec.lifecycle().unhealthyTimeoutSeconds(),
+                shutdownSecondsOf(spec),
+                spec.lifecycle().releaseCommand(),
+                spec.lifecycle().releaseTimeoutSeconds(),
+                RolloutInput.of(spec.defaultRollout()),
                 spec.rollout().rebalance());
+    }
+
+    static int shutdownSecondsOf(ElasticSpec spec) {
+        return spec.member()
+                .onWorker()
+                .map(each -> each.options().shutdownSeconds())
+                .orElse(SHUTDOWN_SECONDS);
     }
 
     /** Applies a merge patch. Setting the rollout mode resets the canary count. */
@@ -232,7 +311,13 @@ public record ElasticClusterInput(
      * @param before the previous spec, whose version is kept if the instance template is unchanged
      */
     ElasticSpec spec(Resources resources, ElasticSecrets.SealedSecrets secrets, Optional<ElasticSpec> before) {
-        InstanceSpec member = cloud.isEmpty() ? onWorkers(resources, secrets) : inCloud(resources, secrets, before);
+        InstanceSpec asked = cloud.isEmpty()
+                ? withShutdownTimeout(onWorkers(resources, secrets))
+                : inCloud(resources, secrets, before);
+        // A new template gets the present values of its secrets, also of those that were rolled back.
+        InstanceSpec member = before.map(ElasticSpec::member).equals(Optional.of(asked))
+                ? asked
+                : SecretBindings.current(resources, asked);
         int version = before.map(b -> b.version() + (b.member().equals(member) ? 0 : 1))
                 .orElse(1);
         return new ElasticSpec(
@@ -247,27 +332,56 @@ public record ElasticClusterInput(
                         tlsPort,
                         onlyTls,
                         drainSeconds,
-                        clients()),
-                new Rollout(
-                        EnumNames.parse("rollout.mode", rollout.mode(), Rollout.Mode.class),
-                        rollout.maxSurge(),
-                        rollout.minReady(),
-                        rollout.canary(),
-                        rollout.maxUnavailable(),
-                        rebalance),
+                        clients(),
+                        backend(),
+                        floatingAddress),
+                rollout.spec(rebalance),
                 dnsName,
                 bastion(resources, member),
-                vpn(resources));
+                vpn(resources),
+                lifecycle(),
+                Optional.empty());
+    }
+
+    private LifecyclePolicy lifecycle() {
+        LifecyclePolicy defaults = LifecyclePolicy.defaults(!cloud.isEmpty());
+        return new LifecyclePolicy(
+                startupTimeoutSeconds == 0 ? defaults.startupTimeoutSeconds() : startupTimeoutSeconds,
+                unhealthyTimeoutSeconds == 0 ? defaults.unhealthyTimeoutSeconds() : unhealthyTimeoutSeconds,
+                releaseCommand,
+                releaseTimeoutSeconds);
     }
 
     private ClientPolicy clients() {
-        ClientPolicy clients = new ClientPolicy(requestTimeoutSeconds, maxConnectionsPerClient, trustedProxies);
+        ClientPolicy clients = new ClientPolicy(
+                requestTimeoutSeconds,
+                maxConnectionsPerClient,
+                trustedProxies,
+                responseTimeoutSeconds,
+                idleTimeoutSeconds);
         FieldChecks.require(
                 clients.equals(ClientPolicy.DEFAULT) || (cloud.isEmpty() && vpnRoute.isEmpty()),
                 cloud.isEmpty() ? "vpnRoute" : "cloud",
-                "cannot be combined with a request timeout, a connection limit per client or trusted"
+                "cannot be combined with a request, response or idle timeout, a connection limit per client or trusted"
                         + " proxies, which apply to load balancers on workers.");
         return clients;
+    }
+
+    private BackendPolicy backend() {
+        BackendPolicy backend = new BackendPolicy(
+                healthHost,
+                healthStatus,
+                healthIntervalSeconds,
+                healthTimeoutSeconds,
+                stickySessions,
+                EnumNames.parse("proxyProtocol", proxyProtocol, BackendPolicy.ProxyProtocol.class));
+        boolean isDefault = backend.equals(BackendPolicy.DEFAULT) && floatingAddress.isEmpty();
+        FieldChecks.require(
+                isDefault || (cloud.isEmpty() && vpnRoute.isEmpty()),
+                cloud.isEmpty() ? "vpnRoute" : "cloud",
+                "cannot be combined with a floating address, sticky sessions, the PROXY protocol or health check"
+                        + " settings other than the path, which apply to load balancers on workers.");
+        return backend;
     }
 
     private Optional<ElasticSpec.Vpn> vpn(Resources resources) {
@@ -320,7 +434,11 @@ public record ElasticClusterInput(
                 schedules);
     }
 
-    private InstanceSpec onWorkers(Resources resources, ElasticSecrets.SealedSecrets secrets) {
+    private InstanceSpec withShutdownTimeout(WorkerInstanceSpec member) {
+        return member.with(member.options().withShutdownSeconds(shutdownSeconds));
+    }
+
+    private WorkerInstanceSpec onWorkers(Resources resources, ElasticSecrets.SealedSecrets secrets) {
         return new WorkerInstanceSpec(
                 ImageChecks.requireComplete(resources, image).id(),
                 resources.find(Type.FLAVOR, flavor).id(),
@@ -331,7 +449,8 @@ public record ElasticClusterInput(
                 new InstanceSpec.Placement("", zone, "", ""),
                 InstanceClass.REPLICA,
                 new InstanceAccessInput(backendNetwork, keypair, new ContainerPrivileges(capabilities, maxProcesses))
-                        .setting(resources, secrets.userData()));
+                        .setting(resources, secrets.userData())
+                        .withSecrets(secrets.bindings()));
     }
 
     private InstanceSpec inCloud(
@@ -340,7 +459,10 @@ public record ElasticClusterInput(
         FieldChecks.require(command.isEmpty(), "command", "cannot be set in a cloud. Use user data instead.");
         FieldChecks.require(
                 secrets.environment().isEmpty(), "environment", "cannot be set in a cloud. Use user data instead.");
+        FieldChecks.require(
+                secrets.bindings().isEmpty(), "secrets", "cannot be set in a cloud. Use user data instead.");
         FieldChecks.require(zone.isEmpty(), "zone", "cannot be set in a cloud.");
+        FieldChecks.require(shutdownSeconds == SHUTDOWN_SECONDS, "shutdownSeconds", "cannot be set in a cloud.");
         FieldChecks.require(capabilities.isEmpty(), "capabilities", "cannot be set in a cloud.");
         FieldChecks.require(
                 maxProcesses == ContainerPrivileges.DEFAULT.maxProcesses(),

@@ -34,7 +34,7 @@ import java.util.function.Predicate;
 
 /**
  * Creates and deletes the instances and load balancers of elastic clusters. Keyed by cluster id; a key remains until
- * all owned resources are deleted.
+ * all owned resources are deleted. A single instance with a domain is a key too, for its load balancers.
  */
 public final class ElasticController implements Controller {
 
@@ -43,9 +43,11 @@ public final class ElasticController implements Controller {
     private static final int MAX_AT_ONCE = 20;
 
     private final InstanceLoadSource loads;
+    private final ElasticMetrics history;
 
-    /** Creates a controller that scales on the given load metrics. */
-    public ElasticController(InstanceLoadSource loads) {
+    /** Creates a controller that scales on the given load metrics, and records them for the charts. */
+    public ElasticController(InstanceLoadSource loads, ElasticMetrics history) {
+        this.history = history;
         this.loads = loads;
     }
 
@@ -60,6 +62,7 @@ public final class ElasticController implements Controller {
                 Key.specPrefix(Kind.CLUSTER),
                 Key.specPrefix(Kind.INSTANCE),
                 Key.specPrefix(Kind.DOMAIN),
+                Key.specPrefix(Kind.INBOUND),
                 Key.statusPrefix(Kind.INBOUND),
                 AcmeAccount.ROW,
                 Key.statusPrefix(Kind.INSTANCE),
@@ -74,7 +77,9 @@ public final class ElasticController implements Controller {
     public Set<ControllerOutput> outputs() {
         return Set.of(
                 ControllerOutput.creation(Kind.INSTANCE),
+                // Also stops and starts the members that it has drained.
                 ControllerOutput.removal(Kind.INSTANCE),
+                ControllerOutput.removal(Kind.DOMAIN),
                 // Only to roll back a failed update.
                 ControllerOutput.rows(Key.specPrefix(Kind.CLUSTER)),
                 ControllerOutput.rows(Key.specPrefix(Kind.LOAD_BALANCER)),
@@ -89,15 +94,24 @@ public final class ElasticController implements Controller {
                 .list(Type.CLUSTER).stream()
                         .filter(c -> c.spec().elastic().isPresent())
                         .forEach(c -> keys.add(c.id()));
+        SiteDirectory sites = new SiteDirectory(new Resources(view));
+        keys.addAll(sites.owners());
+        sites.balancers().forEach(balancer -> keys.add(balancer.spec().cluster()));
         return keys;
     }
 
     /** Elastic clusters compete for workers and ports, so most changes requeue all of them. */
     @Override
     public Collection<String> touched(RowChange change, StoreView view) {
-        return change.key().startsWith(Key.specPrefix(Kind.CLUSTER))
-                ? List.of(change.id())
-                : view.list(ElasticState.PREFIX).stream().map(StoreRow::id).toList();
+        if (change.key().startsWith(Key.specPrefix(Kind.CLUSTER))) {
+            return List.of(change.id());
+        }
+        if (change.key().startsWith(Key.specPrefix(Kind.DOMAIN))) {
+            return keys(view);
+        }
+        Set<String> keys = new TreeSet<>(new SiteDirectory(new Resources(view)).owners());
+        view.list(ElasticState.PREFIX).stream().map(StoreRow::id).forEach(keys::add);
+        return keys;
     }
 
     @Override
@@ -105,23 +119,48 @@ public final class ElasticController implements Controller {
         Optional<Resource<ClusterSpec, ClusterStatus>> cluster =
                 context.resources().get(Type.CLUSTER, key);
         // Each write has a condition on its own row, so reads need no conditions.
-        Resources resources = new Resources(context.untrackedView());
+        Resources resources = context.untrackedResources();
         OwnedResources all = OwnedResources.of(resources, key);
         if (cluster.isEmpty() || cluster.get().spec().elastic().isEmpty()) {
-            return deleteOwned(key, all, context);
+            history.remove(key);
+            return resources
+                    .get(Type.INSTANCE, key)
+                    .map(instance -> serve(instance, all, resources, context))
+                    .orElseGet(() -> deleteOwned(key, all, context));
         }
         TransactionBuilder builder = context.newTransaction();
         new BastionPlanner(cluster.get(), all, resources, context).reconcile(builder);
-        return new ElasticReconciler(cluster.get(), all, resources, context, loads, builder)
+        return new ElasticReconciler(cluster.get(), all, resources, context, loads, history, builder)
                 .plan(MAX_AT_ONCE)
                 .withRequeueAfter(RESYNC_INTERVAL);
     }
 
-    /** Deletes the resources of a deleted cluster. */
+    private static ReconcilePlan serve(
+            Resource<InstanceSpec, InstanceStatus> instance,
+            OwnedResources all,
+            Resources resources,
+            ReconcileContext context) {
+        TransactionBuilder builder = context.newTransaction();
+        new InstanceSitePlanner(instance, resources, all, context).reconcile(builder);
+        ReconcilePlan plan = ReconcilePlan.of(builder, "serving its domains");
+        return all.balancers().isEmpty() ? plan : plan.withRequeueAfter(RESYNC_INTERVAL);
+    }
+
+    /** Deletes the resources of a deleted cluster or instance, once its load balancers have finished their requests. */
     private static ReconcilePlan deleteOwned(String key, OwnedResources all, ReconcileContext context) {
         TransactionBuilder builder = context.newTransaction();
+        // The site of a deleted instance has no requests left to finish.
+        boolean wasCluster = context.untrackedView().get(ElasticState.row(key)).isPresent();
+        if (wasCluster
+                && !new BalancerDrainer(context.untrackedResources(), context.time())
+                        .closeAll(all.balancers(), builder)) {
+            return ReconcilePlan.of(builder, "draining").withRequeueAfter(RESYNC_INTERVAL);
+        }
         all.balancers().forEach(builder::delete);
-        all.bastions().forEach(builder::delete);
+        new SiteDirectory(context.untrackedResources())
+                .domainsOf(key).stream().limit(MAX_AT_ONCE).forEach(builder::delete);
+        OwnedResources.of(all.instances(), owner -> owner.cluster().equals(key) && !owner.isMember())
+                .forEach(builder::delete);
         all.members().stream().limit(MAX_AT_ONCE).forEach(builder::delete);
         if (all.members().size() > MAX_AT_ONCE) {
             return ReconcilePlan.of(builder, "deleting instances").withRequeueAfter(SOON);
@@ -136,7 +175,7 @@ public final class ElasticController implements Controller {
      * The resources that an elastic cluster owns.
      *
      * @param instances all instances, whatever their owner
-     * @param members this cluster's instances, without bastions
+     * @param members this cluster's instances, without bastions and release commands
      */
     record OwnedResources(
             List<Resource<InstanceSpec, InstanceStatus>> instances,
@@ -148,7 +187,7 @@ public final class ElasticController implements Controller {
             List<Resource<InstanceSpec, InstanceStatus>> instances = resources.list(Type.INSTANCE);
             return new OwnedResources(
                     instances,
-                    of(instances, owner -> owner.cluster().equals(cluster) && !owner.isBastion()),
+                    of(instances, owner -> owner.cluster().equals(cluster) && owner.isMember()),
                     of(instances, owner -> owner.cluster().equals(cluster) && owner.isBastion()),
                     resources.list(Type.LOAD_BALANCER).stream()
                             .filter(b -> b.spec().cluster().equals(cluster))

@@ -2,6 +2,7 @@ package dev.covey.master.elastic;
 
 import dev.covey.master.guests.groups.ElasticState.Presence;
 import dev.covey.master.guests.groups.ElasticState.Seen;
+import dev.covey.model.LifecyclePolicy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -33,12 +34,31 @@ record ElasticMember(
         return new ElasticMember(id, version, createdAt, seen, leaving, true, scaleInProtected, idle, worker);
     }
 
+    ElasticMember asBusy() {
+        return new ElasticMember(id, version, createdAt, seen, leaving, displaced, scaleInProtected, false, worker);
+    }
+
     boolean stays() {
         return leaving.isEmpty();
     }
 
     boolean isHealthy() {
         return seen.presence() == Presence.HEALTHY;
+    }
+
+    /** Returns whether the instance has failed its checks for longer than the cluster allows. */
+    boolean isOverdue(LifecyclePolicy lifecycle, Instant now) {
+        return hasBeen(Presence.SILENT, lifecycle.timeout(seen.starting()), now);
+    }
+
+    /** Returns whether an instance without new connections is idle, unhealthy or past the drain timeout. */
+    boolean isDrained(Instant since, Duration timeout, Instant now) {
+        return idle || !isHealthy() || !now.isBefore(since.plus(timeout));
+    }
+
+    ElasticMember asLeaving(Instant since) {
+        return new ElasticMember(
+                id, version, createdAt, seen, Optional.of(since), displaced, scaleInProtected, idle, worker);
     }
 
     /** Returns whether the instance has been in this state for at least {@code time}. */

@@ -3,12 +3,16 @@ package dev.covey.master.elastic;
 import dev.covey.master.guests.groups.ObservedBalancer;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
+import dev.covey.model.DnsName;
+import dev.covey.model.DnsZone;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.ReportedState;
 import dev.covey.model.Resource;
+import dev.covey.model.StableAddress;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -17,13 +21,26 @@ public final class ElasticNames {
 
     private ElasticNames() {}
 
-    /** Returns an elastic cluster's lower-case DNS label. */
-    public static String label(Resource<ClusterSpec, ClusterStatus> cluster) {
+    /** Returns an elastic cluster's lower-case label in a DNS zone. */
+    public static String label(Resource<ClusterSpec, ClusterStatus> cluster, String zone) {
         return cluster.spec()
                 .elastic()
-                .map(ElasticSpec::dnsName)
-                .filter(name -> !name.isEmpty())
+                .flatMap(spec -> spec.labelIn(zone))
                 .orElseGet(() -> cluster.name().toLowerCase(Locale.ROOT));
+    }
+
+    /** Returns the name that Covey points at the load balancers of a cluster on workers, if it manages DNS. */
+    static Optional<String> published(Resources resources, String id) {
+        Optional<StableAddress> address =
+                resources.ownCluster().map(own -> own.spec().stableAddress());
+        return address.flatMap(StableAddress::dnsZone)
+                .map(DnsZone::name)
+                .or(() -> address.flatMap(StableAddress::dnsName).map(DnsName::name))
+                .flatMap(zone -> resources
+                        .get(Type.CLUSTER, id)
+                        .map(cluster -> label(cluster, zone))
+                        .filter(label -> label.matches(ElasticSpec.LABEL))
+                        .map(label -> label + "." + zone));
     }
 
     /** Returns the ids of workers with an active load balancer for the cluster. */

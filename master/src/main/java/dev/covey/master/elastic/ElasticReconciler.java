@@ -2,9 +2,11 @@ package dev.covey.master.elastic;
 
 import dev.covey.master.elastic.ElasticController.OwnedResources;
 import dev.covey.master.elastic.autoscaler.Autoscaler;
+import dev.covey.master.elastic.autoscaler.LoadSample;
 import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.guests.groups.ElasticState.Version;
 import dev.covey.master.guests.groups.ElasticWorkerSetup;
+import dev.covey.master.guests.groups.ReleaseRun;
 import dev.covey.master.guests.groups.SpreadState;
 import dev.covey.master.guests.instances.IpAddressAllocator;
 import dev.covey.model.ClusterSpec;
@@ -24,6 +26,8 @@ import dev.covey.model.PublishedPort;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.ScalingPolicy;
+import dev.covey.model.SecretBinding;
+import dev.covey.model.Type;
 import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.Resources;
@@ -32,6 +36,7 @@ import dev.covey.runtime.store.StoreRow;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -47,18 +52,17 @@ final class ElasticReconciler {
 
     private static final int MAX_BASE = 56;
 
-    /** An instance that is unhealthy for this long is replaced. */
-    private static final Duration UNHEALTHY_TIMEOUT = Duration.ofMinutes(2);
-
-    /** Cloud servers get longer, because they must boot and initialize first. */
-    private static final Duration CLOUD_UNHEALTHY_TIMEOUT = Duration.ofMinutes(10);
+    /** An instance that fails its checks for a shorter time is not worth a word in the status. */
+    private static final Duration NOTICE_AFTER = Duration.ofSeconds(10);
 
     private final Resource<ClusterSpec, ClusterStatus> cluster;
     private final ElasticSpec spec;
+    private final ElasticState before;
     private final OwnedResources all;
     private final Resources resources;
     private final ReconcileContext context;
     private final InstanceLoadSource loads;
+    private final ElasticMetrics history;
     private final TransactionBuilder builder;
 
     ElasticReconciler(
@@ -67,98 +71,162 @@ final class ElasticReconciler {
             Resources resources,
             ReconcileContext context,
             InstanceLoadSource loads,
+            ElasticMetrics history,
             TransactionBuilder builder) {
         this.cluster = cluster;
-        this.spec = cluster.spec().elastic().orElseThrow();
+        ElasticSpec stored = cluster.spec().elastic().orElseThrow();
+        this.before = ElasticState.of(resources.view(), cluster.id())
+                .orElseGet(() -> ElasticState.first(stored.scale().least()));
+        this.spec = RolloutOverride.isUnfinished(resources, cluster.id(), stored, before)
+                ? stored
+                : stored.overridingRollout(Optional.empty());
         this.all = all;
         this.resources = resources;
         this.context = context;
         this.loads = loads;
+        this.history = history;
         this.builder = builder;
     }
 
     /** Returns a plan that creates and deletes at most {@code most} instances each. */
     ReconcilePlan plan(int most) {
-
-        ElasticState before = ElasticState.of(resources.view(), cluster.id())
-                .orElseGet(() -> ElasticState.first(spec.scale().least()));
-        ObservedMembers observedMembers = new ObservedMembers(cluster.id(), resources, all, before, context.time());
-        List<ElasticMember> members = observedMembers.members();
-        if (hasFailed(before, members)) {
-            return rollBack(before);
+        ReleasePlanner release = new ReleasePlanner(cluster, before, resources, context);
+        Optional<ReleaseRun> run = release.reconcile(builder);
+        if (run.isPresent()) {
+            boolean failed = run.get().state() == ReleaseRun.ReleaseState.FAILED;
+            event(
+                    failed ? Severity.WARNING : Severity.NOTICE,
+                    "cluster_release",
+                    "'%s': %s".formatted(cluster.name(), run.get().message()));
+            return save(before.with(run.get()));
         }
-        ElasticState sized = before.sized(size(before, members));
+        ObservedMembers observedMembers = new ObservedMembers(cluster.id(), resources, all, before, context.time());
+        List<ElasticMember> members = new InternalClients(all, loads).applyTo(observedMembers.members());
+        return hasFailed(members) ? rollBack() : converge(observedMembers, members, release.notice(), most);
+    }
+
+    private ReconcilePlan converge(
+            ObservedMembers observedMembers, List<ElasticMember> observed, Optional<String> notice, int most) {
+        MemberDrainer.Result drains = new MemberDrainer(spec, all.members(), observed, before.drains(), context.time())
+                .reconcile(resources, builder);
+        List<ElasticMember> members = observed.stream()
+                .map(m -> drains.replaceFirst().contains(m.id()) ? m.asDisplaced() : m)
+                .map(m -> drains.leave().contains(m.id()) ? m.asLeaving(context.time()) : m)
+                .toList();
+        boolean blocked = ReleasePlanner.blocks(spec, before);
+        ElasticState sized = before.sized(size(members));
         int refused = before.refused() > spec.version() ? before.refused() : 0;
         Optional<ElasticState.Refusal> refusal = before.refusal().filter(_ -> refused != 0);
         Version wanted = new Version(spec.version(), spec.member());
-        SpreadRebalancer.Result spread = new SpreadRebalancer(
-                        resources, spec, members, unhealthyTimeout(), context.time())
-                .next(before.spread(), sized.size());
+        SpreadRebalancer.Result spread =
+                new SpreadRebalancer(resources, spec, members, context.time()).next(before.spread(), sized.size());
         ReplicaPlanner.Steps steps = steps(sized.size(), members, refused, spread.state());
         Set<String> removed = steps.remove().stream().limit(most).collect(Collectors.toUnmodifiableSet());
         all.members().stream().filter(m -> removed.contains(m.id())).forEach(builder::delete);
+        members.stream()
+                .filter(m -> steps.leave().contains(m.id()) && m.isOverdue(spec.lifecycle(), context.time()))
+                .limit(most)
+                .forEach(m -> event(
+                        Severity.WARNING, "instance_replaced", DeadlineNotice.missed(name(m), m, spec.lifecycle())));
         int fresh = Math.min(steps.make(), most);
         int again = Math.min(steps.again(), most - fresh);
-        int last = createInstances(fresh, wanted, before.last());
-        last = createInstances(again, before.proven().orElse(wanted), last);
+        // Until the release command has succeeded, the cluster grows with the previous version or not at all.
+        int last = blocked
+                ? before.proven()
+                        .map(proven -> createInstances(fresh, proven, before.last()))
+                        .orElse(before.last())
+                : createInstances(again, before.proven().orElse(wanted), createInstances(fresh, wanted, before.last()));
         Map<String, Instant> leaving = leaving(members, steps.leave(), removed);
+        Set<String> outOfService = new HashSet<>(leaving.keySet());
+        outOfService.addAll(drains.state().suspended().keySet());
         boolean reached = !spec.usesWorkerBalancers()
                 || new LoadBalancerPlanner(cluster, resources, all, context, builder)
-                        .reconcile(spec.listener(), leaving.keySet(), removed);
+                        .reconcile(
+                                BackendItems.withHealthHost(resources, cluster.id(), spec.listener()),
+                                outOfService,
+                                removed);
         ElasticStatusBuilder statusBuilder = new ElasticStatusBuilder(
-                spec, sized.size(), wanted.number(), members, before.status().state());
-        List<String> warnings = Stream.of(RollbackNotice.warning(refusal, context.time()), spread.warning())
+                spec, sized.size(), wanted.number(), members, before.status().state(), resources);
+        List<String> warnings = Stream.of(
+                        RollbackNotice.warning(refusal, context.time()),
+                        spread.warning(),
+                        new SiteDirectory(resources).warning(cluster))
                 .flatMap(Optional::stream)
                 .toList();
         ElasticState after = new ElasticState(
                 sized.size(),
                 sized.decisions(),
                 last,
-                statusBuilder.isDone() ? Optional.of(wanted) : before.proven(),
+                statusBuilder.isDone() && !blocked ? Optional.of(wanted) : before.proven(),
                 refused,
                 leaving,
                 seen(members, removed),
                 reached
-                        ? statusBuilder.status(warnings, all, observedMembers.fault())
+                        ? explained(statusBuilder.status(warnings, all, observedMembers.fault()), notice, members)
                         : statusBuilder.withoutLoadBalancer(),
                 statusBuilder.healthyCount(),
                 refusal,
-                spread.state());
-        return save(before, after);
+                spread.state(),
+                drains.state(),
+                before.release());
+        return save(after);
+    }
+
+    /** Adds what the cluster is waiting for: the release command, or the deadline of an instance. */
+    private ClusterStatus explained(ClusterStatus status, Optional<String> release, List<ElasticMember> members) {
+        Optional<String> deadline = members.stream()
+                .filter(m -> m.stays() && m.hasBeen(ElasticState.Presence.SILENT, NOTICE_AFTER, context.time()))
+                .findFirst()
+                .map(m -> DeadlineNotice.pending(name(m), m, spec.lifecycle()));
+        String why = Stream.of(release, Optional.of(status.why()), deadline)
+                .flatMap(Optional::stream)
+                .filter(sentence -> !sentence.isEmpty())
+                .collect(Collectors.joining(" "));
+        boolean failed = before.failedRelease(spec.version()).isPresent();
+        return new ClusterStatus(failed ? ClusterStatus.State.DEGRADED : status.state(), why, status.warnings());
+    }
+
+    private String name(ElasticMember member) {
+        return resources.require(Type.INSTANCE, member.id()).name();
     }
 
     private ReplicaPlanner.Steps steps(int size, List<ElasticMember> members, int refused, SpreadState spread) {
         Duration drain = Duration.ofSeconds(spec.listener().drainSeconds());
         Predicate<ElasticMember> mustGo = m -> m.version() == refused || spread.isMoving(m.id());
-        return new ReplicaPlanner(
-                        size, spec.version(), spec.rollout(), drain, unhealthyTimeout(), context.time(), resources)
+        // An old value may have leaked or stopped working, so a lazy cluster does not keep it either.
+        boolean rotated = all.members().stream().anyMatch(m -> SecretBinding.isRotated(m.spec(), spec.member()));
+        ElasticSpec.Rollout wanted = rotated ? spec.rollout().asRolling() : spec.rollout();
+        ElasticSpec.Rollout rollout = ReleasePlanner.blocks(spec, before) ? wanted.paused() : wanted;
+        return new ReplicaPlanner(size, spec.version(), rollout, drain, spec.lifecycle(), context.time(), resources)
                 .next(members.stream()
                         .map(m -> mustGo.test(m) ? m.asDisplaced() : m)
                         .toList());
     }
 
     /** Makes the last proven version the wanted one. The next pass replaces the failed instances. */
-    private ReconcilePlan rollBack(ElasticState before) {
+    private ReconcilePlan rollBack() {
         Version proven = before.proven().orElseThrow();
-        String message = RollbackNotice.message(resources, spec, proven.member(), all.members());
+        String message = before.failedRelease(spec.version())
+                .map(run -> RollbackNotice.message(resources, spec, proven.member(), run))
+                .orElseGet(() -> RollbackNotice.message(resources, spec, proven.member(), all.members()));
         builder.update(cluster, new ElasticClusterSpec(spec.rolledBack(proven.number(), proven.member())));
         event(Severity.WARNING, "rollout_given_up", "'%s': %s".formatted(cluster.name(), message));
-        return save(before, before.rolledBack(spec.version(), new ElasticState.Refusal(context.time(), message)));
+        return save(before.rolledBack(spec.version(), new ElasticState.Refusal(context.time(), message)));
     }
 
-    private ReconcilePlan save(ElasticState before, ElasticState after) {
+    private ReconcilePlan save(ElasticState after) {
         Optional<StoreRow> row = resources.view().get(ElasticState.row(cluster.id()));
         if (row.isEmpty() || !after.equals(before)) {
             builder.expect(
                     ElasticState.row(cluster.id()),
                     row.map(StoreRow::modRevision).orElse(0L));
             builder.put(after.put(cluster.id()));
-            emitEvents(before, after);
+            emitEvents(after);
         }
         return ReconcilePlan.of(builder, "%d of %d healthy".formatted(after.healthy(), after.size()));
     }
 
-    private ElasticState.Decision size(ElasticState before, List<ElasticMember> members) {
+    private ElasticState.Decision size(List<ElasticMember> members) {
         ScalingPolicy policy = spec.scale().at(context.time());
         Map<String, List<List<InstanceLoadSource.Point>>> points = new HashMap<>();
         Map<String, List<InstanceLoadSource.Point>> waits = new HashMap<>();
@@ -172,11 +240,10 @@ final class ElasticReconciler {
                             .map(place -> loads.of(place, which, policy.measure()))
                             .toList());
         }
+        List<LoadSample> past = LoadHistory.of(members, points, waits, policy.full(), context.time());
+        history.sample(cluster.id(), before, past, all.balancers(), context.time());
         Autoscaler.Decision decision = new Autoscaler(policy)
-                .decide(
-                        before.size(),
-                        LoadHistory.of(members, points, waits, policy.full(), context.time()),
-                        Duration.between(before.lastChange(false), context.time()));
+                .decide(before.size(), past, Duration.between(before.lastChange(false), context.time()));
         return new ElasticState.Decision(context.time(), before.size(), decision.size(), decision.why());
     }
 
@@ -201,19 +268,15 @@ final class ElasticReconciler {
     }
 
     /** Returns whether the current version must be rolled back. That needs an earlier version that was healthy. */
-    private boolean hasFailed(ElasticState before, List<ElasticMember> members) {
+    private boolean hasFailed(List<ElasticMember> members) {
         if (before.proven().filter(p -> p.number() != spec.version()).isEmpty()) {
             return false;
         }
         List<ElasticMember> fresh =
                 members.stream().filter(m -> m.version() == spec.version()).toList();
-        return fresh.stream().noneMatch(ElasticMember::isHealthy)
-                && fresh.stream()
-                        .anyMatch(m -> m.hasBeen(ElasticState.Presence.SILENT, unhealthyTimeout(), context.time()));
-    }
-
-    private Duration unhealthyTimeout() {
-        return spec.runsInCloud() ? CLOUD_UNHEALTHY_TIMEOUT : UNHEALTHY_TIMEOUT;
+        return before.failedRelease(spec.version()).isPresent()
+                || (fresh.stream().noneMatch(ElasticMember::isHealthy)
+                        && fresh.stream().anyMatch(m -> m.isOverdue(spec.lifecycle(), context.time())));
     }
 
     /** Creates instances and returns the last sequence number used. */
@@ -283,7 +346,7 @@ final class ElasticReconciler {
         return seen;
     }
 
-    private void emitEvents(ElasticState before, ElasticState after) {
+    private void emitEvents(ElasticState after) {
         if (after.size() != before.size()) {
             ElasticState.Decision last = after.decisions().getLast();
             event(

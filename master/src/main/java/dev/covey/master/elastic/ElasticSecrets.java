@@ -2,10 +2,14 @@ package dev.covey.master.elastic;
 
 import dev.covey.master.guests.instances.InstanceAccessInput;
 import dev.covey.master.guests.instances.SealedEnvironment;
+import dev.covey.master.guests.instances.SecretBindings;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.SealedSecret;
+import dev.covey.model.SecretBinding;
 import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.runtime.resource.Resources;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -14,15 +18,30 @@ import java.util.Optional;
  *
  * @param environment plain values by name, for instances on workers; empty removes a variable
  * @param userData a script, or cloud-init configuration; absent if it stays, empty for none
+ * @param references names or ids of secrets by variable or path; empty removes one
  */
-public record ElasticSecrets(Map<String, Optional<String>> environment, Optional<String> userData) {
+public record ElasticSecrets(
+        Map<String, Optional<String>> environment,
+        Optional<String> userData,
+        Map<String, Optional<String>> references) {
 
     /** The secrets in sealed form. */
-    record SealedSecrets(Map<String, SealedSecret> environment, Optional<SealedSecret> userData) {}
+    record SealedSecrets(
+            Map<String, SealedSecret> environment, Optional<SealedSecret> userData, List<SecretBinding> bindings) {}
+
+    /** Leaves the references to secrets as they are. */
+    public ElasticSecrets(Map<String, Optional<String>> environment, Optional<String> userData) {
+        this(environment, userData, Map.of());
+    }
 
     public ElasticSecrets {
         environment = Map.copyOf(environment);
+        references = Map.copyOf(references);
         InstanceAccessInput.userData(userData.orElse(""));
+    }
+
+    boolean isEmpty() {
+        return environment.isEmpty() && userData.isEmpty() && references.isEmpty();
     }
 
     /**
@@ -31,7 +50,7 @@ public record ElasticSecrets(Map<String, Optional<String>> environment, Optional
      * @param before the current instance template, if any
      * @param row the cluster's row, for which they are sealed
      */
-    SealedSecrets after(Optional<InstanceSpec> before, String row, StoreSealer seals) {
+    SealedSecrets after(Resources resources, Optional<InstanceSpec> before, String row, StoreSealer seals) {
         Optional<SealedSecret> was = before.flatMap(b -> b.setting().userData());
         return new SealedSecrets(
                 SealedEnvironment.changed(
@@ -43,7 +62,9 @@ public record ElasticSecrets(Map<String, Optional<String>> environment, Optional
                         seals),
                 userData.isEmpty()
                         ? was
-                        : userData.filter(text -> !text.isEmpty()).map(text -> seals.seal(row, text)));
+                        : userData.filter(text -> !text.isEmpty()).map(text -> seals.sealUnlessHeld(row, text, was)),
+                SecretBindings.changed(
+                        resources, before.map(b -> b.setting().secrets()).orElse(List.of()), references));
     }
 
     @Override

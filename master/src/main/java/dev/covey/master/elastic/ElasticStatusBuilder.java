@@ -7,8 +7,10 @@ import dev.covey.model.ClusterStatus.State;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.PluralForms;
+import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Builds the state and status message of an elastic cluster.
@@ -17,7 +19,8 @@ import java.util.Optional;
  * @param version that they are to have
  * @param previous the state before this pass
  */
-record ElasticStatusBuilder(ElasticSpec spec, int size, int version, List<ElasticMember> members, State previous) {
+record ElasticStatusBuilder(
+        ElasticSpec spec, int size, int version, List<ElasticMember> members, State previous, Resources resources) {
 
     int healthyCount() {
         return (int) members.stream().filter(m -> m.stays() && m.isHealthy()).count();
@@ -58,8 +61,7 @@ record ElasticStatusBuilder(ElasticSpec spec, int size, int version, List<Elasti
         if (healthyCount() < size) {
             String why = fault.or(() -> firstProblem(all)).orElse("");
             // Replacing a failed instance is no recovery yet: degraded ends only in active.
-            boolean starting = previous != State.DEGRADED
-                    && members.stream().noneMatch(m -> m.seen().presence() == Presence.SILENT);
+            boolean starting = previous != State.DEGRADED && !hasFailure(all);
             return status(
                     starting && fault.isEmpty() ? State.PROVISIONING : State.DEGRADED,
                     "%d of %s healthy. %s"
@@ -68,6 +70,16 @@ record ElasticStatusBuilder(ElasticSpec spec, int size, int version, List<Elasti
         }
         String why = (isDone() ? "" : progress()) + noRoom(all).orElse("");
         return status(State.ACTIVE, fault.orElse(why.strip()));
+    }
+
+    /** An instance that is still within its start-up deadline has not failed, unless its process has. */
+    private boolean hasFailure(OwnedResources all) {
+        return members.stream()
+                        .anyMatch(m -> m.seen().presence() == Presence.SILENT
+                                && !(m.seen().starting() && m.stays()))
+                || all.members().stream()
+                        .flatMap(instance -> instance.status().stream())
+                        .anyMatch(status -> status.state() == InstanceStatus.State.FAILED);
     }
 
     private static ClusterStatus status(State state, String why) {
@@ -106,9 +118,9 @@ record ElasticStatusBuilder(ElasticSpec spec, int size, int version, List<Elasti
     }
 
     /** Returns the status message of the first instance that has one. */
-    private static Optional<String> firstProblem(OwnedResources all) {
+    private Optional<String> firstProblem(OwnedResources all) {
         return all.members().stream()
-                .flatMap(i -> i.status().map(InstanceStatus::why).stream()
+                .flatMap(i -> Stream.of(FailedChecks.why(resources, i))
                         .filter(why -> !why.isEmpty())
                         .map(why -> i.name() + ": " + why))
                 .findFirst();

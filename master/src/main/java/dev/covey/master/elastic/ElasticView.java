@@ -2,14 +2,19 @@ package dev.covey.master.elastic;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.guests.groups.ElasticState;
+import dev.covey.master.guests.groups.HeldStack;
 import dev.covey.master.guests.groups.ObservedStack;
+import dev.covey.master.guests.groups.ReleaseRun;
 import dev.covey.master.guests.instances.InstanceView;
 import dev.covey.master.guests.instances.LaunchFields;
+import dev.covey.master.guests.instances.NetworkDirectory;
 import dev.covey.master.platform.api.ViewContext;
+import dev.covey.model.BackendPolicy;
 import dev.covey.model.ClientPolicy;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
+import dev.covey.model.LifecyclePolicy;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import java.time.Instant;
@@ -29,10 +34,19 @@ import java.util.function.Predicate;
  * @param onlyTls Whether plain HTTP is redirected to tlsPort.
  * @param vpnRoute The route for the inbounds of an elastic VPN; empty for none.
  * @param masquerade The site that the inbounds masquerade as, HOST or HOST:PORT.
- * @param dnsName Its label in Covey's DNS zone; empty for its name.
+ * @param dnsName A full name, or a label in Covey's or the cloud's DNS zone; empty for its name. Covey keeps the record
+ *     of a name in that zone.
+ * @param publishedName The name that Covey or the cloud points at its load balancers; empty without a DNS zone.
+ * @param stack Its Heat stack, if it runs in a cloud.
+ * @param internalNames The host names that lead to its healthy instances inside its network; none without a network.
  * @param rebalance Whether instances are moved to keep them spread over zones and workers; true by default.
+ * @param shutdownSeconds How long a drained instance has between SIGTERM and SIGKILL.
+ * @param release The latest run of the release command.
+ * @param rollout The settings of a roll-out that has none of its own.
+ * @param rolloutOverride The settings of the unfinished roll-out, if it has its own.
  * @param size Desired number of instances.
  * @param bastionImage The bastion's image; empty without one.
+ * @param floatingAddress The address that one of its load balancers holds; empty for none.
  */
 public record ElasticView(
         Provider provider,
@@ -55,9 +69,19 @@ public record ElasticView(
         String vpnRoute,
         String masquerade,
         String dnsName,
+        String publishedName,
+        Optional<StackState> stack,
+        List<String> internalNames,
         int drainSeconds,
         @JsonUnwrapped ClientPolicy clients,
+        @JsonUnwrapped BackendPolicy backend,
+        String floatingAddress,
+        Optional<FloatingAddresses.FloatingAddressState> floating,
+        @JsonUnwrapped LifecyclePolicy lifecycle,
+        int shutdownSeconds,
+        Optional<ReleaseRun> release,
         RolloutSettings rollout,
+        Optional<RolloutSettings> rolloutOverride,
         boolean rebalance,
         int size,
         int healthy,
@@ -81,7 +105,13 @@ public record ElasticView(
      * @param canary Number of instances to replace before pausing; 0 for all.
      */
     public record RolloutSettings(
-            ElasticSpec.Rollout.Mode mode, int maxSurge, int maxUnavailable, int minReady, int canary) {}
+            ElasticSpec.Rollout.Mode mode, int maxSurge, int maxUnavailable, int minReady, int canary) {
+
+        static RolloutSettings of(ElasticSpec.Rollout rollout) {
+            return new RolloutSettings(
+                    rollout.mode(), rollout.surge(), rollout.unavailable(), rollout.readySeconds(), rollout.canary());
+        }
+    }
 
     /**
      * One instance of the cluster.
@@ -103,12 +133,20 @@ public record ElasticView(
             Optional<Double> cpu,
             String address) {}
 
+    /**
+     * A Heat stack.
+     *
+     * @param id Empty until the cloud has created it.
+     */
+    public record StackState(String name, String id) {}
+
     /** The SSH address of the bastion. */
     public record BastionState(String address, int port, InstanceStatus.State state) {}
 
     /**
      * One domain of the cluster.
      *
+     * @param passthrough Whether the application ends TLS.
      * @param acme Whether an ACME service issues its certificate, which is renewed then.
      * @param serves Whether it has a certificate.
      */
@@ -116,6 +154,7 @@ public record ElasticView(
             String id,
             String name,
             String cluster,
+            boolean passthrough,
             boolean acme,
             boolean serves,
             Optional<Instant> expiresAt,
@@ -153,14 +192,27 @@ public record ElasticView(
                 spec.vpn().map(ElasticSpec.Vpn::route).orElse(""),
                 spec.vpn().map(ElasticSpec.Vpn::masquerade).orElse(""),
                 spec.dnsName(),
+                spec.usesWorkerBalancers()
+                        ? ElasticNames.published(context.resources(), id).orElse("")
+                        : stack.domain(),
+                HeldStack.of(context.resources().view(), id).map(held -> new StackState(held.name(), stack.stack())),
+                new NetworkDirectory(
+                                context.resources(), spec.member().setting().network())
+                        .names(id),
                 listener.drainSeconds(),
                 listener.clients(),
-                new RolloutSettings(
-                        rollout.mode(),
-                        rollout.surge(),
-                        rollout.unavailable(),
-                        rollout.readySeconds(),
-                        rollout.canary()),
+                listener.backend(),
+                listener.floatingAddress(),
+                listener.floatingAddress().isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(new FloatingAddresses(context.resources()).state(id)),
+                spec.lifecycle(),
+                ElasticClusterInput.shutdownSecondsOf(spec),
+                state.release(),
+                RolloutSettings.of(spec.defaultRollout()),
+                spec.savedRollout()
+                        .filter(_ -> RolloutOverride.isUnfinished(context.resources(), id, spec, state))
+                        .map(_ -> RolloutSettings.of(rollout)),
                 rollout.rebalance(),
                 state.size(),
                 state.healthy(),
@@ -178,7 +230,7 @@ public record ElasticView(
     private static List<Resource<InstanceSpec, InstanceStatus>> owned(
             String cluster, boolean bastion, ViewContext context) {
         Predicate<InstanceSpec.Owner> matches =
-                owner -> owner.cluster().equals(cluster) && owner.isBastion() == bastion;
+                owner -> owner.cluster().equals(cluster) && (bastion ? owner.isBastion() : owner.isMember());
         return context.resources().list(Type.INSTANCE).stream()
                 .filter(each -> each.spec().owner().filter(matches).isPresent())
                 .toList();
@@ -207,9 +259,9 @@ public record ElasticView(
                 status.node(),
                 view.status().nodeName(),
                 status.state(),
-                status.why(),
+                status.why().isEmpty() ? FailedChecks.why(context.resources(), instance) : status.why(),
                 seen != null && seen.presence() == ElasticState.Presence.HEALTHY,
-                state.leaving().containsKey(id),
+                state.leaving().containsKey(id) || state.drains().suspended().containsKey(id),
                 context.metrics()
                         .latest(status.node())
                         .flatMap(node -> node.instance(id))
@@ -238,7 +290,14 @@ public record ElasticView(
             if (domain.spec().cluster().equals(cluster)) {
                 DomainView view = DomainView.of(domain, domain.spec(), context);
                 domains.add(new DomainState(
-                        domain.id(), domain.name(), cluster, view.acme(), view.serves(), view.expiresAt(), view.why()));
+                        domain.id(),
+                        domain.name(),
+                        cluster,
+                        view.passthrough(),
+                        view.acme(),
+                        view.serves(),
+                        view.expiresAt(),
+                        view.why()));
             }
         }
         return domains;

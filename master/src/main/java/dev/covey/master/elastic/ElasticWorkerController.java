@@ -76,7 +76,7 @@ public final class ElasticWorkerController implements Controller {
 
     private static boolean isMember(InstanceSpec instance, Set<String> clusters) {
         return instance.owner()
-                .filter(owner -> clusters.contains(owner.cluster()) && !owner.isBastion())
+                .filter(owner -> clusters.contains(owner.cluster()) && owner.isMember())
                 .isPresent();
     }
 
@@ -88,7 +88,7 @@ public final class ElasticWorkerController implements Controller {
 
     @Override
     public ReconcilePlan reconcile(String key, ReconcileContext context) {
-        Resources resources = new Resources(context.untrackedView());
+        Resources resources = context.untrackedResources();
         Optional<Resource<InstanceSpec, InstanceStatus>> instance = resources.get(Type.INSTANCE, key);
         Optional<Resource<NodeSpec, NodeStatus>> node = ElasticWorkerSetup.node(resources, key);
         if (node.isEmpty()) {

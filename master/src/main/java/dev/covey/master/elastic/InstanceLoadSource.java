@@ -3,6 +3,7 @@ package dev.covey.master.elastic;
 import dev.covey.model.ScalingPolicy;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /** Supplies instance load metrics to the autoscaler. Never in the store: a new active master starts with nothing. */
 public interface InstanceLoadSource {
@@ -26,5 +27,10 @@ public interface InstanceLoadSource {
     /** Returns for what share of the time, 0-1, work waited in an instance on a worker; oldest first. */
     default List<Point> waiting(String node, String instance) {
         return List.of();
+    }
+
+    /** Returns the latest sample of whether an instance in a network has a client: 1 if so, else 0. */
+    default Optional<Point> clients(String node, String instance) {
+        return Optional.empty();
     }
 }

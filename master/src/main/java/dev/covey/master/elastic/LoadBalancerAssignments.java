@@ -1,7 +1,5 @@
 package dev.covey.master.elastic;
 
-import static java.util.stream.Collectors.toMap;
-
 import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.guests.groups.ObservedBalancer;
 import dev.covey.master.guests.groups.ObservedBalancer.Health;
@@ -15,27 +13,34 @@ import dev.covey.model.ClientPolicy;
 import dev.covey.model.DomainSpec;
 import dev.covey.model.ElasticSpec.ListenerSpec.Protocol;
 import dev.covey.model.FieldChecks;
-import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.LoadBalancerSpec;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
+import dev.covey.model.SharedPorts;
+import dev.covey.model.SiteAddress;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.wire.v1.BalancerItem;
 import dev.covey.wire.v1.CertificateItem;
+import dev.covey.wire.v1.FloatingAddressItem;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.ItemStatus;
 import dev.covey.wire.v1.MemberItem;
 import dev.covey.wire.v1.MemberStatus;
 import dev.covey.wire.v1.Register;
+import dev.covey.wire.v1.SiteItem;
+import dev.covey.wire.v1.SiteRoute;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Assigns load balancers to their workers and parses the reports on their members. */
 public record LoadBalancerAssignments(DispatchContext context) implements AssignmentSource {
     private static final int MAX_MEMBERS = 1_000;
+    private static final int MAX_FAILED_CHECKS = 100;
 
     @Override
     public Kind kind() {
@@ -61,15 +66,30 @@ public record LoadBalancerAssignments(DispatchContext context) implements Assign
                 .setPort(spec.listener().port().orElseThrow())
                 .setHttp(spec.listener().protocol() == Protocol.HTTP)
                 .setHealthPath(spec.listener().healthPath())
+                .setResponseTimeoutSeconds(clients.responseTimeoutSeconds())
+                .setIdleTimeoutSeconds(clients.idleTimeoutSeconds())
                 .setRequestTimeoutSeconds(clients.requestTimeoutSeconds())
                 .setMaxConnectionsPerClient(clients.maxConnectionsPerClient())
                 .addAllTrustedProxies(clients.trustedProxies())
                 .setClosing(spec.isIn(Phase.CLOSING))
+                .setBackend(BackendItems.of(spec))
                 .setAccount(spec.account());
-        if (!spec.domains().isEmpty()) {
+        if (!spec.listener().floatingAddress().isEmpty()) {
+            item.setFloating(FloatingAddressItem.newBuilder()
+                    .setAddress(spec.listener().floatingAddress())
+                    .setWithdrawn(spec.drain().isPresent())
+                    .setPredecessor(spec.predecessor()));
+        }
+        List<Resource<DomainSpec, NoStatus>> domains = spec.domains().stream()
+                .flatMap(served -> resources.get(Type.DOMAIN, served.domain()).stream())
+                .toList();
+        domains.forEach(domain -> certificate(item, domain));
+        if (item.getCertificatesCount() > 0) {
             item.setTlsPort(spec.listener().tlsPort())
                     .setOnlyTls(spec.listener().onlyTls());
-            spec.domains().forEach(servedDomain -> certificate(item, servedDomain.domain(), resources));
+        }
+        if (spec.sharesPorts()) {
+            item.setSite(site(spec, domains, item.getOnlyTls()));
         }
         spec.members()
                 .forEach(member -> item.addMembers(MemberItem.newBuilder()
@@ -85,15 +105,41 @@ public record LoadBalancerAssignments(DispatchContext context) implements Assign
                         .build());
     }
 
-    private void certificate(BalancerItem.Builder item, String domain, Resources resources) {
-        Optional<Resource<DomainSpec, NoStatus>> of = resources.get(Type.DOMAIN, domain);
-        of.flatMap(found -> found.spec().certificate()).ifPresent(held -> {
-            String row = new Key(Kind.DOMAIN, domain).specRow();
-            item.addCertificates(CertificateItem.newBuilder()
-                    .setId(domain)
-                    .setChain(held.chain())
-                    .setKey(context.dependencies().unsealer().open(row, held.key())));
-        });
+    private void certificate(BalancerItem.Builder item, Resource<DomainSpec, NoStatus> domain) {
+        domain.spec()
+                .certificate()
+                .ifPresent(held -> item.addCertificates(CertificateItem.newBuilder()
+                        .setId(domain.id())
+                        .setChain(held.chain())
+                        .setKey(context.dependencies()
+                                .unsealer()
+                                .open(domain.key().specRow(), held.key()))));
+    }
+
+    /** Plain HTTP is served until a domain has its certificate. */
+    private static SiteItem site(LoadBalancerSpec spec, List<Resource<DomainSpec, NoStatus>> domains, boolean onlyTls) {
+        LoadBalancerSpec.Site site = spec.site();
+        int tlsPort = spec.listener().tlsPort();
+        SiteItem.Builder item = SiteItem.newBuilder()
+                .setHttpPort(site.ports().http() ? SharedPorts.HTTP : 0)
+                .setTlsPort(site.ports().tls() ? SharedPorts.TLS : 0)
+                .setRelayPort(site.behindInbound() ? SharedPorts.RELAY : 0)
+                .setFallback(site.fallback());
+        for (Resource<DomainSpec, NoStatus> domain : domains) {
+            SiteAddress address = SiteAddress.parse(domain.name());
+            DomainSpec its = domain.spec();
+            boolean secure = its.passthrough() || its.certificate().isPresent();
+            item.addRoutes(SiteRoute.newBuilder()
+                    .setHost(address.host())
+                    .setPath(address.path())
+                    .setCertificate(its.certificate().isPresent() ? domain.id() : "")
+                    .setPassthrough(its.passthrough())
+                    .setRedirectPort(secure && (onlyTls || !its.allowHttp()) ? tlsPort : 0));
+        }
+        site.aliases()
+                .forEach(alias ->
+                        item.addRoutes(SiteRoute.newBuilder().setHost(alias).setRedirectPort(onlyTls ? tlsPort : 0)));
+        return item.build();
     }
 
     @Override
@@ -117,17 +163,21 @@ public record LoadBalancerAssignments(DispatchContext context) implements Assign
 
     private static ObservedBalancer observed(String node, ItemStatus reported) {
         String why = ObservedNode.cut(reported.getWhy());
-        return new ObservedBalancer(
-                node,
-                ObservedStatusRows.state(reported),
-                why,
-                reported.getMembersList().stream()
-                        .limit(MAX_MEMBERS)
-                        .filter(m -> m.getInstance().length() <= FieldChecks.MAX_ID)
-                        .collect(toMap(
-                                MemberStatus::getInstance,
-                                LoadBalancerAssignments::health,
-                                (first, second) -> second)));
+        Map<String, Health> members = new HashMap<>();
+        Map<String, String> failedChecks = new HashMap<>();
+        reported.getMembersList().stream()
+                .limit(MAX_MEMBERS)
+                .filter(member -> member.getInstance().length() <= FieldChecks.MAX_ID)
+                .forEach(member -> {
+                    members.put(member.getInstance(), health(member));
+                    if (!member.getFailedCheck().isEmpty() && failedChecks.size() < MAX_FAILED_CHECKS) {
+                        failedChecks.put(member.getInstance(), ObservedNode.cut(member.getFailedCheck()));
+                    }
+                });
+        Optional<ObservedBalancer.Floating> floating = Optional.of(reported.getFloating())
+                .filter(_ -> reported.hasFloating())
+                .map(status -> new ObservedBalancer.Floating(status.getHeld(), ObservedNode.cut(status.getProblem())));
+        return new ObservedBalancer(node, ObservedStatusRows.state(reported), why, members, failedChecks, floating);
     }
 
     private static Health health(MemberStatus member) {

@@ -12,12 +12,17 @@ import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 
-/** Chooses the workers that run an elastic cluster's load balancers. */
+/** Chooses the workers that run the load balancers of an elastic cluster or instance. */
 final class LoadBalancerPlacer {
 
     /** Two load balancers tolerate the loss of one. */
@@ -36,20 +41,38 @@ final class LoadBalancerPlacer {
      * not heard from and nobody can take their place: they may serve. The oldest load balancers win, so a worker that
      * returns takes over from its stand-in.
      *
+     * <p>All sites count each other's load balancers as their own, so they end up on the same workers. A worker whose
+     * inbound masquerades as a site has them in any case.
+     *
      * @param wanted what it is to be, wherever
      */
     List<String> chosen(LoadBalancerSpec wanted, List<Resource<LoadBalancerSpec, NoStatus>> present) {
+        SiteDirectory sites = new SiteDirectory(resources);
+        List<Resource<LoadBalancerSpec, NoStatus>> shared = wanted.sharesPorts() ? sites.balancers() : List.of();
         Map<String, Instant> has = new HashMap<>();
-        present.forEach(b -> has.put(b.spec().node(), b.meta().createdAt()));
-        return resources.list(Type.NODE).stream()
+        (shared.isEmpty() ? present : shared)
+                .forEach(b ->
+                        has.merge(b.spec().node(), b.meta().createdAt(), BinaryOperator.minBy(Instant::compareTo)));
+        Set<Integer> ports = new HashSet<>(wanted.ports());
+        shared.forEach(b -> ports.addAll(b.spec().ports()));
+        Set<String> withInbound = wanted.sharesPorts() ? sites.workersWithInbound() : Set.of();
+        // Sites stay with the other sites, whichever cluster shares their address.
+        Set<String> preferred =
+                wanted.sharesPorts() ? Set.of() : new FloatingAddresses(resources).preferredWorkers(wanted);
+        List<String> usable = resources.list(Type.NODE).stream()
                 .filter(LoadBalancerPlacer::isInService)
-                .filter(node -> has.containsKey(node.id()) || (serves(node) && areFree(node, wanted.ports())))
                 .sorted(Comparator.comparing((Resource<NodeSpec, NodeStatus> n) -> !serves(n))
+                        .thenComparing(n -> !preferred.contains(n.id()))
                         .thenComparing(n -> has.getOrDefault(n.id(), Instant.MAX))
                         .thenComparing(Resource::id))
+                .filter(node -> has.containsKey(node.id()) || (serves(node) && areFree(node, ports, wanted)))
                 .map(Resource::id)
                 .limit(HOW_MANY)
                 .toList();
+        Stream<String> required = resources.list(Type.NODE).stream()
+                .filter(node -> withInbound.contains(node.id()) && isInService(node))
+                .map(Resource::id);
+        return Stream.concat(usable.stream(), required).distinct().toList();
     }
 
     private static boolean isInService(Resource<NodeSpec, NodeStatus> node) {
@@ -64,24 +87,22 @@ final class LoadBalancerPlacer {
                         .isPresent();
     }
 
-    private boolean areFree(Resource<NodeSpec, NodeStatus> node, List<Integer> ports) {
-        return ports.stream().allMatch(port -> isFree(node, port));
-    }
-
-    private boolean isFree(Resource<NodeSpec, NodeStatus> node, int port) {
-        return !node.spec().ports().own().contains(port)
-                && resources.list(Type.INBOUND).stream()
-                        .noneMatch(i ->
-                                i.spec().node().equals(node.id()) && i.spec().port() == port)
-                && resources.list(Type.LOAD_BALANCER).stream()
-                        .map(Resource::spec)
-                        .noneMatch(b -> b.node().equals(node.id()) && b.ports().contains(port))
-                && instances.stream()
-                        .filter(i -> i.status()
-                                .filter(s -> s.node().equals(node.id()))
-                                .isPresent())
-                        .flatMap(i -> i.spec().ports().stream())
-                        .map(PublishedPort::outside)
-                        .noneMatch(taken -> taken == port);
+    private boolean areFree(Resource<NodeSpec, NodeStatus> node, Set<Integer> ports, LoadBalancerSpec wanted) {
+        Set<Integer> taken = new HashSet<>(node.spec().ports().own());
+        resources.list(Type.INBOUND).stream()
+                .map(Resource::spec)
+                .filter(i -> i.node().equals(node.id())
+                        && !(wanted.sharesPorts() && i.settings().ownSite()))
+                .forEach(i -> taken.add(i.port()));
+        resources.list(Type.LOAD_BALANCER).stream()
+                .map(Resource::spec)
+                .filter(b -> b.node().equals(node.id()) && !b.cluster().equals(wanted.cluster()))
+                .forEach(b -> taken.addAll(b.ports()));
+        instances.stream()
+                .filter(i -> i.status().filter(s -> s.node().equals(node.id())).isPresent())
+                .flatMap(i -> i.spec().ports().stream())
+                .map(PublishedPort::outside)
+                .forEach(taken::add);
+        return Collections.disjoint(taken, ports);
     }
 }

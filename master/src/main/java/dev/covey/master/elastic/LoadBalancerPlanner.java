@@ -1,6 +1,5 @@
 package dev.covey.master.elastic;
 
-import dev.covey.master.cluster.certificates.AcmeAccount;
 import dev.covey.master.elastic.ElasticController.OwnedResources;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
@@ -11,20 +10,16 @@ import dev.covey.model.InstanceStatus;
 import dev.covey.model.LoadBalancerSpec;
 import dev.covey.model.LoadBalancerSpec.Member;
 import dev.covey.model.LoadBalancerSpec.ServedDomain;
-import dev.covey.model.NoStatus;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.Resource;
-import dev.covey.model.ResourceMeta;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 
 /** Plans the changes that keep a cluster's load balancers in line with its instances. */
@@ -42,60 +37,16 @@ record LoadBalancerPlanner(
      * @param gone ids of instances being deleted
      */
     boolean reconcile(ListenerSpec spec, Set<String> leaving, Set<String> gone) {
-        Map<String, Resource<LoadBalancerSpec, NoStatus>> present = new TreeMap<>();
-        all.balancers().forEach(b -> present.put(b.spec().node(), b));
-        List<ServedDomain> domains = domains();
-        String account = AcmeAccount.of(resources.view())
-                .filter(_ -> hasAcmeDomain())
-                .map(AcmeAccount::thumbprint)
-                .orElse("");
+        SiteDirectory sites = new SiteDirectory(resources);
+        var domains = sites.domainsOf(cluster.id());
+        List<ServedDomain> served = SiteDirectory.served(domains);
+        String account = sites.account(domains);
+        LoadBalancerSpec.Site site = sites.site(cluster, !domains.isEmpty());
         Function<String, LoadBalancerSpec> on =
-                node -> new LoadBalancerSpec(cluster.id(), node, spec, members(node, leaving, gone), domains, account);
-        LoadBalancerSpec any = on.apply("any");
-        List<String> chosen = new LoadBalancerPlacer(resources, all.instances()).chosen(any, all.balancers());
-        for (String node : chosen) {
-            LoadBalancerSpec wanted = on.apply(node);
-            Resource<LoadBalancerSpec, NoStatus> is = present.remove(node);
-            if (is == null) {
-                String id = situation.id(cluster.id() + " on " + node);
-                builder.create(ResourceMeta.first(id, cluster.name(), situation.time()), wanted);
-            } else if (!is.spec().equals(wanted)) {
-                builder.update(is, wanted);
-            }
-        }
-        BalancerDrainer drainer = new BalancerDrainer(resources, situation.time());
-        boolean replaced = all.balancers().stream()
-                .filter(b -> chosen.contains(b.spec().node()))
-                .anyMatch(drainer::takesRequests);
-        boolean reached = !chosen.isEmpty();
-        for (Resource<LoadBalancerSpec, NoStatus> spare : present.values()) {
-            LoadBalancerSpec wanted = on.apply(spare.spec().node()).withDrain(drainer.next(spare, replaced));
-            if (drainer.isObsolete(wanted)) {
-                builder.delete(spare);
-            } else if (!spare.spec().equals(wanted)) {
-                builder.update(spare, wanted);
-            }
-            reached |= drainer.takesRequests(spare);
-        }
-        return reached;
-    }
-
-    /** Other clusters' instances get challenges themselves, because they may order their own certificates. */
-    private boolean hasAcmeDomain() {
-        return resources.list(Type.DOMAIN).stream()
-                .map(Resource::spec)
-                .anyMatch(domain ->
-                        domain.cluster().equals(cluster.id()) && domain.acme().isPresent());
-    }
-
-    /** Returns the domains that have a certificate and can be served over TLS. */
-    private List<ServedDomain> domains() {
-        return resources.list(Type.DOMAIN).stream()
-                .filter(domain -> domain.spec().cluster().equals(cluster.id()))
-                .filter(domain -> domain.spec().certificate().isPresent())
-                .map(domain -> new ServedDomain(domain.id(), domain.meta().generation()))
-                .sorted(Comparator.comparing(ServedDomain::domain))
-                .toList();
+                node -> new LoadBalancerSpec(cluster.id(), node, spec, members(node, leaving, gone), served, account)
+                        .withSite(site);
+        return new BalancerReplicas(resources, all.instances(), situation, builder)
+                .reconcile(cluster.id(), cluster.name(), all.balancers(), on);
     }
 
     /** Returns the instances at the addresses that the balancer on a node reaches them at. */

@@ -28,7 +28,10 @@ public record LoadBalancerView(
         List<Backend> members) {
     /** Builds the view of a stored resource. */
     public static LoadBalancerView of(Resource<?, ?> resource, LoadBalancerSpec spec, ViewContext context) {
-        var observed = ObservedBalancer.of(context.resources().view(), resource.id());
+        // The last report of a lost worker says nothing about the present.
+        boolean ready = BalancerDrainer.isReady(context.resources(), spec.node());
+        var observed =
+                ObservedBalancer.of(context.resources().view(), resource.id()).filter(_ -> ready);
         List<Backend> members = new ArrayList<>();
         for (var member : spec.members()) {
             String health = observed.flatMap(
@@ -55,7 +58,7 @@ public record LoadBalancerView(
                 spec.drain()
                         .map(BalancerDrain::describe)
                         .or(() -> observed.map(ObservedBalancer::why))
-                        .orElse("It has not reported yet."),
+                        .orElse(ready ? "It has not reported yet." : "Its worker is not ready."),
                 members);
     }
 

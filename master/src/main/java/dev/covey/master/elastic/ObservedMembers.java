@@ -102,6 +102,7 @@ record ObservedMembers(String cluster, Resources resources, OwnedResources all, 
                 .toList();
         Optional<Seen> was = Optional.ofNullable(before.seen().get(instance.id()));
         Presence is = presence(instance, healthReports, was);
+        boolean starting = is == Presence.SILENT && isStarting(instance, was);
         return new ElasticMember(
                 instance.id(),
                 instance.spec()
@@ -109,7 +110,8 @@ record ObservedMembers(String cluster, Resources resources, OwnedResources all, 
                         .flatMap(InstanceSpec.Owner::memberVersion)
                         .orElseThrow(),
                 instance.meta().createdAt(),
-                was.filter(seen -> seen.presence() == is).orElseGet(() -> new Seen(is, time)),
+                was.filter(seen -> seen.presence() == is && seen.starting() == starting)
+                        .orElseGet(() -> new Seen(is, time, starting)),
                 Optional.ofNullable(before.leaving().get(instance.id())),
                 isDisplaced(instance) || isUnmanaged(instance),
                 instance.meta().labels().containsKey(PROTECTED),
@@ -118,6 +120,18 @@ record ObservedMembers(String cluster, Resources resources, OwnedResources all, 
                         && !hasUnreportedRequests()
                         && !hasSilentBalancer(),
                 instance.status().map(InstanceStatus::node).orElse(""));
+    }
+
+    /** A process that is started again, after a crash or on request, needs as long as a new one. */
+    private static boolean isStarting(Resource<InstanceSpec, InstanceStatus> instance, Optional<Seen> was) {
+        boolean ended = instance.status()
+                .map(InstanceStatus::state)
+                .filter(state -> state == InstanceStatus.State.FAILED || state == InstanceStatus.State.STOPPED)
+                .isPresent();
+        return instance.spec().wantsToRun()
+                && (ended
+                        || was.map(seen -> seen.starting() || seen.presence() == Presence.COMING)
+                                .orElse(true));
     }
 
     /** A load balancer that is closing cannot tell which instances its last requests went to. */
@@ -151,7 +165,7 @@ record ObservedMembers(String cluster, Resources resources, OwnedResources all, 
     private boolean isDisplaced(Resource<InstanceSpec, InstanceStatus> instance) {
         return instance.status()
                 .flatMap(status -> resources.get(Type.NODE, status.node()))
-                .filter(node -> node.spec().availability() == NodeSpec.Availability.DRAINED)
+                .filter(node -> node.spec().availability() != NodeSpec.Availability.ACTIVE)
                 .isPresent();
     }
 
@@ -169,6 +183,10 @@ record ObservedMembers(String cluster, Resources resources, OwnedResources all, 
         if (healthReports.isEmpty()) {
             return was.map(Seen::presence).orElse(Presence.COMING);
         }
-        return healthReports.stream().anyMatch(o -> o != Health.DOWN) ? Presence.HEALTHY : Presence.SILENT;
+        // An idle report says nothing about health, so it cannot end a silence.
+        boolean silent = was.filter(seen -> seen.presence() == Presence.SILENT).isPresent();
+        return healthReports.stream().anyMatch(o -> o == Health.UP || (o == Health.IDLE && !silent))
+                ? Presence.HEALTHY
+                : Presence.SILENT;
     }
 }

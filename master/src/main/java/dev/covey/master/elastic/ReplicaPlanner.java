@@ -4,6 +4,7 @@ import dev.covey.master.guests.groups.ElasticState.Presence;
 import dev.covey.master.guests.scheduler.SpreadCounts;
 import dev.covey.model.ElasticSpec.Rollout;
 import dev.covey.model.ElasticSpec.Rollout.Mode;
+import dev.covey.model.LifecyclePolicy;
 import dev.covey.runtime.resource.Resources;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,7 +22,7 @@ import java.util.TreeSet;
  * @param size how many are wanted
  * @param version that they are to have
  * @param drain how long connections may take to end
- * @param unhealthyTimeout an instance that answers nobody for so long is given up
+ * @param lifecycle when an instance that answers nobody is given up
  * @param resources for the zones of workers
  */
 record ReplicaPlanner(
@@ -29,7 +30,7 @@ record ReplicaPlanner(
         int version,
         Rollout rollout,
         Duration drain,
-        Duration unhealthyTimeout,
+        LifecyclePolicy lifecycle,
         Instant now,
         Resources resources) {
 
@@ -101,7 +102,7 @@ record ReplicaPlanner(
                     && (member.hasBeen(Presence.SILENT, OUTDATED_TIMEOUT, now)
                             || member.hasBeen(Presence.COMING, OUTDATED_TIMEOUT, now))) {
                 silent.add(member);
-            } else if (!replacing && member.hasBeen(Presence.SILENT, unhealthyTimeout, now)) {
+            } else if (!replacing && member.isOverdue(lifecycle, now)) {
                 silent.add(member);
                 replacing = true;
             }
@@ -158,10 +159,9 @@ record ReplicaPlanner(
         return picked;
     }
 
-    /** Returns whether a draining instance is idle, unhealthy or past the drain timeout. */
     private boolean isDrained(ElasticMember member) {
         return member.leaving()
-                .filter(since -> member.idle() || !member.isHealthy() || !now.isBefore(since.plus(drain)))
+                .filter(since -> member.isDrained(since, drain, now))
                 .isPresent();
     }
 }

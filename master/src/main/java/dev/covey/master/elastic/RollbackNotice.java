@@ -1,10 +1,12 @@
 package dev.covey.master.elastic;
 
 import dev.covey.master.guests.groups.ElasticState;
+import dev.covey.master.guests.groups.ReleaseRun;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Resource;
+import dev.covey.model.SecretBinding;
 import dev.covey.model.ShellWords;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
@@ -34,11 +36,29 @@ final class RollbackNotice {
                                 .orElseThrow()
                         == refused.version())
                 .min(Comparator.comparing(i -> i.meta().createdAt()))
-                .map(RollbackNotice::example)
+                .map(instance -> example(resources, instance))
                 .orElse("");
-        return "The update with image '%s' was rolled back: its instances did not answer."
-                        .formatted(image(resources, refused.member()))
-                + " The cluster keeps image '%s'.%s".formatted(image(resources, restored), example);
+        if (SecretBinding.isRotated(restored, refused.member())) {
+            return ("The update with image '%s' and a secret's new value was rolled back: its instances did not"
+                            + " answer within %s. The cluster keeps image '%s' and the old value until its next roll-out.%s")
+                    .formatted(
+                            image(resources, refused.member()),
+                            DeadlineNotice.startup(refused.lifecycle()),
+                            image(resources, restored),
+                            example);
+        }
+        return "The update with image '%s' was rolled back: its instances did not answer within %s."
+                        .formatted(image(resources, refused.member()), DeadlineNotice.startup(refused.lifecycle()))
+                + " The cluster keeps %s.%s".formatted(kept(resources, refused, restored), example);
+    }
+
+    /** Describes an update whose release command has failed. */
+    static String message(Resources resources, ElasticSpec refused, InstanceSpec restored, ReleaseRun run) {
+        String logs = run.node().isEmpty()
+                ? ""
+                : " See 'covey instance logs %s'.".formatted(ShellWords.lastArgument(run.name()));
+        return "%s The update with image '%s' was rolled back, and the cluster keeps %s.%s"
+                .formatted(run.message(), image(resources, refused.member()), kept(resources, refused, restored), logs);
     }
 
     /** The message, while it is recent enough to be a warning. */
@@ -46,8 +66,14 @@ final class RollbackNotice {
         return refusal.filter(r -> now.isBefore(r.at().plus(SHOWN_FOR))).map(ElasticState.Refusal::message);
     }
 
-    private static String example(Resource<InstanceSpec, InstanceStatus> instance) {
-        String why = instance.status().map(InstanceStatus::why).orElse("");
+    private static String kept(Resources resources, ElasticSpec refused, InstanceSpec restored) {
+        return refused.member().image().equals(restored.image())
+                ? "its previous environment, command and other settings of instances"
+                : "image '%s'".formatted(image(resources, restored));
+    }
+
+    private static String example(Resources resources, Resource<InstanceSpec, InstanceStatus> instance) {
+        String why = FailedChecks.why(resources, instance);
         String cause = why.isEmpty() ? "" : " %s: %s".formatted(instance.name(), why);
         return instance.spec().runsInCloud()
                 ? cause

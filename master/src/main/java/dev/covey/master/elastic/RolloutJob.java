@@ -2,15 +2,19 @@ package dev.covey.master.elastic;
 
 import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.guests.groups.ElasticState.Presence;
+import dev.covey.master.guests.groups.ReleaseRun;
+import dev.covey.master.guests.instances.NodeRequestBroker;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.InstanceSpec;
+import dev.covey.model.LifecyclePolicy;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
+import dev.covey.model.SecretBinding;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.time.Clock;
@@ -27,12 +31,12 @@ import java.util.function.Consumer;
  *
  * @param pause lets that much time pass
  */
-public record RolloutJob(Clock clock, Consumer<Duration> pause) implements OperationJob {
+public record RolloutJob(NodeRequestBroker broker, Clock clock, Consumer<Duration> pause) implements OperationJob {
 
     private static final String WAIT = "Wait for healthy instances";
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
-    /** How long a rollout may make no progress before it fails. */
+    /** How long a rollout may make no progress, beyond the waits that the cluster allows. */
     private static final Duration PROGRESS_TIMEOUT = Duration.ofMinutes(10);
 
     @Override
@@ -59,13 +63,17 @@ public record RolloutJob(Clock clock, Consumer<Duration> pause) implements Opera
         String lastReason = "";
         Set<String> reached = new HashSet<>();
         long since = clock.nanos();
-        while (clock.since(since).compareTo(PROGRESS_TIMEOUT) < 0) {
+        Duration timeout = PROGRESS_TIMEOUT;
+        boolean released = false;
+        while (clock.since(since).compareTo(timeout) < 0) {
             context.step();
             // One view: a roll-back changes the specification and the state together.
             Resources resources = context.resources();
             Resource<ClusterSpec, ClusterStatus> cluster = resources.require(Type.CLUSTER, id);
             Optional<ElasticState> state = ElasticState.of(resources.view(), id);
             ElasticSpec spec = cluster.spec().elastic().orElseThrow();
+            timeout = timeout(spec);
+            released = released || logRelease(context, state.flatMap(ElasticState::release), version);
             Optional<String> end = state.flatMap(s -> end(spec, version, s));
             if (end.isEmpty()) {
                 end = state.flatMap(s -> canaryResult(resources, id, spec, s));
@@ -85,7 +93,33 @@ public record RolloutJob(Clock clock, Consumer<Duration> pause) implements Opera
             }
             pause.accept(POLL_INTERVAL);
         }
-        throw failed("rollout_stuck", "Nothing has changed for ten minutes. " + lastReason);
+        throw failed(
+                "rollout_stuck",
+                "Nothing has changed for %d minutes; the cluster keeps trying. %s"
+                        .formatted(timeout.toMinutes(), lastReason));
+    }
+
+    private static Duration timeout(ElasticSpec spec) {
+        LifecyclePolicy lifecycle = spec.lifecycle();
+        return PROGRESS_TIMEOUT
+                .plus(lifecycle.timeout(true))
+                .plusSeconds(spec.rollout().readySeconds())
+                .plusSeconds(spec.listener().drainSeconds())
+                .plusSeconds(lifecycle.releaseCommand().isEmpty() ? 0 : lifecycle.releaseTimeoutSeconds());
+    }
+
+    /** Logs the end of the release command's output, and returns whether the command has ended. */
+    private boolean logRelease(JobContext context, Optional<ReleaseRun> latest, int version)
+            throws InterruptedException {
+        Optional<ReleaseRun> ended =
+                latest.filter(run -> run.version() == version && run.state() != ReleaseRun.ReleaseState.RUNNING);
+        if (ended.isPresent()) {
+            new ReleaseOutput(broker).lastLines(ended.get()).forEach(context::log);
+            if (ended.get().state() == ReleaseRun.ReleaseState.SUCCEEDED) {
+                context.log(ended.get().message());
+            }
+        }
+        return ended.isPresent();
     }
 
     private static Optional<String> end(ElasticSpec spec, int version, ElasticState state) {
@@ -97,11 +131,19 @@ public record RolloutJob(Clock clock, Consumer<Duration> pause) implements Opera
         if (spec.version() != version) {
             return Optional.of("A newer change superseded this update.");
         }
-        if (state.proven().filter(p -> p.number() == version).isPresent()) {
+        Optional<ReleaseRun> release = state.failedRelease(version);
+        if (release.isPresent() && state.proven().isEmpty()) {
+            throw failed("release_failed", release.get().message() + " To run it again, use 'covey cluster rollout'.");
+        }
+        if (state.hasProven(version)) {
             return Optional.of(ElasticStatusBuilder.instancesAre(state.healthy()) + " healthy");
         }
         boolean lazy = spec.rollout().mode() == ElasticSpec.Rollout.Mode.LAZY;
-        return lazy && state.proven().isPresent()
+        return lazy
+                        && !ReleasePlanner.blocks(spec, state)
+                        && state.proven()
+                                .filter(p -> !SecretBinding.isRotated(p.member(), spec.member()))
+                                .isPresent()
                 ? Optional.of("Only instances created from now on use the new settings. "
                         + state.status().why())
                 : Optional.empty();

@@ -43,19 +43,16 @@ final class SpreadRebalancer {
     private final ElasticSpec spec;
     private final List<ElasticMember> members;
     private final List<ElasticMember> staying;
-    private final Duration timeout;
     private final Instant now;
 
     /** The state to store, and the warning to show while the cluster is not spread. */
     record Result(SpreadState state, Optional<String> warning) {}
 
-    SpreadRebalancer(
-            Resources resources, ElasticSpec spec, List<ElasticMember> members, Duration timeout, Instant now) {
+    SpreadRebalancer(Resources resources, ElasticSpec spec, List<ElasticMember> members, Instant now) {
         this.resources = resources;
         this.spec = spec;
         this.members = members;
         this.staying = members.stream().filter(ElasticMember::stays).toList();
-        this.timeout = timeout;
         this.now = now;
     }
 
@@ -95,7 +92,7 @@ final class SpreadRebalancer {
         Map<String, Instant> avoided = new HashMap<>(before.avoided());
         avoided.values().removeIf(now::isAfter);
         for (ElasticMember member : staying) {
-            if (member.hasBeen(Presence.SILENT, timeout, now)
+            if (member.isOverdue(spec.lifecycle(), now)
                     && member.seen().since().isBefore(member.createdAt().plus(STARTUP))
                     && workers.isOpen(member.worker())
                     && staying.stream().anyMatch(m -> m.isHealthy() && m.version() == member.version())) {
@@ -134,7 +131,10 @@ final class SpreadRebalancer {
 
     /** Whether the replacement is overdue, unhealthy, or on a worker that is no improvement. */
     private boolean hasFailed(Move move, WorkerInventory workers) {
-        if (now.isAfter(move.since().plus(STARTUP).plusSeconds(spec.rollout().readySeconds()))) {
+        if (now.isAfter(move.since()
+                .plus(STARTUP)
+                .plus(spec.lifecycle().timeout(true))
+                .plusSeconds(spec.rollout().readySeconds()))) {
             return true;
         }
         List<ElasticMember> added = staying.stream()
@@ -147,8 +147,7 @@ final class SpreadRebalancer {
         long before = others.crowding(source.worker());
         return !added.isEmpty()
                 && added.stream()
-                        .allMatch(
-                                m -> m.hasBeen(Presence.SILENT, timeout, now) || others.crowding(m.worker()) >= before);
+                        .allMatch(m -> m.isOverdue(spec.lifecycle(), now) || others.crowding(m.worker()) >= before);
     }
 
     private SpreadCounts counts(WorkerInventory workers, Predicate<ElasticMember> which) {

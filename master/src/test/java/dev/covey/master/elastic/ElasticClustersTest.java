@@ -11,6 +11,7 @@ import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -65,6 +66,39 @@ final class ElasticClustersTest {
     }
 
     @Test
+    void theDnsNameIsALabelOrAFullName() {
+        String shop = made();
+        assertThat(root.put("/v1/clusters/self/address/dns-zone", "{\"name\": \"covey.example.org\"}")
+                        .status())
+                .isEqualTo(200);
+        Map.of("", "shop", "www", "www", "www.covey.example.org", "www", "www.example.net", "shop")
+                .forEach((name, label) -> {
+                    root.patch(shop, "{\"dnsName\": \"" + name + "\"}");
+                    assertThat(shop().at("/elastic/dnsName").asString()).isEqualTo(name);
+                    assertThat(shop().at("/elastic/publishedName").asString()).isEqualTo(label + ".covey.example.org");
+                });
+        for (String bad : List.of("a..org", "a b.org", "-a.org", "a.".repeat(127) + "org")) {
+            assertThat(root.patch(shop, "{\"dnsName\": \"" + bad + "\"}").text())
+                    .contains("such as shop or shop.example.org");
+        }
+    }
+
+    @Test
+    void thePeriodOfTheMetricsIsBoundedAndDecidesTheirStep() {
+        String metrics = made() + "/history";
+        assertThat(root.get(metrics).json().path("stepSeconds").asInt()).isEqualTo(10);
+        assertThat(root.get(metrics + "?seconds=86400")
+                        .json()
+                        .path("stepSeconds")
+                        .asInt())
+                .isEqualTo(240);
+        for (String bad : List.of("0", "86401", "-1", "hour")) {
+            assertThat(root.get(metrics + "?seconds=" + bad).status()).as(bad).isEqualTo(400);
+        }
+        assertThat(root.get(CLUSTERS + "/none/none/history").status()).isEqualTo(404);
+    }
+
+    @Test
     void aClusterIsShownAsCreatedWithoutItsSecrets() {
         TestApiClient.Answer shop = root.get(made());
         JsonNode elastic = shop.json().path("elastic");
@@ -90,6 +124,37 @@ final class ElasticClustersTest {
         assertThat(elastic.path("requestTimeoutSeconds").asInt(0)).isEqualTo(5);
         assertThat(elastic.path("maxConnectionsPerClient").asInt(0)).isEqualTo(7);
         assertThat(elastic.at("/trustedProxies/0").asString("")).isEqualTo("2001:db8::/32");
+    }
+
+    @Test
+    void backendSettingsAreValidatedAndKept() {
+        String shop = made();
+        Map.of(
+                        "\"healthHost\": \"a.example\"", "needs a health path",
+                        "\"healthPath\": \"/\", \"healthHost\": \"a\\n b\"", "a host name such as",
+                        "\"healthPath\": \"/\", \"healthStatus\": \"399-200\"", "statuses or ranges",
+                        "\"healthIntervalSeconds\": 0", "from 1 to 300",
+                        "\"proxyProtocol\": \"v2\"", "needs protocol tcp",
+                        "\"protocol\": \"tcp\", \"stickySessions\": true", "cannot be used with protocol tcp",
+                        "\"floatingAddress\": \"224.0.0.1\"", "a free IPv4 address")
+                .forEach((fields, refusal) ->
+                        assertThat(root.patch(shop, "{" + fields + "}").text()).contains(refusal));
+        String patch = """
+                {"healthPath": "/", "healthHost": "a.example", "healthStatus": "200,401", "stickySessions": true}""";
+        assertThat(root.patch(shop, patch).status()).isEqualTo(200);
+        assertThat(root.patch(shop, "{\"healthTimeoutSeconds\": 9}").status()).isEqualTo(200);
+        assertThat(root.get(shop).text())
+                .contains("\"healthHost\":\"a.example\"", "\"healthTimeoutSeconds\":9", "\"stickySessions\":true");
+    }
+
+    @Test
+    void clustersShareAFloatingAddressButNotARouterId() {
+        assertThat(root.patch(made(), "{\"floatingAddress\": \"10.9.0.60\"}").text())
+                .contains("No worker holds it yet");
+        String blog = """
+                {"name": "blog", "image": "one", "flavor": "small", "port": 81, "floatingAddress": "%s"}""";
+        assertThat(root.post(CLUSTERS, blog.formatted("10.9.1.60")).text()).contains("address_in_use");
+        assertThat(root.post(CLUSTERS, blog.formatted("10.9.0.60")).status()).isEqualTo(202);
     }
 
     @Test
@@ -154,9 +219,10 @@ final class ElasticClustersTest {
     }
 
     @Test
-    void aClustersPortIsExclusiveAndItsImageCannotBeDeleted() {
+    void aTcpClusterCannotSharePort80AndAClustersImageCannotBeDeleted() {
         String shop = made();
-        assertThat(root.post(CLUSTERS, SHOP.replace("shop", "other")).code()).isEqualTo("port_taken");
+        String other = SHOP.replace("shop", "other").replace("80", "80, \"protocol\": \"tcp\"");
+        assertThat(root.post(CLUSTERS, other).code()).isEqualTo("port_taken");
         assertThat(root.delete("/v1/clusters/self/images/one").code()).isEqualTo("in_use");
         assertThat(root.delete(shop + "?plan=true").text()).contains("Port 80");
         assertThat(root.delete(shop).status()).isEqualTo(204);
@@ -167,7 +233,7 @@ final class ElasticClustersTest {
     void aDomainBelongsToItsClusterAndNeedsFreePorts() {
         String domains = made() + "/domains";
         String www = "{\"name\": \"www.example.org\", \"agree\": true}";
-        assertThat(root.post(domains, "{\"name\": \"www.example.org\"}").text()).contains("agree");
+        assertThat(root.post(domains, www.replace("true", "false")).text()).contains("agree");
         assertThat(root.post(domains, www.replace("www.example.org", "a b")).text())
                 .contains("name");
         assertThat(root.post(domains, www).status()).isEqualTo(201);
@@ -177,9 +243,12 @@ final class ElasticClustersTest {
         assertThat(root.post(CLUSTERS, other.replace("80", "443, \"tlsPort\": 444"))
                         .code())
                 .isEqualTo("port_taken");
-        assertThat(root.post(CLUSTERS, other.replace("80", "81")).status()).isEqualTo(202);
+        assertThat(root.post(CLUSTERS, other.replace("80", "81, \"tlsPort\": 444"))
+                        .status())
+                .isEqualTo(202);
         String theirs = CLUSTERS + "/other/" + cluster("other").path("id").asString("");
-        assertThat(root.post(theirs + "/domains", www).code()).isEqualTo("no_http");
+        assertThat(root.post(theirs + "/domains", www.replace("www", "w3")).code())
+                .isEqualTo("no_http");
         assertThat(root.delete(theirs + "/domains/www.example.org").status()).isEqualTo(404);
         assertThat(root.delete(domains + "/www.example.org").status()).isEqualTo(204);
     }

@@ -9,6 +9,7 @@ import dev.covey.model.ElasticSpec.Rollout.Mode;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.PublishedPort;
+import dev.covey.model.ReportedState;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
@@ -243,9 +244,10 @@ final class ElasticControllerTest {
     void deletingAClusterRemovesItsInstancesBalancersAndState() {
         ElasticFixture web =
                 new ElasticFixture(2).with(30, 30, "one", Rollout.LAZY).pass(10);
+        web.closingState = ReportedState.STOPPED; // no request is in flight
         web.bench.seed.commit(new TransactionBuilder(web.bench.store.view())
                 .delete(web.bench.resources().require(Type.CLUSTER, ElasticFixture.WEB)));
-        web.bench.settle();
+        web.pass(2);
         assertThat(web.instances()).isEmpty();
         assertThat(web.bench.resources().list(Type.LOAD_BALANCER)).isEmpty();
         assertThat(web.bench.store.view().list("e/elastic/")).isEmpty();

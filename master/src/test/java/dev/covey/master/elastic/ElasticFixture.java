@@ -8,7 +8,16 @@ import dev.covey.master.guests.instances.FailureHistoryController;
 import dev.covey.master.guests.instances.InstancesController;
 import dev.covey.master.guests.instances.ObservedInstance;
 import dev.covey.master.guests.migration.MigrationArbiter;
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandActor;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.command.LabelPatch;
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.metrics.NodeLiveness;
+import dev.covey.model.AccessRole;
+import dev.covey.model.BackendPolicy;
 import dev.covey.model.BalancerDrain.Phase;
 import dev.covey.model.ClientPolicy;
 import dev.covey.model.ElasticClusterSpec;
@@ -18,8 +27,10 @@ import dev.covey.model.ElasticSpec.Rollout;
 import dev.covey.model.FlavorSpec;
 import dev.covey.model.ImageSpec;
 import dev.covey.model.InstanceClass;
+import dev.covey.model.InstanceExit;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
+import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.LaunchSettings;
 import dev.covey.model.NodeRole;
@@ -28,18 +39,25 @@ import dev.covey.model.NodeStatus;
 import dev.covey.model.ReportedState;
 import dev.covey.model.Resource;
 import dev.covey.model.ScalingPolicy;
+import dev.covey.model.SealedSecret;
 import dev.covey.model.Type;
 import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.json.Json;
 import dev.covey.runtime.control.EngineFixture;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.ids.SeededIdGenerator;
+import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowMutation;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -48,10 +66,40 @@ import java.util.stream.IntStream;
  * An elastic cluster with workers that do in no time what they are told, except for instances of the image "broken",
  * which never answer.
  */
-final class ElasticFixture {
+public final class ElasticFixture {
 
     static final String WEB = "web";
     private static final long GIBIBYTE = 1L << 30;
+    private static final CommandActor ADMIN = new CommandActor("admin", AccessRole.ADMIN);
+    static final StoreSealer SEALS = new StoreSealer() {
+        @Override
+        public SealedSecret seal(String row, String text) {
+            return ResourceSeeder.sealed(text);
+        }
+
+        @Override
+        public String open(String row, SealedSecret secret) {
+            return ResourceSeeder.open(secret);
+        }
+    };
+
+    /** Ids of the instances that have a request in flight. */
+    final Set<String> busy = new HashSet<>();
+
+    /** Ids of the instances that run but fail their checks. */
+    final Set<String> hanging = new HashSet<>();
+
+    /** How long an instance needs from its start until it passes a check. */
+    int startupSeconds;
+
+    /** The exit code of release commands; empty while they run. */
+    Optional<Integer> releaseExit = Optional.empty();
+
+    /** Ids of the release commands that workers have run. */
+    final Set<String> releases = new HashSet<>();
+
+    private final Map<String, Instant> startedAt = new HashMap<>();
+    private final IdGenerator ids = new SeededIdGenerator(7);
 
     final Set<String> lost = new HashSet<>();
 
@@ -67,17 +115,25 @@ final class ElasticFixture {
     /** Workers whose instances run, but cannot be reached. */
     final Set<String> firewalled = new HashSet<>();
 
+    /** Workers that hold the floating address. */
+    final Set<String> holders = new HashSet<>();
+
+    /** What load balancers quote for an instance that is down. */
+    String failedCheck = "";
+
     /** How many processors' worth of work there is. */
     double work;
 
     /** For what share of the time work waits in an instance, by its id. */
     final Map<String, Double> waits = new HashMap<>();
 
+    final ClusterMetrics metrics = new ClusterMetrics();
+
     private final Map<String, Long> beats = new HashMap<>();
     final EngineFixture bench = new EngineFixture(
             new InstancesController(liveness(), new MigrationArbiter()),
             new FailureHistoryController(),
-            new ElasticController(loads()));
+            new ElasticController(loads(), new ElasticMetrics(metrics)));
 
     ElasticFixture(int workers) {
         this(workers, 1);
@@ -216,8 +272,16 @@ final class ElasticFixture {
                         443,
                         false,
                         30,
-                        ClientPolicy.DEFAULT),
+                        ClientPolicy.DEFAULT,
+                        BackendPolicy.DEFAULT,
+                        ""),
                 rollout);
+    }
+
+    /** Returns the settings of a cluster of these instances. */
+    public static ElasticSpec specOf(InstanceSpec member) {
+        ElasticSpec usual = spec(1, 1, 3, member.image(), Rollout.LAZY);
+        return new ElasticSpec(member, 1, usual.scale(), usual.listener(), usual.rollout());
     }
 
     /** Lets time pass, and looks at what is each second. */
@@ -240,7 +304,7 @@ final class ElasticFixture {
             String node = instance.status().map(InstanceStatus::node).orElse("");
             if (!node.isEmpty() && !lost.contains(node)) {
                 ReportedState state = unstartable.contains(node) ? ReportedState.UNSTARTABLE : ReportedState.ACTIVE;
-                put(new ObservedInstance(node, state, "").put(instance.id()));
+                put(observed(instance, node, state).put(instance.id()));
             }
         }
         for (var balancer : bench.resources().list(Type.LOAD_BALANCER)) {
@@ -251,17 +315,27 @@ final class ElasticFixture {
                                 balancer.spec().node(),
                                 balancer.spec().isIn(Phase.CLOSING) ? closingState : ReportedState.ACTIVE,
                                 "",
-                                members)
+                                members,
+                                failedChecks(members),
+                                Optional.of(new ObservedBalancer.Floating(
+                                        holders.contains(balancer.spec().node()), "")))
                         .put(balancer.id()));
             }
         }
         bench.settle();
     }
 
+    private Map<String, String> failedChecks(Map<String, Health> members) {
+        return members.keySet().stream()
+                .filter(id -> members.get(id) == Health.DOWN && !failedCheck.isEmpty())
+                .collect(Collectors.toMap(id -> id, _ -> failedCheck));
+    }
+
     private Health health(String instance, boolean leaving) {
         boolean up = bench.resources()
                 .get(Type.INSTANCE, instance)
                 .filter(i -> !i.spec().image().equals("broken"))
+                .filter(i -> hasStarted(i.id()) && !hanging.contains(i.id()))
                 .flatMap(Resource::status)
                 .filter(s -> !lost.contains(s.node()) || agentless.contains(s.node()))
                 .filter(s -> !unstartable.contains(s.node()))
@@ -270,7 +344,7 @@ final class ElasticFixture {
         if (!up) {
             return Health.DOWN;
         }
-        return leaving ? Health.IDLE : Health.UP;
+        return leaving && !busy.contains(instance) ? Health.IDLE : Health.UP;
     }
 
     List<Resource<InstanceSpec, InstanceStatus>> instances() {
@@ -340,5 +414,50 @@ final class ElasticFixture {
                 return Optional.empty();
             }
         };
+    }
+
+    /** Plans and commits a command of the API. */
+    Key run(Command command) {
+        CommandPlan plan = command.plan(new CommandContext(bench.resources(), bench.time.now(), ids, ADMIN));
+        bench.seed.commit(plan.builder());
+        return plan.subject();
+    }
+
+    /** Updates the cluster as the API does, with single quotes in the JSON. */
+    Key patch(String json) {
+        return run(new ChangeElasticCluster(
+                WEB,
+                OptionalLong.empty(),
+                ids.id(),
+                Optional.empty(),
+                Json.readObject(Json.utf8(json.replace('\'', '"'))),
+                new ElasticSecrets(Map.of(), Optional.empty()),
+                LabelPatch.UNCHANGED,
+                SEALS));
+    }
+
+    /** Reports what a worker would: a stop, the end of a release command, or a running instance. */
+    private ObservedInstance observed(
+            Resource<InstanceSpec, InstanceStatus> instance, String node, ReportedState state) {
+        if (instance.spec().owner().filter(InstanceSpec.Owner::isRelease).isPresent()) {
+            releases.add(instance.id());
+            if (releaseExit.isPresent()) {
+                String message = "It exited (exit code %d).".formatted(releaseExit.get());
+                var exit = new InstanceExit(Instant.EPOCH, InstanceExit.ExitReason.EXITED, releaseExit, message);
+                return new ObservedInstance(
+                        node, ReportedState.STOPPED, "", Optional.empty(), Optional.empty(), Optional.of(exit));
+            }
+        }
+        if (!instance.spec().running()) {
+            startedAt.remove(instance.id());
+            return new ObservedInstance(node, ReportedState.STOPPED, "");
+        }
+        startedAt.putIfAbsent(instance.id(), bench.clock.instant());
+        return new ObservedInstance(node, state, "");
+    }
+
+    boolean hasStarted(String instance) {
+        return startedAt.containsKey(instance)
+                && !bench.clock.instant().isBefore(startedAt.get(instance).plusSeconds(startupSeconds));
     }
 }

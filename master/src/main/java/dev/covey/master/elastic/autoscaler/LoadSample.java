@@ -18,7 +18,7 @@ public record LoadSample(Duration ago, double work, int heard, int silent, int w
     }
 
     /** Returns the average utilization, from 0 to 1. */
-    double share() {
+    public double share() {
         return heard == 0 ? 0 : work / heard;
     }
 }

@@ -151,7 +151,7 @@ public final class StackEffectHandler {
                 cluster.member().setting().network(),
                 cloud.publicNetwork(),
                 cloud.dnsZone(),
-                cluster.dnsName(),
+                cluster.labelIn(cloud.dnsZone()).orElse(""),
                 cluster.vpn().isPresent() ? 0 : listenerSpec.port().orElseThrow(),
                 cluster.vpn().isPresent()
                         ? ElasticWorkerSetup.PORT

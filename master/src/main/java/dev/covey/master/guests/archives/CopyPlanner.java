@@ -3,6 +3,7 @@ package dev.covey.master.guests.archives;
 import dev.covey.master.guests.instances.ImageChecks;
 import dev.covey.master.guests.instances.IpAddressAllocator;
 import dev.covey.master.guests.instances.SealedEnvironment;
+import dev.covey.master.guests.instances.SecretBindings;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.guests.scheduler.VolumeRoom;
 import dev.covey.master.platform.command.Command;
@@ -170,8 +171,19 @@ record CopyPlanner(CopyInstanceRequest target, String operation, String node, Li
                 .named(Type.KEYPAIR, access.keypair())
                 .map(found -> expected(found, builder))
                 .orElse("");
+        Map<String, Optional<String>> secrets = new HashMap<>();
+        access.secrets()
+                .forEach((target, id) ->
+                        secrets.put(target, resources.get(Type.SECRET, id).map(found -> expected(found, builder))));
         return new LaunchSettings(
-                "", network, address, keypair, Optional.empty(), access.privileges(), LaunchSettings.CpuReporting.NONE);
+                "",
+                network,
+                address,
+                keypair,
+                Optional.empty(),
+                access.privileges(),
+                LaunchSettings.CpuReporting.NONE,
+                SecretBindings.changed(resources, List.of(), secrets));
     }
 
     /** Removes what no instance has taken over. */

@@ -156,6 +156,11 @@ public record InstanceCopyJob(
         Resources resources = job.resources();
         noteMissing(job, Type.NETWORK, manifest.access().network());
         noteMissing(job, Type.KEYPAIR, manifest.access().keypair());
+        if (manifest.access().secrets().values().stream()
+                .anyMatch(id -> resources.get(Type.SECRET, id).isEmpty())) {
+            job.log("The original used secrets that this cluster does not have."
+                    + " Add others with 'covey instance update --secret'.");
+        }
         List<Integer> taken = planner.takenPorts(resources, manifest);
         boolean running = planner.target().running().orElse(taken.isEmpty());
         if (!taken.isEmpty() && !running) {

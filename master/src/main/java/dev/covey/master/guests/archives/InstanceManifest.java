@@ -12,6 +12,7 @@ import dev.covey.model.InstanceOptions;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.PublishedPort;
 import dev.covey.model.Resource;
+import dev.covey.model.SecretBinding;
 import dev.covey.model.Type;
 import dev.covey.model.VolumeMount;
 import dev.covey.model.WorkerInstanceSpec;
@@ -24,9 +25,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
- * The settings of an instance in a form that another cluster can use: names instead of ids, and secrets in the clear.
+ * The settings of an instance in a form that another cluster can use: names instead of ids, and variables in the clear.
  * User data is left out, because it has already run on these disks.
  *
  * @param format rises when older versions can no longer read an archive
@@ -49,8 +51,9 @@ public record InstanceManifest(
      *
      * @param network its name; empty for none
      * @param keypair its name; empty for none
+     * @param secrets their ids by target; with names, an archive from elsewhere could ask for any secret
      */
-    public record Access(String network, String keypair, ContainerPrivileges privileges) {}
+    public record Access(String network, String keypair, ContainerPrivileges privileges, Map<String, String> secrets) {}
 
     /**
      * One volume.
@@ -147,7 +150,9 @@ public record InstanceManifest(
                 new Access(
                         nameOf(resources, Type.NETWORK, spec.setting().network()),
                         nameOf(resources, Type.KEYPAIR, spec.setting().keypair()),
-                        spec.setting().privileges()),
+                        spec.setting().privileges(),
+                        spec.setting().secrets().stream()
+                                .collect(Collectors.toMap(SecretBinding::target, SecretBinding::secret))),
                 new InstanceOptions(
                         Optional.of(InstanceShape.size(resources, spec)),
                         old.restart(),

@@ -37,8 +37,8 @@ public final class ScheduledRepositoryJobs implements RecurringOperation {
 
     @Override
     public Optional<Run> next(String key, ReconcileContext context) {
-        Resources resources = new Resources(context.untrackedView());
-        return new Resources(context.view())
+        Resources resources = context.untrackedResources();
+        return context.resources()
                 .get(Type.REPOSITORY, key)
                 .map(BackupRepository::of)
                 .filter(repository ->

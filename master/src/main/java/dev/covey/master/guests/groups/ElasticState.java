@@ -27,6 +27,8 @@ import java.util.Optional;
  * @param healthy how many instances are healthy
  * @param refusal why the version {@code refused} was rolled back
  * @param spread the state of rebalancing
+ * @param drains the members that are out of service for a while
+ * @param release the latest run of the release command
  */
 public record ElasticState(
         int size,
@@ -39,7 +41,9 @@ public record ElasticState(
         ClusterStatus status,
         int healthy,
         Optional<Refusal> refusal,
-        SpreadState spread) {
+        SpreadState spread,
+        DrainState drains,
+        Optional<ReleaseRun> release) {
 
     /** The prefix of all these rows. */
     public static final String PREFIX = "e/elastic/";
@@ -59,8 +63,9 @@ public record ElasticState(
      * An instance's observed health.
      *
      * @param since when it entered this state
+     * @param starting whether it is silent because it has not passed a check since its process started
      */
-    public record Seen(Presence presence, Instant since) {}
+    public record Seen(Presence presence, Instant since, boolean starting) {}
 
     /** An instance's health according to its load balancers. */
     public enum Presence {
@@ -92,7 +97,9 @@ public record ElasticState(
                 new ClusterStatus(ClusterStatus.State.PROVISIONING, "It was just created.", List.of()),
                 0,
                 Optional.empty(),
-                SpreadState.NONE);
+                SpreadState.NONE,
+                DrainState.NONE,
+                Optional.empty());
     }
 
     /** The key of a cluster's row. */
@@ -109,6 +116,12 @@ public record ElasticState(
         return Json.read(row.value(), ElasticState.class);
     }
 
+    /** Returns whether an instance is healthy and not draining. */
+    public boolean takesConnections(String instance) {
+        Seen last = seen.get(instance);
+        return last != null && last.presence() == Presence.HEALTHY && !leaving.containsKey(instance);
+    }
+
     /** The change that writes it. */
     public RowMutation.Put put(String cluster) {
         return new RowMutation.Put(row(cluster), Json.bytes(this));
@@ -123,13 +136,65 @@ public record ElasticState(
         all.add(decision);
         List<Decision> kept = all.subList(Math.max(0, all.size() - MAX_DECISIONS), all.size());
         return new ElasticState(
-                decision.to(), kept, last, proven, refused, leaving, seen, status, healthy, refusal, spread);
+                decision.to(),
+                kept,
+                last,
+                proven,
+                refused,
+                leaving,
+                seen,
+                status,
+                healthy,
+                refusal,
+                spread,
+                drains,
+                release);
     }
 
     /** Returns a copy that records the roll-back of a version. */
     public ElasticState rolledBack(int version, Refusal why) {
         return new ElasticState(
-                size, decisions, last, proven, version, leaving, seen, status, healthy, Optional.of(why), spread);
+                size,
+                decisions,
+                last,
+                proven,
+                version,
+                leaving,
+                seen,
+                status,
+                healthy,
+                Optional.of(why),
+                spread,
+                drains,
+                release);
+    }
+
+    /** Returns a copy that records the start or the end of the release command. */
+    public ElasticState with(ReleaseRun run) {
+        return new ElasticState(
+                size,
+                decisions,
+                last,
+                proven,
+                refused,
+                leaving,
+                seen,
+                status,
+                healthy,
+                refusal,
+                spread,
+                drains,
+                Optional.of(run));
+    }
+
+    /** Returns whether all instances had this version when they last were all healthy. */
+    public boolean hasProven(int version) {
+        return proven.filter(each -> each.number() == version).isPresent();
+    }
+
+    /** Returns the run of the release command that failed for this version. */
+    public Optional<ReleaseRun> failedRelease(int version) {
+        return release.filter(run -> run.is(version, ReleaseRun.ReleaseState.FAILED));
     }
 
     /** Returns the time of the last scale-out or scale-in; {@code Instant.EPOCH} if there was none. */

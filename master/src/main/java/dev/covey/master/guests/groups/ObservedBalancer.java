@@ -13,8 +13,23 @@ import java.util.Optional;
  *
  * @param why one sentence if it does not serve
  * @param members how the instances behind it are, by id
+ * @param failedChecks what the last health check got, by the id of an instance that is down
+ * @param floating absent if it has no floating address
  */
-public record ObservedBalancer(String node, ReportedState state, String why, Map<String, Health> members) {
+public record ObservedBalancer(
+        String node,
+        ReportedState state,
+        String why,
+        Map<String, Health> members,
+        Map<String, String> failedChecks,
+        Optional<Floating> floating) {
+
+    /**
+     * The worker's part in a floating address.
+     *
+     * @param problem why it cannot hold the address; empty if it can
+     */
+    public record Floating(boolean held, String problem) {}
 
     /** An instance's health as a load balancer reports it. */
     public enum Health {
@@ -31,6 +46,12 @@ public record ObservedBalancer(String node, ReportedState state, String why, Map
 
     public ObservedBalancer {
         members = Map.copyOf(members);
+        failedChecks = Map.copyOf(failedChecks);
+    }
+
+    /** Creates a report without failed checks or a floating address. */
+    public ObservedBalancer(String node, ReportedState state, String why, Map<String, Health> members) {
+        this(node, state, why, members, Map.of(), Optional.empty());
     }
 
     /** The key of a load balancer's row. */

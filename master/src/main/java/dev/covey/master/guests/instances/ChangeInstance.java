@@ -67,18 +67,22 @@ public record ChangeInstance(String instance, UpdateInstanceRequest request, Sto
         TransactionBuilder builder = context.newTransaction();
         if (request.settings().running().isPresent()) {
             WorkerInstanceCheck.expect(old);
+            MemberRequests.requireNoRelease(old);
         }
         InstanceSpec spec = switch (old.spec()) {
             case WorkerInstanceSpec onWorker -> changed(context.resources(), old.narrowedTo(onWorker), builder);
             case CloudServerSpec server -> unchanged(old, server);
         };
+        if (request.settings().running().isPresent() && MemberRequests.isBalanced(context.resources(), spec)) {
+            spec = MemberRequests.running(old, spec.running(), context);
+        }
         ResourceMeta meta = new LabelPatch(request.labels())
                 .of(old.meta().named(request.name().orElse(old.name())));
         if (!spec.equals(old.spec()) || !meta.equals(old.meta())) {
             InstanceMigration.requireNone(context.resources(), old, builder);
             builder.update(old, meta.next(), spec);
         }
-        return CommandPlan.of(builder, old.key(), "name %s, running %s".formatted(meta.name(), spec.running()));
+        return CommandPlan.of(builder, old.key(), "name %s, running %s".formatted(meta.name(), spec.wantsToRun()));
     }
 
     private CloudServerSpec unchanged(Resource<?, ?> old, CloudServerSpec server) {

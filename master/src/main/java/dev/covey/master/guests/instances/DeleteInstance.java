@@ -5,14 +5,17 @@ import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.model.InstanceSpec;
 import dev.covey.model.Kind;
+import dev.covey.model.MemberRequest;
 import dev.covey.model.Type;
 import dev.covey.model.VolumeMount;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.List;
 
 /**
- * Deletes an instance with its own disk. Other volumes are detached and stay.
+ * Deletes an instance with its own disk. Other volumes are detached and stay. A member of an elastic cluster is only
+ * marked: its controller drains and then deletes it.
  *
  * @param instance id or name
  */
@@ -31,6 +34,10 @@ public record DeleteInstance(String instance) implements Command {
     @Override
     public CommandPlan plan(CommandContext context) {
         var old = context.resources().find(Type.INSTANCE, instance);
+        if (MemberRequests.cluster(context.resources(), old.spec()).isPresent()) {
+            InstanceSpec marked = MemberRequests.requesting(old.spec(), MemberRequest.MemberAction.DELETE, context);
+            return CommandPlan.of(context.newTransaction().update(old, marked), old.key(), "name " + old.name());
+        }
         TransactionBuilder builder = context.newTransaction().delete(old);
         InstanceMigration.requireNone(context.resources(), old, builder);
         builder.delete(InstanceMigration.PREFIX + old.id());

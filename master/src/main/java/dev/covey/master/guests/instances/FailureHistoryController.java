@@ -1,10 +1,12 @@
 package dev.covey.master.guests.instances;
 
 import dev.covey.master.guests.groups.ElasticState;
+import dev.covey.master.guests.groups.ReleaseRun;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.LifecyclePolicy;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
@@ -20,6 +22,7 @@ import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -119,13 +122,31 @@ public final class FailureHistoryController implements Controller {
     private static List<InstanceFailure> current(StoreView view, Instant now) {
         Resources resources = new Resources(view);
         Set<String> unhealthy = unhealthy(view, now);
-        return resources.list(Type.INSTANCE).stream()
+        Stream<InstanceFailure> instances = resources.list(Type.INSTANCE).stream()
                 .filter(instance -> !instance.spec().runsInCloud())
                 .filter(instance -> isIn(instance, InstanceStatus.State.FAILED)
                         || (isIn(instance, InstanceStatus.State.RUNNING) && unhealthy.contains(instance.id())))
+                .map(instance -> failure(instance, resources, now));
+        return Stream.concat(failedReleases(resources, now), instances)
                 .limit(MAX_FAILURES)
-                .map(instance -> failure(instance, resources, now))
                 .toList();
+    }
+
+    /** The container of a release command is deleted when it ends, but its log stays on its worker. */
+    private static Stream<InstanceFailure> failedReleases(Resources resources, Instant now) {
+        return resources.view().list(ElasticState.PREFIX).stream()
+                .flatMap(row -> ElasticState.of(resources.view(), row.id()).flatMap(ElasticState::release).stream())
+                .filter(run -> run.state() == ReleaseRun.ReleaseState.FAILED
+                        && !run.node().isEmpty())
+                .filter(run -> run.since().plus(RETENTION).isAfter(now))
+                .map(run -> new InstanceFailure(
+                        run.instance(),
+                        run.name(),
+                        "",
+                        run.node(),
+                        resources.get(Type.NODE, run.node()).map(Resource::name).orElse(""),
+                        run.message(),
+                        run.since()));
     }
 
     private static boolean isIn(Resource<InstanceSpec, InstanceStatus> instance, InstanceStatus.State state) {
@@ -133,14 +154,32 @@ public final class FailureHistoryController implements Controller {
     }
 
     private static Set<String> unhealthy(StoreView view, Instant now) {
-        return view.list(ElasticState.PREFIX).stream()
-                .flatMap(row -> ElasticState.of(view, row.id()).stream())
-                .flatMap(state -> state.seen().entrySet().stream()
-                        .filter(seen -> !state.leaving().containsKey(seen.getKey())))
+        return new Resources(view)
+                .list(Type.CLUSTER).stream()
+                        .filter(cluster -> cluster.spec().elastic().isPresent())
+                        .flatMap(cluster -> ElasticState.of(view, cluster.id()).stream()
+                                .flatMap(state -> unhealthy(
+                                        cluster.spec().elastic().orElseThrow().lifecycle(), state, now)))
+                        .collect(Collectors.toSet());
+    }
+
+    private static Stream<String> unhealthy(LifecyclePolicy lifecycle, ElasticState state, Instant now) {
+        return state.seen().entrySet().stream()
+                .filter(seen -> !state.leaving().containsKey(seen.getKey()))
                 .filter(seen -> seen.getValue().presence() == ElasticState.Presence.SILENT)
-                .filter(seen -> seen.getValue().since().plus(UNHEALTHY_AFTER).isBefore(now))
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toSet());
+                .filter(seen -> seen.getValue()
+                        .since()
+                        .plus(recordedAfter(lifecycle, seen.getValue()))
+                        .isBefore(now))
+                .map(Map.Entry::getKey);
+    }
+
+    /** A slow start is no failure until shortly before its deadline, when the instance is deleted. */
+    private static Duration recordedAfter(LifecyclePolicy lifecycle, ElasticState.Seen seen) {
+        Duration timeout = lifecycle.timeout(seen.starting());
+        Duration lastMoment =
+                Collections.max(List.of(timeout.dividedBy(2), timeout.minus(RECHECK_INTERVAL.multipliedBy(2))));
+        return seen.starting() ? lastMoment : Collections.min(List.of(lastMoment, UNHEALTHY_AFTER));
     }
 
     private static InstanceFailure failure(

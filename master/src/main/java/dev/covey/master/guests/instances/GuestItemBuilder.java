@@ -9,6 +9,7 @@ import dev.covey.model.FlavorSpec;
 import dev.covey.model.ImageSpec;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceOptions;
+import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
@@ -19,6 +20,7 @@ import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
+import dev.covey.model.SecretBinding;
 import dev.covey.model.Type;
 import dev.covey.model.VolumeMount;
 import dev.covey.model.VolumeSpec;
@@ -33,6 +35,7 @@ import dev.covey.wire.v1.NetworkAttachmentItem;
 import dev.covey.wire.v1.PoolItem;
 import dev.covey.wire.v1.PortItem;
 import dev.covey.wire.v1.ReplicationItem;
+import dev.covey.wire.v1.SecretItem;
 import dev.covey.wire.v1.TransferEndpoint;
 import dev.covey.wire.v1.VolumeItem;
 import java.util.ArrayList;
@@ -274,6 +277,9 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
         if (options.restart() != InstanceOptions.RestartPolicy.ALWAYS) {
             item.setRestartPolicy(EnumNames.of(options.restart()));
         }
+        if (spec.owner().filter(InstanceSpec.Owner::isRelease).isPresent()) {
+            item.setRestartPolicy("once");
+        }
         if (!spec.image().isEmpty()) {
             ImageSpec image = resources.require(Type.IMAGE, spec.image()).spec();
             item.setImage(image.digest()).setImageLength(image.bytes()).setLayout(EnumNames.of(image.layout()));
@@ -287,11 +293,24 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
                 .get(Type.NODE, node)
                 .ifPresent(found -> variables.put(HOST, found.spec().publicAddress()));
         spec.environment().forEach((name, value) -> variables.put(name, unsealer.open(sealedFor, value)));
+        spec.setting().secrets().forEach(secret -> addSecret(item, secret, variables));
         variables.forEach((name, value) -> item.addEnvironment(name + "=" + value));
         spec.ports()
                 .forEach(port -> item.addPorts(
                         PortItem.newBuilder().setOutside(port.outside()).setInside(port.inside())));
         addAccess(item, spec, sealedFor);
+    }
+
+    private void addSecret(InstanceItem.Builder item, SecretBinding binding, Map<String, String> variables) {
+        String value = unsealer.open(new Key(Kind.SECRET, binding.secret()).specRow(), binding.value());
+        SecretItem.Builder secret =
+                SecretItem.newBuilder().setId(binding.secret()).setVersion(binding.version());
+        if (binding.isFile()) {
+            secret.setPath(binding.target()).setContent(value);
+        } else {
+            variables.put(binding.target(), value);
+        }
+        item.addSecrets(secret);
     }
 
     private void addAccess(InstanceItem.Builder item, WorkerInstanceSpec spec, String sealedFor) {

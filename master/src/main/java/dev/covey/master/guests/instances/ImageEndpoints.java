@@ -12,7 +12,6 @@ import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.EndpointHandler;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.http.ApiResponse;
-import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.kinds.KindEndpoints;
 import dev.covey.master.platform.kinds.ResourceKind;
@@ -50,7 +49,7 @@ public final class ImageEndpoints {
      * Creates the endpoints.
      *
      * @param blobs image contents on this master
-     * @param passwords holds registry passwords, and URLs that may contain credentials
+     * @param passwords holds URLs that may contain credentials
      */
     public ImageEndpoints(
             CommandExecutor executor,
@@ -137,13 +136,8 @@ public final class ImageEndpoints {
                 ids.id(),
                 body.name(),
                 body.reference(),
-                body.user().orElse(""),
+                body.login().orElse(""),
                 body.node().orElse(""));
-        Optional<String> password = body.password();
-        if (start.user().isEmpty() != password.isEmpty()) {
-            throw HttpErrors.malformed("half_a_login", "Give both 'user' and 'password' for a registry, or neither.");
-        }
-        password.filter(_ -> !call.isDryRun()).ifPresent(each -> passwords.remember(start.id(), each));
         return executor.accept(call, start);
     }
 
@@ -191,18 +185,10 @@ public final class ImageEndpoints {
      *
      * @param name Its name: up to 128 printable characters.
      * @param reference As docker pull takes it, such as docker.io/library/nginx:stable.
-     * @param user Registry user name; empty for anonymous access.
+     * @param login The secret with the user name and password for the registry; empty for anonymous access.
      * @param node The worker that gets it, by name or id; empty for any.
-     * @param password That user's password or token. Kept in memory until it is used.
      */
-    record PullImageRequest(
-            String name, String reference, Optional<String> user, Optional<String> node, Optional<String> password) {
-
-        @Override
-        public String toString() {
-            return "PullImageRequest[redacted]";
-        }
-    }
+    record PullImageRequest(String name, String reference, Optional<String> login, Optional<String> node) {}
 
     /**
      * The request to download an image.

@@ -1,16 +1,16 @@
 package dev.covey.master.guests.instances;
 
-import dev.covey.master.cluster.membership.ssh.PendingSshCredentials;
-import dev.covey.master.cluster.membership.ssh.SshCredentials;
 import dev.covey.master.guests.scheduler.ResourceRequirements;
 import dev.covey.master.guests.scheduler.Scheduler;
 import dev.covey.master.guests.scheduler.WorkerInventory;
+import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.model.ImageSpec;
 import dev.covey.model.InstanceSpec.Placement;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.NodeRequest;
 import dev.covey.wire.v1.Pull;
@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Pulls an image from a registry through one worker, so that all workers run the same copy. */
-public record ImagePullJob(ImageReceiver receiver, PendingSshCredentials passwords) implements OperationJob {
+public record ImagePullJob(ImageReceiver receiver, SecretUnsealer unsealer) implements OperationJob {
 
     private static final String PULL = "Pull it from the registry";
 
@@ -45,9 +45,11 @@ public record ImagePullJob(ImageReceiver receiver, PendingSshCredentials passwor
         context.stage(PULL);
         String worker = receiver.steps().once(context, "worker", () -> worker(context.resources(), asked.node()));
         Pull.Builder pull = Pull.newBuilder().setReference(asked.reference());
-        String user = asked.user();
-        if (!user.isEmpty() && passwords.take(context.operation()) instanceof SshCredentials.Password known) {
-            pull.setUser(user).setPassword(known.value());
+        if (!asked.login().isEmpty()) {
+            var login = context.resources().require(Type.SECRET, asked.login());
+            pull.setUser(login.spec().user())
+                    .setPassword(
+                            unsealer.open(login.key().specRow(), login.spec().value()));
         }
         receiver.fetch(context, worker, NodeRequest.newBuilder().setPull(pull), name, ImageSpec.Layout.ARCHIVE);
         return "image " + name;

@@ -23,6 +23,8 @@ import java.util.Optional;
  * @param running Whether it should run.
  * @param command What a container runs; empty for its image's command.
  * @param environment Variables of a container; null removes one.
+ * @param secrets Names of secrets by the variable or the absolute file path that holds them in a container; null
+ *     removes one.
  * @param ports TCP ports to publish on its worker.
  * @param instanceClass What happens to it when its worker is lost.
  * @param backendNetwork The network that it is in; empty for none.
@@ -68,6 +70,7 @@ public record InstanceChanges(
         Optional<Boolean> running,
         Optional<List<String>> command,
         Map<String, Optional<String>> environment,
+        Map<String, Optional<String>> secrets,
         Optional<List<PortMappingRequest>> ports,
 
         @RequestOption(

@@ -123,7 +123,8 @@ public final class InstanceConsoleEndpoints {
                         RequestMethod.POST,
                         ONE + ":restart",
                         AccessLevel.ADMIN,
-                        EndpointDoc.noContent(TAG, "Restarts an instance."),
+                        EndpointDoc.noContent(
+                                TAG, "Restarts an instance. A member of an elastic cluster is drained first."),
                         this::restart),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
@@ -297,10 +298,12 @@ public final class InstanceConsoleEndpoints {
 
     private ApiResponse restart(ApiCall call) {
         Resources resources = executor.reader().local();
-        InstanceMigration.requireNone(
-                resources,
-                resources.find(Type.INSTANCE, call.variable("instance")),
-                new TransactionBuilder(resources.view()));
+        Resource<InstanceSpec, InstanceStatus> instance = resources.find(Type.INSTANCE, call.variable("instance"));
+        MemberRequests.requireNoRelease(instance);
+        if (MemberRequests.isBalanced(resources, instance.spec())) {
+            return executor.finish(call, new RestartMember(instance.id()));
+        }
+        InstanceMigration.requireNone(resources, instance, new TransactionBuilder(resources.view()));
         call.endDryRun("The instance is restarted.");
         ask(call, NodeRequest.newBuilder().setRestart(Restart.getDefaultInstance()))
                 .close();

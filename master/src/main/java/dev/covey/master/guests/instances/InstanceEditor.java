@@ -131,6 +131,10 @@ record InstanceEditor(Resources resources, Key key, InstanceChanges changes, Sto
                     "environment",
                     "cannot be set for a virtual machine. Use user data instead.");
             FieldChecks.require(
+                    changes.secrets().isEmpty(),
+                    "secrets",
+                    "cannot be set for a virtual machine. Use user data instead.");
+            FieldChecks.require(
                     changes.capabilities().isEmpty() && changes.maxProcesses().isEmpty(),
                     "capabilities",
                     "cannot be set for a virtual machine.");
@@ -192,7 +196,9 @@ record InstanceEditor(Resources resources, Key key, InstanceChanges changes, Sto
         changes.userData().ifPresent(InstanceAccessInput::userData);
         Optional<SealedSecret> userData = changes.userData().isEmpty()
                 ? old.userData()
-                : changes.userData().filter(text -> !text.isEmpty()).map(text -> seals.seal(key.specRow(), text));
+                : changes.userData()
+                        .filter(text -> !text.isEmpty())
+                        .map(text -> seals.sealUnlessHeld(key.specRow(), text, old.userData()));
         var privileges = new ContainerPrivileges(
                 changes.capabilities().orElse(old.privileges().capabilities()),
                 changes.maxProcesses().orElse(old.privileges().maxProcesses()));
@@ -203,7 +209,8 @@ record InstanceEditor(Resources resources, Key key, InstanceChanges changes, Sto
                 changes.keypair().map(name -> idOf(Type.KEYPAIR, name)).orElse(old.keypair()),
                 userData,
                 privileges,
-                old.cpuReporting());
+                old.cpuReporting(),
+                SecretBindings.changed(resources, old.secrets(), changes.secrets()));
     }
 
     private String idOf(Type<?, ?> type, String name) {

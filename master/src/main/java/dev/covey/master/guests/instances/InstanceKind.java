@@ -40,6 +40,7 @@ public final class InstanceKind {
     public static ResourceKind<InstanceSpec, InstanceStatus> declare(StoreSealer seals) {
         var kind = ResourceKind.of(Type.INSTANCE, InstanceView.class);
         references(kind::refersTo);
+        kind.refersToAll(Kind.SECRET, (instance, _) -> SecretBindings.ids(instance.spec()));
         return kind.write(
                         "create",
                         "Creates an instance.",
@@ -52,7 +53,7 @@ public final class InstanceKind {
                         write -> new ChangeInstance(write.target(), write.body(UpdateInstanceRequest.class), seals))
                 .write(
                         "delete",
-                        "Deletes an instance and its own disk, and detaches its volumes.",
+                        "Deletes an instance and its own disk, and detaches its volumes. A member of an elastic cluster is drained first.",
                         write -> new DeleteInstance(write.target()))
                 .columns(
                         "Manages containers and virtual machines.",
@@ -80,6 +81,7 @@ public final class InstanceKind {
                         Column.of("Bridges", "guest.machine.bridges").detail(),
                         Column.text("Command", "{command:words}").detail(),
                         Column.of("Environment", "environment").detail(),
+                        Column.of("Secrets", "secrets").detail(),
                         Column.of("Class", "class").detail(),
                         Column.of("Restart", "guest.restartPolicy").detail(),
                         Column.of("Zone", "zone").detail(),

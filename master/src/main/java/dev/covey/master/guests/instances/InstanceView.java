@@ -48,7 +48,7 @@ public record InstanceView(
                 ResourceHeader.of(resource),
                 LaunchFields.of(spec, context),
                 spec.setting().address(),
-                spec.running(),
+                spec.wantsToRun(),
                 spec.ports(),
                 spec.onWorker().map(WorkerInstanceSpec::kind).orElse(InstanceClass.REPLICA),
                 spec.owner().map(InstanceSpec.Owner::cluster).orElse(""),

@@ -118,7 +118,7 @@ public final class InstancesController implements Controller {
     public ReconcilePlan reconcile(String key, ReconcileContext context) {
         // Only this controller places instances and each write has a condition on its own row, so
         // thousands of rows can be read without conditions.
-        Resources resources = new Resources(context.untrackedView());
+        Resources resources = context.untrackedResources();
         List<Resource<InstanceSpec, InstanceStatus>> all = resources.list(Type.INSTANCE);
         if (all.isEmpty() && resources.view().ids(Kind.VOLUME).isEmpty()) {
             return ReconcilePlan.NOTHING;

@@ -3,10 +3,13 @@ package dev.covey.master.guests.instances;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.LaunchSettings;
+import dev.covey.model.SecretBinding;
 import dev.covey.model.Type;
 import dev.covey.model.WorkerInstanceSpec;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 
 /**
  * The API fields that instances and elastic clusters share.
@@ -14,6 +17,7 @@ import java.util.function.BiFunction;
  * @param backendNetwork The network that it is in; empty for none.
  * @param keypair Keypair that can log in; empty for none.
  * @param userData Whether it has user data.
+ * @param secrets Names of secrets by the variable or the file that holds them.
  */
 public record LaunchFields(
         String image,
@@ -27,6 +31,7 @@ public record LaunchFields(
         int maxProcesses,
         List<String> command,
         List<String> environment,
+        Map<String, String> secrets,
         String zone) {
     /** Reads them from an instance or from an elastic cluster's template. */
     public static LaunchFields of(InstanceSpec spec, ViewContext context) {
@@ -48,6 +53,9 @@ public record LaunchFields(
                         .flatMap(each -> each.environment().keySet().stream())
                         .sorted()
                         .toList(),
+                setting.secrets().stream()
+                        .collect(Collectors.toMap(
+                                SecretBinding::target, each -> context.name(Type.SECRET, each.secret()))),
                 spec.onWorker().map(each -> each.placement().zone()).orElse(""));
     }
 }

@@ -1,6 +1,7 @@
 package dev.covey.master.guests.instances;
 
 import dev.covey.master.cluster.membership.ObservedNode;
+import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.model.HostPort;
 import dev.covey.model.InstanceSpec;
@@ -27,7 +28,6 @@ import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.StoreView;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,6 +53,8 @@ public final class NetworkController implements Controller {
                 Key.specPrefix(Kind.INSTANCE),
                 Key.statusPrefix(Kind.INSTANCE),
                 Key.specPrefix(Kind.NODE),
+                Key.specPrefix(Kind.CLUSTER),
+                ElasticState.PREFIX,
                 ObservedNode.PREFIX,
                 InstanceMigration.PREFIX);
     }
@@ -78,9 +80,9 @@ public final class NetworkController implements Controller {
     @Override
     public ReconcilePlan reconcile(String key, ReconcileContext context) {
         // Each write has a condition on its own row, so reads need no conditions.
-        Resources resources = new Resources(context.untrackedView());
+        Resources resources = context.untrackedResources();
         TransactionBuilder builder = context.newTransaction();
-        Map<String, Resource<SegmentSpec, NoStatus>> present = new HashMap<>();
+        Map<String, Resource<SegmentSpec, NoStatus>> present = new TreeMap<>();
         resources.list(Type.SEGMENT).stream()
                 .filter(s -> s.spec().network().equals(key))
                 .forEach(s -> present.put(s.spec().node(), s));
@@ -96,11 +98,13 @@ public final class NetworkController implements Controller {
             Map<String, Resource<SegmentSpec, NoStatus>> present,
             ReconcileContext context,
             TransactionBuilder builder) {
-        List<Resource<InstanceSpec, InstanceStatus>> members = members(resources, network.id());
-        List<Neighbour> neighbours = members.stream()
-                .map(i -> new Neighbour(i.name(), i.spec().setting().address()))
-                .sorted(Comparator.comparing(Neighbour::address))
-                .toList();
+        NetworkDirectory directory = new NetworkDirectory(resources, network.id());
+        List<Resource<InstanceSpec, InstanceStatus>> members = directory.placed();
+        List<Neighbour> neighbours = directory.neighbours();
+        List<SegmentSpec.ClusterService> services = directory.services(present.values().stream()
+                .findFirst()
+                .map(segment -> segment.spec().services())
+                .orElse(List.of()));
         Map<String, Set<String>> addresses = addresses(members);
         // Both workers of a migration have tunnels, so that only a route changes at the switch.
         members.stream()
@@ -113,7 +117,7 @@ public final class NetworkController implements Controller {
                     .sorted(Comparator.comparing(Peer::key))
                     .toList();
             SegmentSpec wanted =
-                    new SegmentSpec(network.id(), node, network.spec().range(), peers, neighbours);
+                    new SegmentSpec(network.id(), node, network.spec().range(), peers, neighbours, services);
             Resource<SegmentSpec, NoStatus> is = present.remove(node);
             if (is == null) {
                 String id = context.id(network.id() + " on " + node);
@@ -122,15 +126,6 @@ public final class NetworkController implements Controller {
                 builder.update(is, wanted);
             }
         }
-    }
-
-    /** Returns the network's instances that are placed on a worker. */
-    private static List<Resource<InstanceSpec, InstanceStatus>> members(Resources resources, String network) {
-        return resources.list(Type.INSTANCE).stream()
-                .filter(i -> !i.spec().runsInCloud())
-                .filter(i -> i.spec().setting().network().equals(network))
-                .filter(i -> !node(i).isEmpty())
-                .toList();
     }
 
     private static String node(Resource<InstanceSpec, InstanceStatus> instance) {

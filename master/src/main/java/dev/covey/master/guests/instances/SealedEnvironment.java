@@ -27,7 +27,9 @@ public final class SealedEnvironment {
                     InstanceSpec.isText(value.orElse("")),
                     "environment." + name,
                     "is too long or has invalid characters.");
-            value.ifPresentOrElse(text -> after.put(name, seals.seal(row, text)), () -> after.remove(name));
+            Optional<SealedSecret> held = Optional.ofNullable(before.get(name));
+            value.ifPresentOrElse(
+                    text -> after.put(name, seals.sealUnlessHeld(row, text, held)), () -> after.remove(name));
         });
         return after;
     }

@@ -12,6 +12,7 @@ import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.NeighbourItem;
 import dev.covey.wire.v1.PeerItem;
 import dev.covey.wire.v1.SegmentItem;
+import dev.covey.wire.v1.ServiceItem;
 import java.util.List;
 
 /** Assigns the segments of private networks to their workers. */
@@ -41,6 +42,12 @@ public record SegmentAssignments() implements AssignmentSource {
         }
         for (SegmentSpec.Neighbour each : spec.neighbours()) {
             item.addNeighbours(NeighbourItem.newBuilder().setName(each.name()).setAddress(each.address()));
+        }
+        for (SegmentSpec.ClusterService each : spec.services()) {
+            item.addServices(ServiceItem.newBuilder()
+                    .addAllNames(each.names())
+                    .setAddress(each.address())
+                    .addAllMembers(each.members()));
         }
         return new PlacedItem(
                 spec.node(),

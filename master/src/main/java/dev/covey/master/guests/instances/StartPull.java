@@ -7,6 +7,7 @@ import dev.covey.master.platform.operations.StartOperation;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Kind;
 import dev.covey.model.Type;
+import dev.covey.runtime.resource.Resources;
 
 /**
  * Starts an operation that pulls an image from a registry.
@@ -14,16 +15,16 @@ import dev.covey.model.Type;
  * @param id that the operation will have
  * @param image the name of the image
  * @param reference as {@code docker pull} takes it; without a tag or a digest it is the latest
- * @param user of the registry; empty to ask it without a login
+ * @param login id or name of the secret with the registry's user and password; empty for none
  * @param node id or name of the worker that gets it; empty for any
  */
-public record StartPull(String id, String image, String reference, String user, String node) implements Command {
+public record StartPull(String id, String image, String reference, String login, String node) implements Command {
 
     /** The type of operation. */
     public static final String TYPE = "image-pull";
 
-    /** The registry's user and the id of the worker may be empty. */
-    record Parameters(String image, String reference, String user, String node) {}
+    /** The ids of the secret and of the worker may be empty. */
+    record Parameters(String image, String reference, String login, String node) {}
 
     private static final int LONGEST = 512;
 
@@ -34,7 +35,6 @@ public record StartPull(String id, String image, String reference, String user, 
                 "reference",
                 "an image such as docker.io/library/nginx:stable",
                 reference);
-        FieldChecks.text("user", user, 0, 256);
         reference = tagged(reference);
     }
 
@@ -59,7 +59,19 @@ public record StartPull(String id, String image, String reference, String user, 
         ImageChecks.expectFree(context.resources(), image);
         String worker =
                 node.isEmpty() ? "" : context.resources().find(Type.NODE, node).id();
-        Parameters parameters = new Parameters(image, reference, user, worker);
+        Parameters parameters = new Parameters(image, reference, loginId(context.resources()), worker);
         return new StartOperation(id, TYPE, image, parameters).plan(context);
+    }
+
+    private String loginId(Resources resources) {
+        if (login.isEmpty()) {
+            return "";
+        }
+        var secret = SecretBindings.find(resources, "login", login);
+        FieldChecks.require(
+                !secret.spec().user().isEmpty(),
+                "login",
+                "must be a secret with a user name. Set one with 'covey secret update --user'.");
+        return secret.id();
     }
 }

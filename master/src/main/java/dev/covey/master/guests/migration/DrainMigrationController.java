@@ -74,7 +74,7 @@ public final class DrainMigrationController implements Controller {
 
     @Override
     public ReconcilePlan reconcile(String node, ReconcileContext context) {
-        Resources resources = new Resources(context.untrackedView());
+        Resources resources = context.untrackedResources();
         List<Resource<WorkerInstanceSpec, InstanceStatus>> leaving = resources.list(Type.WORKER_INSTANCE).stream()
                 .filter(instance -> instance.status()
                                 .filter(status -> status.node().equals(node))

@@ -69,6 +69,9 @@ record MigrationChecks(Resources resources, Resource<WorkerInstanceSpec, Instanc
         if (instance.spec().kind() == InstanceClass.REPLICA) {
             throw refusal("it is a replica, which a drain replaces instead");
         }
+        if (instance.spec().owner().isPresent()) {
+            throw refusal("it runs a release command, which must not be interrupted");
+        }
         InstanceStatus status = instance.status()
                 .filter(each ->
                         each.state() == InstanceStatus.State.RUNNING || each.state() == InstanceStatus.State.STOPPED)

@@ -70,7 +70,7 @@ public final class SpreadPlacer {
     }
 
     private static Optional<String> cluster(InstanceSpec instance) {
-        return instance.owner().filter(owner -> !owner.isBastion()).map(InstanceSpec.Owner::cluster);
+        return instance.owner().filter(InstanceSpec.Owner::isMember).map(InstanceSpec.Owner::cluster);
     }
 
     private Group read(String cluster) {

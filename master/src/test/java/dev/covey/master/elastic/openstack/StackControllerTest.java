@@ -3,6 +3,7 @@ package dev.covey.master.elastic.openstack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.elastic.ElasticController;
+import dev.covey.master.elastic.ElasticMetrics;
 import dev.covey.master.elastic.InstanceLoadSource;
 import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.guests.groups.HeldStack;
@@ -10,7 +11,9 @@ import dev.covey.master.guests.groups.ObservedStack;
 import dev.covey.master.guests.groups.ObservedStack.Server;
 import dev.covey.master.guests.instances.InstancesController;
 import dev.covey.master.guests.migration.MigrationArbiter;
+import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.metrics.NoHeartbeats;
+import dev.covey.model.BackendPolicy;
 import dev.covey.model.ClientPolicy;
 import dev.covey.model.CloudServerSpec;
 import dev.covey.model.ClusterSpec;
@@ -47,7 +50,7 @@ class StackControllerTest {
 
     private final EngineFixture bench = new EngineFixture(
             new InstancesController(new NoHeartbeats(), new MigrationArbiter()),
-            new ElasticController((_, _, _) -> heard()),
+            new ElasticController((_, _, _) -> heard(), new ElasticMetrics(new ClusterMetrics())),
             new StackController());
     private final Map<String, Server> servers = new HashMap<>();
     private int done;
@@ -68,7 +71,9 @@ class StackControllerTest {
                         443,
                         false,
                         20,
-                        ClientPolicy.DEFAULT),
+                        ClientPolicy.DEFAULT,
+                        BackendPolicy.DEFAULT,
+                        ""),
                 ROLLING);
     }
 

@@ -72,23 +72,12 @@ final class InstancesApiTest {
     }
 
     @Test
-    void thePasswordOfARegistryIsKeptForTheOperationOnly() {
-        String pull = "{\"name\":\"shop\",\"reference\":\"registry.test/shop:7\"%s}";
+    void aPullTakesNoPasswordOfItsOwn() {
+        TestApiClient.Answer refused = root.post(
+                IMAGES + ":pull", "{\"name\":\"shop\",\"reference\":\"registry.test/shop:7\",\"password\":\"hush\"}");
 
-        assertThat(root.post(IMAGES + ":pull", pull.formatted(",\"user\":\"ci\""))
-                        .code())
-                .isEqualTo("half_a_login");
-        assertThat(root.post(IMAGES + ":pull", pull.formatted(",\"password\":\"hush\""))
-                        .code())
-                .isEqualTo("half_a_login");
-        assertThat(fixture.passwords).isEmpty();
-        TestApiClient.Answer begun =
-                root.post(IMAGES + ":pull", pull.formatted(",\"user\":\"ci\",\"password\":\"hush\""));
-        assertThat(begun.status()).as(begun.text()).isEqualTo(202);
-        assertThat(fixture.passwords).containsExactly("hush");
-        assertThat(root.get(CLUSTER + "/operations").text())
-                .contains("\"user\":\"ci\"")
-                .doesNotContain("hush");
+        assertThat(refused.status()).isEqualTo(400);
+        assertThat(refused.text()).doesNotContain("hush");
     }
 
     @Test

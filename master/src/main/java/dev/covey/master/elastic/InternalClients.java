@@ -1,0 +1,36 @@
+package dev.covey.master.elastic;
+
+import dev.covey.master.elastic.ElasticController.OwnedResources;
+import dev.covey.model.Resource;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Extends a member's drain to the clients that came by the cluster's name in its network, which no load balancer sees.
+ * The drain's time-out still bounds the wait.
+ */
+record InternalClients(OwnedResources all, InstanceLoadSource loads) {
+
+    /** By then the workers send no new connections, and a heartbeat carries a sample that was taken afterwards. */
+    private static final Duration SAMPLE_DELAY = Duration.ofSeconds(8);
+
+    /** Returns the members, of which those that may still have such clients are not idle. */
+    List<ElasticMember> applyTo(List<ElasticMember> members) {
+        Set<String> inNetwork = all.members().stream()
+                .filter(each -> !each.spec().setting().network().isEmpty())
+                .map(Resource::id)
+                .collect(Collectors.toSet());
+        return members.stream()
+                .map(each -> inNetwork.contains(each.id()) && mayHaveClients(each) ? each.asBusy() : each)
+                .toList();
+    }
+
+    private boolean mayHaveClients(ElasticMember member) {
+        return member.leaving()
+                .flatMap(since -> loads.clients(member.worker(), member.id())
+                        .filter(sample -> sample.amount() > 0 || sample.at().isBefore(since.plus(SAMPLE_DELAY))))
+                .isPresent();
+    }
+}

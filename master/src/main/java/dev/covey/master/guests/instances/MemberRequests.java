@@ -1,0 +1,84 @@
+package dev.covey.master.guests.instances;
+
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.model.ElasticSpec;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.InstanceStatus;
+import dev.covey.model.MemberRequest;
+import dev.covey.model.MemberRequest.MemberAction;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.runtime.resource.Resources;
+import java.util.Optional;
+
+/**
+ * Turns what a user does to a member of an elastic cluster into a {@link MemberRequest}. Only the cluster's controller
+ * ends a member's process, and only after it has drained the member.
+ */
+final class MemberRequests {
+
+    private MemberRequests() {}
+
+    /** Returns the elastic cluster that the instance is a member of, unless that is deleted. */
+    static Optional<ElasticSpec> cluster(Resources resources, InstanceSpec instance) {
+        return instance.owner()
+                .filter(InstanceSpec.Owner::isMember)
+                .flatMap(owner -> resources.get(Type.CLUSTER, owner.cluster()))
+                .flatMap(cluster -> cluster.spec().elastic());
+    }
+
+    /** Returns whether load balancers on workers lead to the instance, which can take it out of service for a while. */
+    static boolean isBalanced(Resources resources, InstanceSpec instance) {
+        return cluster(resources, instance)
+                .filter(ElasticSpec::usesWorkerBalancers)
+                .isPresent();
+    }
+
+    /** Refuses to stop or restart a release command, which would run it twice. */
+    static void requireNoRelease(Resource<InstanceSpec, InstanceStatus> instance) {
+        if (instance.spec().owner().filter(InstanceSpec.Owner::isRelease).isPresent()) {
+            throw CommandPreconditions.conflict(
+                    "owned",
+                    "Instance '%s' runs a release command, which runs only once. Delete it to cancel the roll-out."
+                            .formatted(instance.name()));
+        }
+    }
+
+    /** Returns the member with a request for this action; a repeated request changes nothing. */
+    static InstanceSpec requesting(InstanceSpec member, MemberAction action, CommandContext context) {
+        return isPending(member, action)
+                ? member
+                : member.withRequest(Optional.of(new MemberRequest(action, context.now())));
+    }
+
+    /** Returns the member as it is after {@code covey instance start} or {@code stop}. */
+    static InstanceSpec running(Resource<InstanceSpec, InstanceStatus> member, boolean wanted, CommandContext context) {
+        requireInService(member);
+        InstanceSpec spec = member.spec();
+        if (wanted == spec.wantsToRun()) {
+            return spec;
+        }
+        return !wanted && spec.running()
+                ? requesting(spec, MemberAction.STOP, context)
+                : spec.withRequest(Optional.empty()).running(wanted);
+    }
+
+    private static boolean isPending(InstanceSpec member, MemberAction action) {
+        return member.pendingRequest()
+                .filter(request -> request.action() == action)
+                .isPresent();
+    }
+
+    /** Refuses a member that is being deleted or has no worker. */
+    static void requireInService(Resource<InstanceSpec, InstanceStatus> member) {
+        if (isPending(member.spec(), MemberAction.DELETE)) {
+            throw CommandPreconditions.conflict(
+                    "deleting", "Instance '%s' is draining, and is deleted afterwards.".formatted(member.name()));
+        }
+        if (member.status().map(InstanceStatus::node).orElse("").isEmpty()) {
+            throw CommandPreconditions.conflict(
+                    "not_placed", "Instance '%s' is not scheduled on a worker yet.".formatted(member.name()));
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package dev.covey.master.guests.secrets;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.platform.api.KindLookup;
+import dev.covey.master.platform.api.ResourceHeader;
+import dev.covey.master.platform.api.ViewContext;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.Resource;
+import dev.covey.model.SecretSpec;
+import dev.covey.model.Type;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+
+/**
+ * A secret as the API returns it: without its value.
+ *
+ * @param version Rises when the value changes.
+ * @param changedAt When it got its value.
+ * @param generated Whether Covey chose the value.
+ * @param user The user name of a registry login; empty for other secrets.
+ * @param usedBy The elastic clusters and standalone instances that use it.
+ */
+public record SecretView(
+        @JsonUnwrapped ResourceHeader header,
+        int version,
+        Instant changedAt,
+        boolean generated,
+        String user,
+        List<SecretUser> usedBy) {
+
+    /**
+     * An elastic cluster or an instance that uses a secret.
+     *
+     * @param kind cluster or instance.
+     * @param current False while an elastic cluster has an older value: during its roll-out, or after a roll-back.
+     */
+    public record SecretUser(String kind, String id, String name, boolean current) {}
+
+    /** Builds the view of a stored resource. */
+    public static SecretView of(Resource<?, ?> resource, SecretSpec spec, ViewContext context) {
+        Map<Key, Boolean> users = new HashMap<>();
+        BiConsumer<Key, InstanceSpec> add = (user, instance) -> instance.setting().secrets().stream()
+                .filter(binding -> binding.secret().equals(resource.id()))
+                .forEach(binding -> users.merge(user, binding.version() == spec.version(), Boolean::logicalAnd));
+        for (var instance : context.resources().list(Type.INSTANCE)) {
+            var cluster = instance.spec().owner().map(owner -> new Key(Kind.CLUSTER, owner.cluster()));
+            add.accept(cluster.orElse(instance.key()), instance.spec());
+        }
+        for (var cluster : context.resources().list(Type.CLUSTER)) {
+            cluster.spec().elastic().ifPresent(elastic -> add.accept(cluster.key(), elastic.member()));
+        }
+        List<SecretUser> usedBy = users.entrySet().stream()
+                .map(each -> user(each.getKey(), each.getValue(), context))
+                .filter(user -> !user.name().isEmpty()) // the instances of a deleted cluster go a moment later
+                .sorted(Comparator.comparing(SecretUser::kind).thenComparing(SecretUser::name))
+                .toList();
+        return new SecretView(
+                ResourceHeader.of(resource), spec.version(), spec.changedAt(), spec.generated(), spec.user(), usedBy);
+    }
+
+    private static SecretUser user(Key key, boolean current, ViewContext context) {
+        return new SecretUser(
+                key.kind().word(), key.id(), context.name(KindLookup.type(key.kind()), key.id()), current);
+    }
+}
