@@ -99,7 +99,7 @@ public final class ClusterController implements Controller {
         List<String> known = cluster.status().map(ClusterStatus::warnings).orElse(List.of());
         warnings.addAll(links.warnings(nodes, health.metrics(), known, context.nanos()));
         // Operations change constantly, so read them without adding commit conditions.
-        Resources untracked = new Resources(context.untrackedView());
+        Resources untracked = context.untrackedResources();
         warnings.addAll(ClusterWarnings.of(BackupHistory.of(untracked), context.time()));
         warnings.addAll(ClusterWarnings.of(PublicOrderHistory.of(untracked)));
         warnings.addAll(CertificateWarnings.all(context.untrackedView()));

@@ -2,6 +2,7 @@ package dev.covey.master.cluster;
 
 import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.guests.instances.InstanceKind;
+import dev.covey.master.guests.instances.SecretBindings;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
@@ -11,6 +12,7 @@ import dev.covey.model.Kind;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Clusters: this one, linked ones and elastic ones. Their writes are in {@link FleetEndpoints}. */
 final class ClusterKind {
@@ -42,7 +44,14 @@ final class ClusterKind {
                         (cluster, resources) -> rollbackTemplate(cluster.id(), resources)
                                 .map(id)
                                 .orElse("")));
-        return kind;
+        return kind.refersToAll(
+                Kind.SECRET,
+                (cluster, resources) -> Stream.of(
+                                cluster.spec().elastic().map(ElasticSpec::member),
+                                rollbackTemplate(cluster.id(), resources))
+                        .flatMap(Optional::stream)
+                        .flatMap(template -> SecretBindings.ids(template).stream())
+                        .toList());
     }
 
     private static Optional<InstanceSpec> rollbackTemplate(String cluster, Resources resources) {

@@ -213,9 +213,14 @@ public final class FleetEndpoints {
             @JsonUnwrapped SshConnectHandler.ConnectClusterRequest connect,
             @JsonUnwrapped ClusterLinkHandler.LinkClusterRequest linked) {}
 
-    /** Documents the fields that can change on any kind of cluster. */
+    /**
+     * Documents the fields that can change on any kind of cluster.
+     *
+     * @param rolloutOverride Changes to rollout that hold only for the roll-out of this version of an elastic cluster.
+     */
     record UpdateClusterRequest(
             @JsonUnwrapped ElasticClusterHandler.ElasticIdentityRequest elastic,
             @JsonUnwrapped ElasticClusterInput settings,
+            Optional<ElasticClusterInput.RolloutInput> rolloutOverride,
             @JsonUnwrapped ClusterEndpoints.UpdateOwnClusterRequest own) {}
 }

@@ -47,6 +47,8 @@ public record InboundAssignments(SecretUnsealer unsealer, Supplier<List<NodeAddr
                 .setPort(spec.port())
                 .setMasqueradeHost(spec.site().host())
                 .setMasqueradePort(spec.site().port())
+                .setLocalPort(spec.sitePort())
+                .setProxyProtocol(spec.sendsProxyHeader())
                 .setBlockTorrents(spec.settings().blockTorrents())
                 .setEgress(EgressItem.newBuilder()
                         .addAllAllowedNetworks(spec.settings().allowedNetworks())

@@ -16,6 +16,7 @@ import dev.covey.model.InboundStatus;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.KindDescription.Column;
+import dev.covey.model.SharedPorts;
 import dev.covey.model.Type;
 import dev.covey.pki.keys.RealityKeys;
 import dev.covey.runtime.ids.IdGenerator;
@@ -37,9 +38,9 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
                     + " apps must refresh their subscription to open new ones.";
 
     /** Parts of a request that are read before the rest. */
-    private record WorkerField(String node) {}
+    private record WorkerField(String node, Optional<Boolean> ownSite) {}
 
-    private record SiteField(Optional<String> masquerade) {}
+    private record SiteField(Optional<String> masquerade, Optional<Boolean> ownSite, Optional<Integer> localPort) {}
 
     /** Returns the declaration for callers inside the master, which accept any masquerade site. */
     public static ResourceKind<InboundSpec, InboundStatus> withoutProbe(StoreSealer seals) {
@@ -83,6 +84,8 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
                         Column.text("BitTorrent", "{blockTorrents:blocked/allowed}")
                                 .detail(),
                         Column.of("Allowed networks", "allowedNetworks").detail(),
+                        Column.of("Own site", "ownSite").detail(),
+                        Column.of("Local port", "localPort").detail(),
                         Column.of("Probes", "labels.probes").detail(),
                         Column.of("Public key", "publicKey").detail());
     }
@@ -99,15 +102,24 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
     }
 
     private static int freePort(ObjectNode request, Resources resources) {
-        String node = RequestBinder.readPart(request, WorkerField.class).node();
-        return new PortPlan(resources, resources.find(Type.NODE, node), "").next();
+        WorkerField given = RequestBinder.readPart(request, WorkerField.class);
+        return given.ownSite().orElse(false)
+                ? SharedPorts.TLS
+                : new PortPlan(resources, resources.find(Type.NODE, given.node()), "").next();
     }
 
     private static void check(InboundSettings settings, ResourceChange change) {
         Resources resources = change.resources();
         CommandPreconditions.unlocked(resources);
         var old = resources.get(Type.INBOUND, change.key().id());
-        if (old.isPresent() && old.get().spec().port() == settings.port()) {
+        Optional<InboundSettings> before = old.map(each -> each.spec().settings());
+        boolean sameSharing =
+                before.filter(was -> was.ownSite() == settings.ownSite()).isPresent();
+        if (settings.ownSite()
+                && !(sameSharing && before.orElseThrow().masquerade().equals(settings.masquerade()))) {
+            OwnSiteCheck.check(settings, change);
+        }
+        if (sameSharing && before.orElseThrow().port() == settings.port()) {
             return;
         }
         var node = resources.require(Type.NODE, settings.node());
@@ -116,14 +128,22 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
                     "not_a_worker",
                     "Node '%s' is not a worker, so it carries no traffic. Choose a worker.".formatted(node.name()));
         }
-        new PortPlan(resources, node, change.key().id()).free(settings.port());
+        PortPlan ports = new PortPlan(resources, node, change.key().id());
+        if (settings.ownSite()) {
+            ports.freeForOwnSite(settings.port());
+            ports.freeToShare(SharedPorts.HTTP);
+        } else {
+            ports.free(settings.port());
+        }
         change.builder().expectUnchanged(Key.specPrefix(Kind.INBOUND));
     }
 
     private void checkSite(WriteRequest write) {
-        Optional<String> masquerade =
-                RequestBinder.readPart(write.json(), SiteField.class).masquerade();
-        if (masquerade.isEmpty() || write.flags().contains(FORCE)) {
+        SiteField given = RequestBinder.readPart(write.json(), SiteField.class);
+        Optional<String> masquerade = given.masquerade();
+        // Only its worker can reach a site on that worker.
+        boolean local = given.ownSite().orElse(false) || given.localPort().orElse(0) != 0;
+        if (masquerade.isEmpty() || local || write.flags().contains(FORCE)) {
             return;
         }
         String site = masquerade.get();

@@ -4,9 +4,11 @@ import dev.covey.pki.Sha256Digests;
 import dev.covey.wire.v1.ProbeOutcome;
 import dev.covey.wire.v1.ProbeReport;
 import dev.covey.wire.v1.ProbeRequest;
+import dev.covey.wire.v1.ProbeTarget;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,16 +20,25 @@ import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** One round of probes: who is asked what, and what the answers show. For one thread. */
+/**
+ * One round of probes: who is asked what, and what the answers show. Only full probes count towards a verdict; quick
+ * checks decide which inbounds get them in the next round. For one thread.
+ */
 public final class InboundProbeRound {
 
     private static final int WITNESSES_PER_INBOUND = 5;
     private static final int MIN_AGREEING_WITNESSES = 2;
     private static final int MAX_TARGETS_PER_WORKER = 256;
+    /** Each worker runs full probes once in so many rounds, for the faults that a quick check cannot see. */
+    private static final int ROUNDS_BETWEEN_FULL_PROBES = 60;
 
     private final long number;
     private final List<ProbedInbound> inbounds;
     private final Map<String, List<ProbedInbound>> assigned = new TreeMap<>();
+    /** The workers that run full probes, of all their targets: that shows whether they are credible. */
+    private final Set<String> probingFully = new HashSet<>();
+    /** The one witness that makes the quick check, by inbound id. */
+    private final Map<String, String> onDuty = new HashMap<>();
 
     /** By inbound id, then by the id of the node that probed it. */
     private final Map<String, Map<String, ProbeOutcome>> outcomes = new HashMap<>();
@@ -54,13 +65,25 @@ public final class InboundProbeRound {
                 .forEach(inbound -> assign(inbound.node(), inbound));
         for (ProbedInbound inbound : inbounds) {
             String position = Sha256Digests.hex(inbound.target().getHost());
-            Stream.of(ring.tailMap(position, false), ring.headMap(position, false))
+            List<String> witnesses = Stream.of(ring.tailMap(position, false), ring.headMap(position, false))
                     .flatMap(part -> part.entrySet().stream())
                     .map(Map.Entry::getValue)
                     .filter(witness -> !behindSameNat.test(witness, inbound.node()))
                     .limit(WITNESSES_PER_INBOUND)
-                    .forEach(witness -> assign(witness, inbound));
+                    .toList();
+            witnesses.forEach(witness -> assign(witness, inbound));
+            if (!witnesses.isEmpty()) {
+                onDuty.put(inbound.id(), witnesses.get(Math.floorMod(number, witnesses.size())));
+            }
         }
+        assigned.forEach((node, targets) -> {
+            boolean due = Math.floorMod(number + node.hashCode(), ROUNDS_BETWEEN_FULL_PROBES) == 0;
+            if (due || targets.stream().anyMatch(ProbedInbound::inDoubt)) {
+                probingFully.add(node);
+            } else {
+                targets.removeIf(inbound -> !node.equals(inbound.node()) && !node.equals(onDuty.get(inbound.id())));
+            }
+        });
     }
 
     private void assign(String node, ProbedInbound inbound) {
@@ -74,8 +97,12 @@ public final class InboundProbeRound {
     public Optional<ProbeRequest> request(String node) {
         ProbeRequest.Builder request = ProbeRequest.newBuilder().setRound(number);
         for (ProbedInbound inbound : targets(node)) {
+            ProbeTarget.Builder target =
+                    inbound.target().toBuilder().setOwn(inbound.node().equals(node));
             request.addTargets(
-                    inbound.target().toBuilder().setOwn(inbound.node().equals(node)));
+                    probingFully.contains(node)
+                            ? target
+                            : target.clearCredential().clearPublicKey().clearShortId());
         }
         return request.getTargetsCount() == 0 ? Optional.empty() : Optional.of(request.build());
     }
@@ -91,12 +118,25 @@ public final class InboundProbeRound {
         }
     }
 
-    /** The verdict that this round alone suggests for each inbound. */
+    /** The ids of the inbounds that failed a probe or a quick check, or lack the answer to one. */
+    Set<String> doubts() {
+        return inbounds.stream()
+                .filter(inbound -> isWorkerSilent(inbound)
+                        || !answers(inbound).containsKey(onDuty.getOrDefault(inbound.id(), inbound.node()))
+                        || answers(inbound).containsValue(ProbeOutcome.FAILED)
+                        || answers(inbound).containsValue(ProbeOutcome.SITE_DOWN))
+                .map(ProbedInbound::id)
+                .collect(Collectors.toSet());
+    }
+
+    /** The verdict that this round alone suggests for each inbound that was in doubt. */
     Map<ProbedInbound, ProbeVerdict> findings() {
         Set<String> credible =
                 assigned.keySet().stream().filter(this::isCredible).collect(Collectors.toSet());
         Map<ProbedInbound, ProbeVerdict> findings = new LinkedHashMap<>();
-        inbounds.forEach(inbound -> findings.put(inbound, finding(inbound, credible)));
+        inbounds.stream()
+                .filter(ProbedInbound::inDoubt)
+                .forEach(inbound -> findings.put(inbound, finding(inbound, credible)));
         return findings;
     }
 

@@ -4,20 +4,27 @@ import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
+import dev.covey.model.LoadBalancerSpec;
 import dev.covey.model.NodePorts;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
+import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
+import dev.covey.model.SharedPorts;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 
 /** Tracks the ports that Covey uses on a node, to find free ones. It does not know about other programs. */
 public final class PortPlan {
 
     private final Resource<NodeSpec, NodeStatus> node;
     private final Map<Integer, String> taken = new HashMap<>();
+    private final Set<Integer> shared = new HashSet<>();
+    private final Set<Integer> ofInbounds = new HashSet<>();
 
     /**
      * The ports of a node.
@@ -35,24 +42,62 @@ public final class PortPlan {
         for (Resource<InboundSpec, InboundStatus> inbound : resources.list(Type.INBOUND)) {
             if (inbound.spec().node().equals(node.id()) && !inbound.id().equals(except)) {
                 taken.put(inbound.spec().port(), "inbound '" + inbound.name() + "'");
+                ofInbounds.add(inbound.spec().port());
+                if (inbound.spec().settings().ownSite()) {
+                    shared.add(inbound.spec().port());
+                }
             }
         }
         resources.list(Type.LOAD_BALANCER).stream()
-                .filter(balancer -> balancer.spec().node().equals(node.id()))
-                .flatMap(balancer -> balancer.spec().ports().stream())
-                .forEach(port -> taken.put(port, "an elastic cluster"));
+                .map(Resource::spec)
+                .filter(balancer -> balancer.node().equals(node.id()))
+                .forEach(this::add);
+    }
+
+    private void add(LoadBalancerSpec balancer) {
+        balancer.exclusivePorts().forEach(port -> taken.put(port, "an elastic cluster"));
+        for (int port : balancer.site().ports().numbers()) {
+            taken.putIfAbsent(port, "the cluster's sites");
+            shared.add(port);
+        }
     }
 
     /** Refuses a port that is taken. */
     public int free(int port) {
         FieldChecks.port("port", port);
-        String by = taken.get(port);
-        if (by != null) {
-            throw CommandPreconditions.conflict(
-                    "port_taken",
-                    "Port %d of node '%s' is in use by %s. Choose another.".formatted(port, node.name(), by));
+        if (taken.containsKey(port)) {
+            boolean shareable = port == SharedPorts.TLS && shared.contains(port) && !ofInbounds.contains(port);
+            throw refusal(
+                    port,
+                    shareable
+                            ? "Choose another, or make one of their domains an inbound's masquerade with --own-site."
+                            : "Choose another.");
         }
         return port;
+    }
+
+    /** Refuses a port that is taken by something that does not share it with sites. */
+    public void freeToShare(int port) {
+        if (taken.containsKey(port) && !shared.contains(port)) {
+            throw refusal(
+                    port,
+                    ofInbounds.contains(port)
+                            ? "Move the inbound to another port first. With --own-site it can then share port 443."
+                            : "Sites need that port.");
+        }
+    }
+
+    /** Refuses a port for an inbound that shares it with sites, unless nothing else uses it. */
+    void freeForOwnSite(int port) {
+        if (ofInbounds.contains(port) || !shared.contains(port)) {
+            free(port);
+        }
+    }
+
+    private ProblemException refusal(int port, String advice) {
+        return CommandPreconditions.conflict(
+                "port_taken",
+                "Port %d of node '%s' is in use by %s. %s".formatted(port, node.name(), taken.get(port), advice));
     }
 
     /** The port that the node proposes, or the next free one. */

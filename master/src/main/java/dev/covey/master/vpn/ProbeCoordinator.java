@@ -22,9 +22,11 @@ import dev.covey.wire.v1.Register;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
@@ -42,6 +44,9 @@ public final class ProbeCoordinator implements DispatchFeature {
     private final DispatchContext context;
     private final ProbeHysteresis hysteresis = new ProbeHysteresis();
     private InboundProbeRound round = new InboundProbeRound(0, List.of(), Map.of(), (_, _) -> false);
+    /** The generation in which each inbound was last probed, or which it had when this term began. */
+    private final Map<String, Long> generations = new HashMap<>();
+
     private long rounds;
     private long nextRoundAt = Long.MIN_VALUE;
 
@@ -85,6 +90,10 @@ public final class ProbeCoordinator implements DispatchFeature {
                 context.reports().write(new RowMutation.Delete(row.key()));
             }
         }
+        if (rounds == 0) {
+            resources.list(Type.INBOUND).forEach(this::isChanged);
+        }
+        generations.keySet().removeIf(id -> resources.get(Type.INBOUND, id).isEmpty());
         Map<String, String> workers = workers();
         round = new InboundProbeRound(
                 ++rounds, workers.isEmpty() ? List.of() : inbounds(resources, changed), workers, this::isBehindSameNat);
@@ -96,6 +105,12 @@ public final class ProbeCoordinator implements DispatchFeature {
 
     private static boolean isEnabled(Resource<InboundSpec, InboundStatus> inbound) {
         return !"off".equals(inbound.meta().labels().get("probes"));
+    }
+
+    /** Returns whether the inbound is new or has changed since the last call. */
+    private boolean isChanged(Resource<InboundSpec, InboundStatus> inbound) {
+        Long generation = inbound.meta().generation();
+        return !generation.equals(generations.put(inbound.id(), generation));
     }
 
     private boolean isBehindSameNat(String witness, String owner) {
@@ -118,6 +133,7 @@ public final class ProbeCoordinator implements DispatchFeature {
     private List<ProbedInbound> inbounds(Resources resources, Map<String, ProbeVerdict> changed) {
         List<ProbedInbound> inbounds = new ArrayList<>();
         StoreView view = resources.view();
+        Set<String> doubts = round.doubts();
         for (Resource<InboundSpec, InboundStatus> inbound : resources.list(Type.INBOUND)) {
             String id = inbound.id();
             if (isEnabled(inbound)
@@ -125,8 +141,9 @@ public final class ProbeCoordinator implements DispatchFeature {
                             .filter(ObservedInbound::active)
                             .isPresent()) {
                 ProbeVerdict verdict = changed.getOrDefault(id, ProbeVerdict.of(view, id));
+                boolean inDoubt = isChanged(inbound) || verdict != ProbeVerdict.HEALTHY || doubts.contains(id);
                 target(inbound)
-                        .map(target -> new ProbedInbound(inbound.spec().node(), target, verdict))
+                        .map(target -> new ProbedInbound(inbound.spec().node(), target, verdict, inDoubt))
                         .ifPresent(inbounds::add);
             }
         }
@@ -148,6 +165,8 @@ public final class ProbeCoordinator implements DispatchFeature {
                 .setPort(spec.port())
                 .setMasqueradeHost(spec.site().host())
                 .setMasqueradePort(spec.site().port())
+                .setLocalPort(spec.sitePort())
+                .setProxyProtocol(spec.sendsProxyHeader())
                 .setPublicKey(spec.publicKey())
                 .setShortId(spec.shortIds().getFirst())
                 .setCredential(assigned.item().getInbound().getProbeCredential())

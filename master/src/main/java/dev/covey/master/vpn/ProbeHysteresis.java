@@ -1,7 +1,9 @@
 package dev.covey.master.vpn;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -16,12 +18,15 @@ public final class ProbeHysteresis {
     private record Streak(boolean withdraws, int rounds) {}
 
     private Map<String, Streak> streaks = Map.of();
+    /** Inbounds whose first doubt arose in the last round, which counts towards whatever full probes then find. */
+    private Set<String> newDoubts = Set.of();
 
     /** Evaluates a finished round and returns the verdicts that change, by inbound id. */
     public Map<String, ProbeVerdict> advance(InboundProbeRound round) {
         Map<String, ProbeVerdict> changed = new TreeMap<>();
         Map<String, Streak> next = new HashMap<>();
-        round.findings().forEach((inbound, found) -> {
+        Map<ProbedInbound, ProbeVerdict> findings = round.findings();
+        findings.forEach((inbound, found) -> {
             if (found == inbound.verdict()) {
                 return;
             }
@@ -33,11 +38,13 @@ public final class ProbeHysteresis {
             }
         });
         streaks = next;
+        newDoubts = new HashSet<>(round.doubts());
+        findings.keySet().forEach(inbound -> newDoubts.remove(inbound.id()));
         return changed;
     }
 
     private Streak extended(String inbound, boolean withdraws) {
-        Streak before = streaks.get(inbound);
+        Streak before = newDoubts.contains(inbound) ? new Streak(withdraws, 1) : streaks.get(inbound);
         return new Streak(withdraws, before != null && before.withdraws() == withdraws ? before.rounds() + 1 : 1);
     }
 }

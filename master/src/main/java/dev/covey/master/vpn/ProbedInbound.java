@@ -7,8 +7,9 @@ import dev.covey.wire.v1.ProbeTarget;
  *
  * @param node id of its worker
  * @param verdict as stored when the round began
+ * @param inDoubt whether its worker and all its witnesses run full probes in this round
  */
-public record ProbedInbound(String node, ProbeTarget target, ProbeVerdict verdict) {
+public record ProbedInbound(String node, ProbeTarget target, ProbeVerdict verdict, boolean inDoubt) {
 
     /** The inbound's id. */
     public String id() {

@@ -10,6 +10,7 @@ import dev.covey.master.cluster.membership.MemberAdmission;
 import dev.covey.master.cluster.membership.MemberSessions;
 import dev.covey.master.cluster.membership.NodeAddresses;
 import dev.covey.master.elastic.LoadBalancerAssignments;
+import dev.covey.master.elastic.MemberPortAssigner;
 import dev.covey.master.guests.instances.InstanceAssignments;
 import dev.covey.master.guests.instances.SegmentAssignments;
 import dev.covey.master.guests.migration.MigrationWatcher;
@@ -46,6 +47,7 @@ public final class DispatchWiring {
                     new InboundAssignments(unsealer, addresses::current),
                     new InstanceAssignments(context),
                     new LoadBalancerAssignments(context),
+                    new MemberPortAssigner(context),
                     new SegmentAssignments(),
                     new VolumeAssignments(unsealer),
                     new MemberSessions(context, group),

@@ -25,6 +25,7 @@ import dev.covey.master.cluster.notifications.WebhookEffect;
 import dev.covey.master.cluster.notifications.WebhookSender;
 import dev.covey.master.cluster.operations.OperationsController;
 import dev.covey.master.elastic.ElasticController;
+import dev.covey.master.elastic.ElasticMetrics;
 import dev.covey.master.elastic.ElasticWorkerController;
 import dev.covey.master.elastic.openstack.CloudConnectionMetrics;
 import dev.covey.master.elastic.openstack.ServerCpuMonitor;
@@ -206,7 +207,9 @@ final class LeaderTerm {
                 new InboundStatusController(),
                 new RoutesController(),
                 new InstancesController(liveness(), new MigrationArbiter()),
-                new ElasticController(new MeasuredLoads(context.metrics(), metrics, serverCpu)),
+                new ElasticController(
+                        new MeasuredLoads(context.metrics(), metrics, serverCpu),
+                        new ElasticMetrics(context.metrics())),
                 new DrainMigrationController(),
                 new FailureHistoryController(),
                 new ElasticWorkerController(),

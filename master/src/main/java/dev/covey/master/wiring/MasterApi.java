@@ -45,6 +45,7 @@ import dev.covey.master.cluster.upgrade.UpgradeEndpoints;
 import dev.covey.master.cluster.watch.WatchStreams;
 import dev.covey.master.elastic.DomainEndpoints;
 import dev.covey.master.elastic.ElasticClusterHandler;
+import dev.covey.master.elastic.ElasticMetricsEndpoint;
 import dev.covey.master.elastic.LoadBalancerKind;
 import dev.covey.master.elastic.openstack.CloudEndpoints;
 import dev.covey.master.elastic.openstack.StackEffectHandler;
@@ -60,6 +61,7 @@ import dev.covey.master.guests.instances.KeypairKind;
 import dev.covey.master.guests.instances.NetworkKind;
 import dev.covey.master.guests.instances.NodeRequestBroker;
 import dev.covey.master.guests.migration.MigrationEndpoints;
+import dev.covey.master.guests.secrets.SecretKind;
 import dev.covey.master.guests.volumes.PoolEndpoints;
 import dev.covey.master.guests.volumes.VolumeEndpoints;
 import dev.covey.master.platform.api.ActiveMasterForwarder;
@@ -442,12 +444,13 @@ public final class MasterApi implements AutoCloseable {
                     .endpoints());
             all.addAll(kinds.of(FlavorKind.declare(), FlavorKind.room(executor)));
             all.addAll(kinds.of(KeypairKind.declare()));
+            all.addAll(kinds.of(SecretKind.declare(dependencies.trust().seals())));
             all.addAll(kinds.of(NetworkKind.declare()));
+            all.add(new ElasticMetricsEndpoint(executor, dependencies.machine().time()).endpoint());
             all.addAll(new DomainEndpoints(
                             reader,
                             kinds,
                             dependencies.trust().seals(),
-                            dependencies.machine().time(),
                             dependencies.machine().ids())
                     .endpoints());
             all.addAll(new CloudEndpoints(

@@ -28,6 +28,13 @@ record MeasuredLoads(ClusterMetrics metrics, CloudConnectionMetrics connectionMe
                         .map(each -> each.queuedRequests() > 0 ? 1 : each.cpuStalled()));
     }
 
+    @Override
+    public Optional<Point> clients(String node, String instance) {
+        return metrics.latest(node)
+                .flatMap(figures ->
+                        figures.instance(instance).map(load -> new Point(figures.at(), load.hasClients() ? 1 : 0)));
+    }
+
     private List<Point> inCloud(String cluster, String instance, ScalingPolicy.Metric metric) {
         if (metric == ScalingPolicy.Metric.CPU) {
             return serverCpu.history(cluster, instance).stream()

@@ -330,6 +330,21 @@ class ClusterControllerTest {
                 new NodeMetrics.LinkMetrics(master, master + ".a", link0, link0, 0, 0),
                 new NodeMetrics.LinkMetrics(master, master + ".b", link1, !link0, 0, 0));
         return new NodeMetrics(
-                node, 0, 0, 0, 0, 0, 0, 0, 0, Instant.EPOCH, Optional.empty(), List.of(), links, List.of(), List.of());
+                node,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                Instant.EPOCH,
+                Optional.empty(),
+                List.of(),
+                links,
+                List.of(),
+                List.of(),
+                List.of());
     }
 }

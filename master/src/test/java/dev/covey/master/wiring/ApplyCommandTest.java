@@ -224,12 +224,13 @@ final class ApplyCommandTest {
         String exported = cluster.covey("export").succeeded();
         assertThat(exported)
                 .contains("kind: route\nname: asia\n", "fromEnv: COVEY_REPOSITORY_VAULT_PASSPHRASE")
+                .contains("# To create it without ACME")
                 .doesNotContain(SECRET, "box-root");
         assertThat(withoutWrite(exported, "--prune").succeeded()).contains("0 created, 0 updated, 0 deleted");
         withoutWrite(cluster.covey("export", "-o", "json").succeeded()).succeeded();
         try (LocalCluster empty = new LocalCluster(directory.resolve("b"))) {
             String completed = exported.replaceAll("fromEnv: \\w+", "fromFile: secret")
-                    .replace("# To create it, add agree, or certificate and key.", "agree: true");
+                    .replace("# To create it without ACME, add certificate and key.", "agree: true");
             empty.covey("apply", "-f", file(completed)).succeeded();
             assertThat(empty.covey("export").succeeded()).isEqualTo(exported);
         }

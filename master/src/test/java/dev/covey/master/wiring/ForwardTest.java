@@ -181,7 +181,8 @@ final class ForwardTest {
                 List.of(new NodeMetrics.InboundMetrics("i", 2, 3)),
                 List.of(new NodeMetrics.LinkMetrics("m2", "10.0.0.2", true, false, 400, 0.5)),
                 List.of(new NodeMetrics.InstanceMetrics(
-                        "web-1", 0.25, 9, new NodeMetrics.ContentionFigures(0.5, 0.5, 1))),
+                        "web-1", 0.25, 9, new NodeMetrics.ContentionFigures(0.5, 0.5, 1), false)),
+                List.of(),
                 List.of());
         active.telemetry.update(new NodeMetrics.Beat(figures, Set.of()));
         await().atMost(Duration.ofMinutes(1))

@@ -11,6 +11,8 @@ import dev.covey.master.cluster.operations.RetryOperation;
 import dev.covey.master.elastic.ChangeElasticCluster;
 import dev.covey.master.elastic.CreateElasticCluster;
 import dev.covey.master.elastic.ElasticSecrets;
+import dev.covey.master.guests.instances.InstanceKind;
+import dev.covey.master.guests.secrets.SecretKind;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandResult;
 import dev.covey.master.platform.command.LabelPatch;
@@ -52,6 +54,7 @@ public final class ScriptCommandParser {
 
     private static final ResourceKind<?, ?> USERS = UserKind.declare(SEALS);
     private static final ResourceKind<?, ?> INBOUNDS = InboundKind.withoutProbe(SEALS);
+    private static final ResourceKind<?, ?> SECRETS = SecretKind.declare(SEALS);
     private static final ElasticSecrets NO_SECRETS = new ElasticSecrets(Map.of(), Optional.empty());
 
     private final IdGenerator ids;
@@ -96,6 +99,11 @@ public final class ScriptCommandParser {
             case "node join" -> joins.join(line);
             case "node ask" -> joins.ask(line);
             case "node approve" -> joins.approve(line);
+            case "secret create", "secret update" ->
+                SECRETS.command(
+                        line.at(1),
+                        WriteRequest.of(name, Json.object().put("name", name).put("value", line.at(3))));
+            case "instance create" -> instance(line);
             case "cluster create" -> elastic(line);
             case "cluster rollout" -> rollout(line);
             case "cluster rename" -> rename(name, line.at(3));
@@ -141,7 +149,19 @@ public final class ScriptCommandParser {
                 .put("minSize", size)
                 .put("maxSize", size);
         String name = line.at(2);
-        return new CreateElasticCluster(name, ids.id(), name, LabelPatch.UNCHANGED, form, NO_SECRETS, SEALS);
+        ElasticSecrets secrets = line.after("secret")
+                .map(secret -> new ElasticSecrets(Map.of(), Optional.empty(), Map.of("KEY", Optional.of(secret))))
+                .orElse(NO_SECRETS);
+        return new CreateElasticCluster(name, ids.id(), name, LabelPatch.UNCHANGED, form, secrets, SEALS);
+    }
+
+    private static Command instance(ScriptLine line) {
+        ObjectNode body = Json.object()
+                .put("name", line.at(2))
+                .put("image", line.after("image").orElseThrow());
+        line.after("on").ifPresent(node -> body.put("node", node));
+        line.after("secret").ifPresent(secret -> body.putObject("secrets").put("KEY", secret));
+        return InstanceKind.declare(SEALS).command("create", WriteRequest.of("", body));
     }
 
     private Command rollout(ScriptLine line) {

@@ -15,6 +15,7 @@ import dev.covey.master.guests.volumes.PoolJob;
 import dev.covey.master.guests.volumes.VolumeAction;
 import dev.covey.master.guests.volumes.VolumeJob;
 import dev.covey.master.platform.command.CommandRunner;
+import dev.covey.master.platform.metrics.TimeSeriesStore;
 import dev.covey.master.platform.operations.JobCommandRunner;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
@@ -49,6 +50,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -58,6 +60,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class ServedGuests implements AutoCloseable {
 
     private final ClusterSimulation simulation;
+    private final String self;
     private final SimulatedHypervisor hypervisor = new SimulatedHypervisor();
     private final NodeRequestBroker broker;
     private final Store store;
@@ -67,6 +70,7 @@ final class ServedGuests implements AutoCloseable {
     ServedGuests(
             ClusterSimulation simulation, String self, Store store, PendingSshCredentials passwords, TaskRunner tasks) {
         this.simulation = simulation;
+        this.self = self;
         this.store = store;
         Clock clock = simulation.machine(self).clock();
         IdGenerator ids = new SeededIdGenerator(2);
@@ -84,12 +88,12 @@ final class ServedGuests implements AutoCloseable {
                 commands,
                 new BlobStore(Path.of("target", "images", IdGenerator.secure().id())));
         List<OperationJob> jobs = new ArrayList<>(List.of(
-                new SnapshotJob(images),
-                new ImagePullJob(images, passwords),
+                new SnapshotJob(images, pause),
+                new ImagePullJob(images, ScriptCommandParser.SEALS::open),
                 new ImageDownloadJob(commands, images.images(), passwords, clock),
                 new PoolJob(broker, commands),
                 new MigrationJob(broker, commands, clock, pause),
-                new RolloutJob(clock, pause),
+                new RolloutJob(broker, clock, pause),
                 new FailingOrder()));
         Stream.of(VolumeAction.values()).forEach(action -> jobs.add(new VolumeJob(action, broker, commands)));
         jobs.addAll(InstanceCopyJob.all(images, ScriptCommandParser.SEALS, tasks));
@@ -111,6 +115,7 @@ final class ServedGuests implements AutoCloseable {
                 case "replicate" ->
                     hypervisor.replicate(id, Instant.parse(body.path("dataFrom").asString()));
                 case "merge-row" -> merge(id, (ObjectNode) body.path("fields"));
+                case "record-metrics" -> recordMetrics(id, body.path("samples"));
                 case "open-cloud" -> {
                     cloud = new CloudStub();
                     return Map.of("authUrl", cloud.login().authUrl());
@@ -132,6 +137,17 @@ final class ServedGuests implements AutoCloseable {
                         .setUefi(true))
                 .build();
         simulation.machine(node).agent().orElseThrow().equip(capacity, hypervisor);
+    }
+
+    /** Replaces a resource's history, because simulated machines measure nothing. */
+    private void recordMetrics(String resource, JsonNode samples) {
+        TimeSeriesStore series =
+                simulation.machine(self).master().orElseThrow().metrics().series();
+        series.remove(resource);
+        for (JsonNode sample : samples) {
+            Instant at = Instant.parse(sample.path("at").asString());
+            sample.path("values").forEachEntry((name, value) -> series.add(resource, name, at, value.asDouble()));
+        }
     }
 
     private void merge(String row, ObjectNode fields) {

@@ -2,6 +2,7 @@ package dev.covey.simulation.worker;
 
 import dev.covey.agent.elastic.balancer.LoadBalancerDriver;
 import dev.covey.wire.v1.BalancerItem;
+import dev.covey.wire.v1.BalancerTraffic;
 import dev.covey.wire.v1.MemberItem;
 import dev.covey.wire.v1.MemberLoad;
 import dev.covey.wire.v1.MemberStatus;
@@ -75,6 +76,11 @@ public final class SimulatedBalancers implements LoadBalancerDriver {
 
     @Override
     public List<MemberLoad> loads() {
+        return List.of();
+    }
+
+    @Override
+    public List<BalancerTraffic> rates() {
         return List.of();
     }
 

@@ -58,7 +58,7 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
     private final Map<String, Boolean> containers = new TreeMap<>();
     private final Set<String> tied = new HashSet<>();
     private final Map<String, Long> until = new HashMap<>();
-    private final Map<String, List<String>> startedWith = new HashMap<>();
+    private final Map<String, InstanceItem> startedWith = new HashMap<>();
     private Duration delay = Duration.ZERO;
 
     /** The containers of a machine, of which there are none yet. */
@@ -211,8 +211,11 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
 
     @Override
     public Details update(InstanceItem instance) {
-        List<String> environment = instance.getEnvironmentList();
-        return startedWith.computeIfAbsent(instance.getId(), _ -> environment).equals(environment)
+        InstanceItem started = startedWith.computeIfAbsent(instance.getId(), _ -> instance);
+        if (InstanceEngine.hasRotatedSecret(started, instance)) {
+            return Details.RESTART;
+        }
+        return started.getEnvironmentList().equals(instance.getEnvironmentList())
                 ? Details.NONE
                 : new Details(List.of("environment"), List.of());
     }
@@ -227,7 +230,7 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
 
     @Override
     public void start(InstanceItem instance) {
-        startedWith.put(instance.getId(), instance.getEnvironmentList());
+        startedWith.put(instance.getId(), instance);
         put(instance.getId(), true, "starts");
         evaluate();
     }

@@ -1,8 +1,10 @@
 package dev.covey.master.cluster.addresses;
 
 import dev.covey.master.elastic.ElasticNames;
+import dev.covey.master.elastic.FloatingAddresses;
 import dev.covey.master.guests.groups.ObservedBalancer;
 import dev.covey.model.DnsName;
+import dev.covey.model.ElasticSpec;
 import dev.covey.model.EventSpec;
 import dev.covey.model.EventSpec.Severity;
 import dev.covey.model.Key;
@@ -83,7 +85,7 @@ public final class DnsNameController implements Controller {
     @Override
     public ReconcilePlan reconcile(String key, ReconcileContext context) {
         Optional<PublishedName> row = PublishedName.of(context.view(), key);
-        Resources resources = new Resources(context.untrackedView());
+        Resources resources = context.untrackedResources();
         Optional<DnsName> own =
                 resources.ownCluster().flatMap(c -> c.spec().stableAddress().dnsName());
         Optional<Goal> goal = own.flatMap(name -> goal(key, name, resources, row));
@@ -124,8 +126,8 @@ public final class DnsNameController implements Controller {
         }
         return resources
                 .get(Type.CLUSTER, cluster(key))
-                .map(ElasticNames::label)
-                .filter(label -> label.matches("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"))
+                .map(cluster -> ElasticNames.label(cluster, own.name()))
+                .filter(label -> label.matches(ElasticSpec.LABEL))
                 .flatMap(label -> own.of(label + "." + own.name()));
     }
 
@@ -139,6 +141,12 @@ public final class DnsNameController implements Controller {
     }
 
     private static List<String> addresses(String key, Resources resources) {
+        Optional<String> floating = key.equals(PublishedName.ROW)
+                ? Optional.empty()
+                : new FloatingAddresses(resources).published(cluster(key));
+        if (floating.isPresent()) {
+            return List.of(floating.get());
+        }
         Predicate<Resource<NodeSpec, NodeStatus>> serves = key.equals(PublishedName.ROW)
                 ? node -> node.spec().master()
                 : on(ElasticNames.serving(resources, cluster(key)));

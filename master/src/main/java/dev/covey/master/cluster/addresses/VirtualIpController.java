@@ -11,7 +11,6 @@ import dev.covey.runtime.control.ControllerOutput;
 import dev.covey.runtime.control.EffectUpdate;
 import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.control.ReconcilePlan;
-import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.StoreView;
@@ -61,7 +60,7 @@ public final class VirtualIpController implements Controller {
     @Override
     public ReconcilePlan reconcile(String key, ReconcileContext context) {
         Optional<HeldAddress> row = HeldAddress.of(context.view());
-        Optional<VirtualIp> wanted = new Resources(context.untrackedView())
+        Optional<VirtualIp> wanted = context.untrackedResources()
                 .ownCluster()
                 .flatMap(c -> c.spec().stableAddress().virtualIp());
         if (wanted.isEmpty()) {

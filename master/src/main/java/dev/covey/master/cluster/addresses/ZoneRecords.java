@@ -1,6 +1,8 @@
 package dev.covey.master.cluster.addresses;
 
 import dev.covey.master.elastic.ElasticNames;
+import dev.covey.master.elastic.FloatingAddresses;
+import dev.covey.model.DnsZone;
 import dev.covey.model.NodeLink;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
@@ -44,7 +46,7 @@ record ZoneRecords(Resources resources, Optional<String> active) {
             case MASTERS -> Optional.of(of(node -> node.spec().master()));
             case "active" -> Optional.of(of(node -> active.equals(Optional.of(node.id()))));
             default ->
-                Stream.of(of(node -> is(node, label)), of(loadBalancerNodes(label)))
+                Stream.of(of(node -> is(node, label)), floatingAddress(label), of(loadBalancerNodes(label)))
                         .filter(found -> !found.isEmpty())
                         .findFirst();
         };
@@ -54,11 +56,27 @@ record ZoneRecords(Resources resources, Optional<String> active) {
         return resource.name().toLowerCase(Locale.ROOT).equals(label);
     }
 
-    private Predicate<Resource<NodeSpec, NodeStatus>> loadBalancerNodes(String label) {
-        Set<String> nodes = resources.list(Type.CLUSTER).stream()
+    private Stream<String> elasticClusters(String label) {
+        String zone = resources
+                .ownCluster()
+                .flatMap(own -> own.spec().stableAddress().dnsZone())
+                .map(DnsZone::name)
+                .orElse("");
+        return resources.list(Type.CLUSTER).stream()
                 .filter(cluster -> cluster.spec().elastic().isPresent())
-                .filter(cluster -> ElasticNames.label(cluster).equals(label))
-                .flatMap(cluster -> ElasticNames.serving(resources, cluster.id()).stream())
+                .filter(cluster -> ElasticNames.label(cluster, zone).equals(label))
+                .map(Resource::id);
+    }
+
+    private List<String> floatingAddress(String label) {
+        return elasticClusters(label)
+                .flatMap(cluster -> new FloatingAddresses(resources).published(cluster).stream())
+                .toList();
+    }
+
+    private Predicate<Resource<NodeSpec, NodeStatus>> loadBalancerNodes(String label) {
+        Set<String> nodes = elasticClusters(label)
+                .flatMap(cluster -> ElasticNames.serving(resources, cluster).stream())
                 .collect(Collectors.toSet());
         return node -> nodes.contains(node.id()) && isReady(node);
     }

@@ -5,6 +5,7 @@ import dev.covey.model.NodeLink;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Type;
+import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.Store;
 import dev.covey.runtime.task.TaskRunner;
@@ -29,6 +30,7 @@ public final class ZoneServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ZoneServer.class);
 
     private final Store store;
+    private final ResourceCache cache = new ResourceCache();
     private final String self;
     private final TaskRunner threads;
     private final Clock clock;
@@ -79,7 +81,7 @@ public final class ZoneServer implements AutoCloseable {
     }
 
     private Optional<Binding> wanted() {
-        Resources resources = new Resources(store.view());
+        Resources resources = new Resources(store.view(), cache);
         Set<String> addresses = resources.get(Type.NODE, self).stream()
                 .flatMap(node -> node.spec().links().stream().map(NodeLink::interfaceAddress))
                 .collect(Collectors.toSet());
@@ -93,7 +95,7 @@ public final class ZoneServer implements AutoCloseable {
     }
 
     private Optional<byte[]> answer(byte[] packet, int most) {
-        Resources resources = new Resources(store.view());
+        Resources resources = new Resources(store.view(), cache);
         Optional<String> active = store.leadership().leadershipState().leader();
         return zone(resources)
                 .flatMap(zone -> new AuthoritativeResponder(
@@ -108,8 +110,10 @@ public final class ZoneServer implements AutoCloseable {
         if (served.filter(binding -> binding.zone().port() == port).isPresent()) {
             return;
         }
-        List<NodeLink> links =
-                new Resources(store.view()).require(Type.NODE, self).spec().links();
+        List<NodeLink> links = new Resources(store.view(), cache)
+                .require(Type.NODE, self)
+                .spec()
+                .links();
         for (NodeLink link : links) {
             try {
                 InetAddress address = InetAddress.getByName(link.interfaceAddress());

@@ -29,7 +29,7 @@ public final class ScheduledBackups implements RecurringOperation {
 
     @Override
     public Optional<Run> next(String key, ReconcileContext context) {
-        Resources resources = new Resources(context.untrackedView());
+        Resources resources = context.untrackedResources();
         if (isBeingDeleted(resources)) {
             return Optional.empty();
         }

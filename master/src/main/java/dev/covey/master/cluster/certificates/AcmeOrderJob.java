@@ -12,6 +12,7 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.SealedSecret;
+import dev.covey.model.SiteAddress;
 import dev.covey.model.Type;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PemCodec;
@@ -98,15 +99,16 @@ public record AcmeOrderJob(String type, JobCommandRunner steps, StoreSealer seal
                 .require(
                         Type.DOMAIN,
                         context.parameters(DomainOrderHistory.Parameters.class).domain());
+        String host = SiteAddress.parse(domain.name()).host();
         try {
-            InetAddress.getAllByName(domain.name());
+            InetAddress.getAllByName(host);
         } catch (UnknownHostException e) {
             throw elsewhere("'%s' has no address in DNS. Point it to the workers that 'covey loadbalancer list' shows."
-                    .formatted(domain.name()));
+                    .formatted(host));
         }
         return new Target(
                 domain.spec().acme().orElseThrow(),
-                List.of(domain.name()),
+                List.of(host),
                 domain.key().specRow(),
                 name -> {
                     throw elsewhere(

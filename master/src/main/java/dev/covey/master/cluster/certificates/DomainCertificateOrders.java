@@ -33,7 +33,7 @@ public final class DomainCertificateOrders implements RecurringOperation {
 
     @Override
     public Optional<Run> next(String key, ReconcileContext context) {
-        Resources resources = new Resources(context.untrackedView());
+        Resources resources = context.untrackedResources();
         return resources.get(Type.DOMAIN, key).flatMap(domain -> {
             DomainOrderHistory orders = DomainOrderHistory.of(resources, domain);
             var order = new DueOperation(DomainSpec.OPERATION, domain.name(), new DomainOrderHistory.Parameters(key));

@@ -3,6 +3,7 @@ package dev.covey.master.cluster.certificates;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.model.DomainSpec;
 import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
@@ -29,6 +30,10 @@ public record InstallDomainCertificate(String domain, DomainSpec.Certificate cer
     @Override
     public CommandPlan plan(CommandContext context) {
         Resource<DomainSpec, NoStatus> old = context.resources().require(Type.DOMAIN, domain);
+        if (old.spec().acme().isEmpty()) {
+            throw CommandPreconditions.conflict(
+                    "own_certificate", "The domain was given another certificate meanwhile.");
+        }
         return CommandPlan.of(
                 context.newTransaction()
                         .update(old, old.meta().next(), old.spec().with(certificate)),

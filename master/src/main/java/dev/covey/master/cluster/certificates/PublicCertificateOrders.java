@@ -6,7 +6,6 @@ import dev.covey.model.AcmeSettings;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.runtime.control.ReconcileContext;
-import dev.covey.runtime.resource.Resources;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -26,7 +25,7 @@ public final class PublicCertificateOrders implements RecurringOperation {
 
     @Override
     public Optional<Run> next(String key, ReconcileContext context) {
-        PublicOrderHistory orders = PublicOrderHistory.of(new Resources(context.untrackedView()));
+        PublicOrderHistory orders = PublicOrderHistory.of(context.untrackedResources());
         return orders.next()
                 .map(due -> new Run(
                         due,

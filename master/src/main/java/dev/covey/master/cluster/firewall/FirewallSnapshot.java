@@ -16,8 +16,10 @@ import dev.covey.wire.v1.FirewallRuleset;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -26,6 +28,18 @@ public record FirewallSnapshot(StoredFirewall stored, FirewallInventory inventor
     /** Reads the snapshot from the store. */
     public static FirewallSnapshot read(Resources resources, Instant now) {
         return new FirewallSnapshot(StoredFirewall.read(resources.view()), new FirewallInventory(resources), now);
+    }
+
+    /** Returns the ids of the elastic clusters that have rules of their own, confirmed or on trial. */
+    public static Set<String> filteredClusters(Resources resources) {
+        FirewallSnapshot snapshot = read(resources, Instant.MIN);
+        Set<String> ids =
+                new HashSet<>(snapshot.permanent(snapshot.stored.confirmed()).filteredClusters());
+        snapshot.stored
+                .pending()
+                .ifPresent(
+                        trial -> ids.addAll(snapshot.permanent(trial.version()).filteredClusters()));
+        return ids;
     }
 
     /** Returns each node's assignment, by node id. */

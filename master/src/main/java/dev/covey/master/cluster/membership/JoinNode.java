@@ -34,7 +34,8 @@ public record JoinNode(String secretId, JoinAttempt attempt, JoinCandidate joine
     public static final String AWAITED =
             "No administrator has approved this machine yet. The machine retries automatically.";
 
-    private static final int MAX_NODES = 5000;
+    /** Five thousand workers, which {@code ./dev bench scale} measures, and room for masters and replacements. */
+    private static final int MAX_NODES = 5100;
 
     /** Leaves room for a suffix up to {@link #MAX_NODES} in 63 characters. */
     private static final int MAX_STEM = 58;

@@ -107,7 +107,7 @@ public final class MembershipController implements Controller {
                 && condition.quorum().member(key).isEmpty()) {
             return AbandonedJoinCleanup.plan(node.get(), context);
         }
-        Duration nodeTimeout = nodeTimeout(new Resources(context.untrackedView()));
+        Duration nodeTimeout = nodeTimeout(context.untrackedResources());
         NodeStatus status = status(node.get(), condition, nodeTimeout, context);
         TransactionBuilder builder = context.newTransaction();
         builder.status(node.get().key(), status);

@@ -23,12 +23,15 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Lists the cluster's own addresses for workers, which keep VPN users away from them. For one thread. */
 public final class NodeAddresses implements DispatchFeature {
     private final DispatchContext context;
     private final List<Kind> dependents;
-    private List<NodeAddress> current = List.of();
+
+    /** Null while no assignment has asked for the list since it changed. */
+    private @Nullable List<NodeAddress> current;
 
     /**
      * Creates the list. It adds no watch, because the kinds that it reads are watched for their own sake.
@@ -42,12 +45,15 @@ public final class NodeAddresses implements DispatchFeature {
 
     /** Returns the addresses, ordered by host. */
     public List<NodeAddress> current() {
+        if (current == null) {
+            current = of(context.resources());
+        }
         return current;
     }
 
     @Override
     public void reset(Resources resources) {
-        current = of(resources);
+        current = null;
     }
 
     @Override
@@ -66,8 +72,9 @@ public final class NodeAddresses implements DispatchFeature {
     private void refresh() {
         Resources resources = context.resources();
         List<NodeAddress> before = current;
-        current = of(resources);
-        if (!before.equals(current)) {
+        current = null;
+        // Reading all nodes after each join would make joins quadratic, also where nothing needs the list.
+        if (before != null && !before.equals(current())) {
             dependents.forEach(kind -> context.assignments().reloadAll(resources, kind));
         }
     }
@@ -103,6 +110,11 @@ public final class NodeAddresses implements DispatchFeature {
             virtualIp.filter(_ -> node.spec().master()).ifPresent(hosts::add);
             hosts.forEach(host -> ports(byHost, host).addAll(open));
         }
+        resources.list(Type.LOAD_BALANCER).stream()
+                .map(Resource::spec)
+                .filter(each -> !each.listener().floatingAddress().isEmpty())
+                .forEach(
+                        each -> ports(byHost, each.listener().floatingAddress()).addAll(each.ports()));
         return byHost.entrySet().stream()
                 .map(each -> NodeAddress.newBuilder()
                         .setHost(each.getKey())

@@ -87,10 +87,8 @@ public final class NotificationController implements Controller {
     @Override
     public ReconcilePlan reconcile(String key, ReconcileContext context) {
         Optional<StoreRow> stored = context.view().get(row);
-        Optional<Severity> minSeverity = new Resources(context.untrackedView())
-                .ownCluster()
-                .map(Resource::spec)
-                .flatMap(channel.minSeverity());
+        Optional<Severity> minSeverity =
+                context.untrackedResources().ownCluster().map(Resource::spec).flatMap(channel.minSeverity());
         if (minSeverity.isEmpty()) {
             return stored.isEmpty()
                     ? ReconcilePlan.NOTHING
@@ -160,7 +158,7 @@ public final class NotificationController implements Controller {
     }
 
     private Effect message(List<Resource<EventSpec, NoStatus>> batch, ReconcileContext context) {
-        return channel.message().create(row, batch, new Resources(context.untrackedView()).needOwnCluster());
+        return channel.message().create(row, batch, context.untrackedResources().needOwnCluster());
     }
 
     /** Advances the cursor and checks for more events immediately. */

@@ -3,12 +3,18 @@ package dev.covey.master.cluster.watch;
 import dev.covey.master.cluster.certificates.DomainOrderHistory;
 import dev.covey.master.cluster.membership.UsageMark;
 import dev.covey.master.guests.groups.ElasticState;
+import dev.covey.master.guests.groups.ObservedBalancer;
+import dev.covey.master.guests.groups.ObservedStack;
 import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.vpn.limits.UsageCounter;
+import dev.covey.model.ClusterSpec;
 import dev.covey.model.DomainSpec;
+import dev.covey.model.ElasticSpec;
 import dev.covey.model.InboundSpec;
+import dev.covey.model.InstanceSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.LoadBalancerSpec;
 import dev.covey.model.RepositorySpec;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceSpec;
@@ -28,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Maps changed store rows to the resources that a watch stream must send again. Not thread-safe. */
@@ -66,12 +73,13 @@ final class AffectedResources {
                 add(keys, key, change);
                 addNaming(keys, key, change, resources);
                 addSubject(keys, key, resources);
+                addSecrets(keys, key, change);
             });
             if (wanted.contains(Kind.USER)) {
                 counted(change.key()).ifPresent(id -> keys.add(new Key(Kind.USER, id)));
             }
-            if (wanted.contains(Kind.CLUSTER) && change.key().startsWith(ElasticState.PREFIX)) {
-                keys.add(new Key(Kind.CLUSTER, change.id()));
+            if (wanted.contains(Kind.CLUSTER)) {
+                owner(change, resources).ifPresent(id -> keys.add(new Key(Kind.CLUSTER, id)));
             }
             if (wanted.contains(Kind.NODE) && change.key().startsWith(UsageMark.PREFIX)) {
                 keys.add(new Key(Kind.NODE, change.id()));
@@ -99,7 +107,10 @@ final class AffectedResources {
             change.previous().flatMap(AffectedResources::route).ifPresent(keys::add);
         }
         if (key.kind() == Kind.DOMAIN && specification && wanted.contains(Kind.CLUSTER)) {
-            change.row().or(change::previous).map(AffectedResources::elastic).ifPresent(keys::add);
+            change.row()
+                    .or(change::previous)
+                    .flatMap(AffectedResources::elastic)
+                    .ifPresent(keys::add);
         }
         boolean createdOrDeleted = change.row().isEmpty() || change.previous().isEmpty();
         if (specification
@@ -131,6 +142,21 @@ final class AffectedResources {
         }
     }
 
+    /** A secret shows the instances and elastic clusters that use it. */
+    private void addSecrets(Set<Key> keys, Key key, RowChange change) {
+        if (!wanted.contains(Kind.SECRET) || !change.key().equals(key.specRow())) {
+            return;
+        }
+        Stream.concat(change.previous().stream(), change.row().stream())
+                .flatMap(row -> switch (spec(key.kind(), row)) {
+                    case InstanceSpec instance -> Stream.of(instance);
+                    case ClusterSpec cluster -> cluster.elastic().map(ElasticSpec::member).stream();
+                    default -> Stream.empty();
+                })
+                .flatMap(user -> user.setting().secrets().stream())
+                .forEach(binding -> keys.add(new Key(Kind.SECRET, binding.secret())));
+    }
+
     /** A repository and a domain show the outcome of their latest operations. */
     private void addSubject(Set<Key> keys, Key key, Resources resources) {
         if (key.kind() != Kind.OPERATION) {
@@ -148,6 +174,39 @@ final class AffectedResources {
                 .filter(_ -> wanted.contains(Kind.DOMAIN))
                 .flatMap(id -> resources.get(Type.DOMAIN, id))
                 .ifPresent(domain -> keys.add(domain.key()));
+    }
+
+    /** Returns the elastic cluster that shows a row: of its state, stack, load balancers, instances or certificates. */
+    private static Optional<String> owner(RowChange change, Resources resources) {
+        String row = change.key();
+        if (row.startsWith(ElasticState.PREFIX)) {
+            return Optional.of(change.id());
+        }
+        Optional<String> owner = Optional.empty();
+        if (row.startsWith(ObservedStack.PREFIX)) {
+            owner = Optional.of(change.id());
+        } else if (row.startsWith(ObservedBalancer.PREFIX) || row.startsWith(Key.specPrefix(Kind.LOAD_BALANCER))) {
+            owner = resources
+                    .get(Type.LOAD_BALANCER, change.id())
+                    .map(Resource::spec)
+                    .or(() -> change.previous()
+                            .filter(_ -> row.startsWith("r/"))
+                            .map(old -> (LoadBalancerSpec) spec(Kind.LOAD_BALANCER, old)))
+                    .map(LoadBalancerSpec::cluster);
+        } else if (row.startsWith(Key.statusPrefix(Kind.INSTANCE))) {
+            owner = resources
+                    .get(Type.INSTANCE, change.id())
+                    .flatMap(instance -> instance.spec().owner())
+                    .map(each -> each.cluster());
+        } else if (row.startsWith(Key.statusPrefix(Kind.OPERATION))) {
+            owner = resources
+                    .get(Type.OPERATION, change.id())
+                    .map(operation -> operation.spec().parameters().get(DomainOrderHistory.DOMAIN))
+                    .flatMap(id -> resources.get(Type.DOMAIN, id))
+                    .map(domain -> domain.spec().cluster());
+        }
+        return owner.filter(
+                id -> !id.isEmpty() && resources.get(Type.CLUSTER, id).isPresent());
     }
 
     private static String name(Kind kind, Optional<StoreRow> row) {
@@ -175,8 +234,10 @@ final class AffectedResources {
     }
 
     /** Returns the key of the cluster that a domain routes to. */
-    private static Key elastic(StoreRow row) {
-        return new Key(Kind.CLUSTER, ((DomainSpec) spec(Kind.DOMAIN, row)).cluster());
+    private static Optional<Key> elastic(StoreRow row) {
+        return Optional.of(((DomainSpec) spec(Kind.DOMAIN, row)).cluster())
+                .filter(id -> !id.isEmpty())
+                .map(id -> new Key(Kind.CLUSTER, id));
     }
 
     private static Object spec(Kind kind, StoreRow row) {

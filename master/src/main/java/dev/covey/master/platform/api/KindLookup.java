@@ -31,6 +31,7 @@ public final class KindLookup {
             case REPOSITORY -> Type.REPOSITORY;
             case CLOUD -> Type.CLOUD;
             case KEYPAIR -> Type.KEYPAIR;
+            case SECRET -> Type.SECRET;
             case NETWORK -> Type.NETWORK;
             case SEGMENT -> Type.SEGMENT;
             case DOMAIN -> Type.DOMAIN;

@@ -1,6 +1,8 @@
 package dev.covey.master.platform.command;
 
+import dev.covey.model.ProblemException;
 import dev.covey.model.SealedSecret;
+import java.util.Optional;
 
 /** Encrypts (seals) and decrypts the secrets that masters keep in the store. Thread-safe. */
 public interface StoreSealer {
@@ -15,7 +17,19 @@ public interface StoreSealer {
     /**
      * Opens a secret.
      *
-     * @throws dev.covey.model.ProblemException if it cannot be opened
+     * @throws ProblemException if it cannot be opened
      */
     String open(String row, SealedSecret sealed);
+
+    /** Returns {@code held} if it is this secret already. Sealing it again would look like a change. */
+    default SealedSecret sealUnlessHeld(String row, String secret, Optional<SealedSecret> held) {
+        try {
+            if (held.isPresent() && open(row, held.get()).equals(secret)) {
+                return held.get();
+            }
+        } catch (ProblemException _) {
+            // Setting a secret again is the remedy for one that cannot be opened.
+        }
+        return seal(row, secret);
+    }
 }

@@ -6,6 +6,7 @@ import dev.covey.master.platform.metrics.NodeMetrics.InboundMetrics;
 import dev.covey.master.platform.metrics.NodeMetrics.InstanceMetrics;
 import dev.covey.master.platform.metrics.NodeMetrics.LinkMetrics;
 import dev.covey.master.platform.metrics.NodeMetrics.MemberMetrics;
+import dev.covey.wire.v1.BalancerTraffic;
 import dev.covey.wire.v1.InstanceLoad;
 import dev.covey.wire.v1.LinkReport;
 import dev.covey.wire.v1.MemberLoad;
@@ -25,6 +26,7 @@ final class HeartbeatMetricsParser {
     private static final int MAX_LINKS = 128;
     private static final int MAX_INSTANCES = 1_000;
     private static final int MAX_NAME = 253;
+    private static final double MAX_RATE = 1e9;
 
     /**
      * The arrival time of a heartbeat.
@@ -68,6 +70,10 @@ final class HeartbeatMetricsParser {
                 metrics.getMembersList().stream()
                         .limit(MAX_INSTANCES)
                         .map(HeartbeatMetricsParser::member)
+                        .toList(),
+                metrics.getBalancersList().stream()
+                        .limit(MAX_INSTANCES)
+                        .map(HeartbeatMetricsParser::balancer)
                         .toList());
         return new Beat(figures, users);
     }
@@ -85,15 +91,22 @@ final class HeartbeatMetricsParser {
                 new NodeMetrics.ContentionFigures(
                         share(Math.max(load.getCpu(), load.getCpuDemand())),
                         share(load.getCpuStalled()),
-                        Math.max(0, load.getQueuedRequests())));
+                        Math.max(0, load.getQueuedRequests())),
+                load.getHasClients());
     }
 
     private static MemberMetrics member(MemberLoad load) {
-        double rate = load.getRequestsPerSecond();
         return new MemberMetrics(
-                name(load.getInstance()),
-                Double.isFinite(rate) ? Math.max(0, rate) : 0,
-                Math.max(0, load.getConnections()));
+                name(load.getInstance()), rate(load.getRequestsPerSecond()), Math.max(0, load.getConnections()));
+    }
+
+    private static NodeMetrics.BalancerMetrics balancer(BalancerTraffic traffic) {
+        return new NodeMetrics.BalancerMetrics(
+                name(traffic.getBalancer()), rate(traffic.getRequestsPerSecond()), rate(traffic.getErrorsPerSecond()));
+    }
+
+    private static double rate(double perSecond) {
+        return Double.isFinite(perSecond) ? Math.clamp(perSecond, 0, MAX_RATE) : 0;
     }
 
     private static LinkMetrics link(LinkReport link) {

@@ -40,7 +40,8 @@ record KindReferences(Collection<ResourceKind<?, ?>> kinds) {
                 String more = users.size() == 1 ? "" : " and %d more".formatted(users.size() - 1);
                 throw CommandPreconditions.conflict(
                         "in_use",
-                        "'%s' is in use by '%s'%s. Delete them first.".formatted(old.name(), users.getFirst(), more));
+                        "'%s' is in use by '%s'%s. Change or delete them first."
+                                .formatted(old.name(), users.getFirst(), more));
             }
             CommandPlan plan = deletion.plan(context);
             referring.forEach(kind -> plan.builder().expectUnchanged(Key.specPrefix(kind.kind())));

@@ -70,7 +70,7 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
     }
 
     private record Reference<S extends ResourceSpec, T extends ResourceStatus>(
-            Kind target, BiFunction<Resource<S, T>, Resources, String> id) {}
+            Kind target, BiFunction<Resource<S, T>, Resources, List<String>> ids) {}
 
     private ResourceKind(Type<S, T> type, Class<? extends Record> view) {
         this.type = type;
@@ -132,7 +132,12 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
 
     /** Like {@link #refersTo(Kind, Function)}, for a reference that depends on more than the specification. */
     public ResourceKind<S, T> refersTo(Kind target, BiFunction<Resource<S, T>, Resources, String> id) {
-        references.add(new Reference<>(target, id));
+        return refersToAll(target, (resource, resources) -> List.of(id.apply(resource, resources)));
+    }
+
+    /** Like {@link #refersTo(Kind, BiFunction)}, for any number of resources of the kind. */
+    public ResourceKind<S, T> refersToAll(Kind target, BiFunction<Resource<S, T>, Resources, List<String>> ids) {
+        references.add(new Reference<>(target, ids));
         return this;
     }
 
@@ -306,7 +311,8 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
 
     private List<Key> references(Resource<S, T> resource, Resources resources) {
         return references.stream()
-                .map(reference -> new Key(reference.target(), reference.id().apply(resource, resources)))
+                .flatMap(reference ->
+                        reference.ids().apply(resource, resources).stream().map(id -> new Key(reference.target(), id)))
                 .filter(key -> !key.id().isEmpty())
                 .toList();
     }

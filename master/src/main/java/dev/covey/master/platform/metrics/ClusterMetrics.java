@@ -17,7 +17,13 @@ public final class ClusterMetrics {
 
     private final Map<String, Known> nodes = new TreeMap<>();
     private final Map<String, InboundMetrics> inbounds = new HashMap<>();
+    private final TimeSeriesStore series = new TimeSeriesStore();
     private @Nullable Set<Long> online;
+
+    /** Returns the longer histories that features record. */
+    public TimeSeriesStore series() {
+        return series;
+    }
 
     /** Records a heartbeat. */
     public synchronized void update(Beat beat) {
@@ -41,6 +47,7 @@ public final class ClusterMetrics {
     public synchronized void clear() {
         nodes.clear();
         inbounds.clear();
+        series.clear();
         online = null;
     }
 

@@ -28,13 +28,15 @@ public record NodeMetrics(
         List<InboundMetrics> inbounds,
         List<LinkMetrics> links,
         List<InstanceMetrics> instances,
-        List<MemberMetrics> members) {
+        List<MemberMetrics> members,
+        List<BalancerMetrics> balancers) {
     /** Copies the lists. */
     public NodeMetrics {
         inbounds = List.copyOf(inbounds);
         links = List.copyOf(links);
         instances = List.copyOf(instances);
         members = List.copyOf(members);
+        balancers = List.copyOf(balancers);
     }
 
     /** Returns this node's load balancer metrics for an instance, if reported. */
@@ -51,8 +53,10 @@ public record NodeMetrics(
      * An instance on the node.
      *
      * @param cpu share of its flavor's processors, 0-1
+     * @param hasClients whether a client is connected; measured only in a network, with published ports
      */
-    public record InstanceMetrics(String id, double cpu, long memoryUsedBytes, ContentionFigures contention) {}
+    public record InstanceMetrics(
+            String id, double cpu, long memoryUsedBytes, ContentionFigures contention, boolean hasClients) {}
 
     /**
      * How much an instance's work has to wait.
@@ -71,6 +75,14 @@ public record NodeMetrics(
      * @param connections open connections
      */
     public record MemberMetrics(String instance, double requestsPerSecond, int connections) {}
+
+    /**
+     * The traffic of one load balancer on this node.
+     *
+     * @param requestsPerSecond for TCP, new connections per second
+     * @param errorsPerSecond answers with status 5xx; for TCP, failed connections
+     */
+    public record BalancerMetrics(String id, double requestsPerSecond, double errorsPerSecond) {}
 
     /**
      * One inbound of the node.

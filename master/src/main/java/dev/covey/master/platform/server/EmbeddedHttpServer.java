@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -35,11 +34,9 @@ public final class EmbeddedHttpServer implements AutoCloseable {
     private static final int MAX_PLATFORM_THREADS = 5;
 
     private static final long MAX_POOLED_BYTES = 2 << 20;
-    private static final Duration DEADLINE_CHECK = Duration.ofMillis(500);
 
     private final Server server;
     private final Optional<LimitedConnector> tcp;
-    private final Optional<TaskRunner.Cancel> deadlineCheck;
 
     /**
      * Where and how to listen.
@@ -50,7 +47,7 @@ public final class EmbeddedHttpServer implements AutoCloseable {
      */
     public record Listen(String host, int port, Optional<SSLContext> tls, HttpLimits bounds) {}
 
-    private EmbeddedHttpServer(Connector connector, TaskRunner tasks) throws IOException {
+    private EmbeddedHttpServer(Connector connector) throws IOException {
         server = connector.getServer();
         server.addConnector(connector);
         try {
@@ -60,7 +57,6 @@ public final class EmbeddedHttpServer implements AutoCloseable {
             throw new IOException(e.getMessage(), e);
         }
         tcp = connector instanceof LimitedConnector limited ? Optional.of(limited) : Optional.empty();
-        deadlineCheck = tcp.map(listener -> tasks.every(DEADLINE_CHECK, listener::closeOverdue));
     }
 
     /**
@@ -73,13 +69,13 @@ public final class EmbeddedHttpServer implements AutoCloseable {
         HttpLimits limits = listen.bounds();
         ConnectionFactory[] protocols =
                 listen.tls().map(tls -> HttpProtocols.secure(tls, limits)).orElseGet(() -> HttpProtocols.plain(limits));
-        var connector = new LimitedConnector(server(handler, tasks), new ClientLimits(limits, clock), protocols);
+        var connector = new LimitedConnector(server(handler, tasks), new ClientLimits(limits, clock), tasks, protocols);
         connector.setHost(listen.host());
         connector.setPort(listen.port());
         connector.setAcceptQueueSize(BACKLOG);
         connector.setIdleTimeout(limits.idle().toMillis());
         try {
-            return new EmbeddedHttpServer(connector, tasks);
+            return new EmbeddedHttpServer(connector);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -100,7 +96,7 @@ public final class EmbeddedHttpServer implements AutoCloseable {
         connector.setUnixDomainPath(socket);
         connector.setAcceptQueueSize(BACKLOG);
         connector.setIdleTimeout(HttpLimits.PUBLIC.idle().toMillis());
-        return new EmbeddedHttpServer(connector, tasks);
+        return new EmbeddedHttpServer(connector);
     }
 
     private static Server server(Function<ApiRequest, ApiResponse> handler, TaskRunner tasks) {
@@ -132,7 +128,6 @@ public final class EmbeddedHttpServer implements AutoCloseable {
 
     @Override
     public void close() {
-        deadlineCheck.ifPresent(TaskRunner.Cancel::cancel);
         // Jetty does not finish stopping on an interrupted thread.
         boolean interrupted = Thread.interrupted();
         try {

@@ -2,12 +2,15 @@ package dev.covey.master.platform.server;
 
 import dev.covey.pki.tls.PeerIdentity;
 import dev.covey.pki.x509.PeerName;
+import dev.covey.runtime.task.OnDemandTimer;
+import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -25,15 +28,19 @@ import org.jspecify.annotations.Nullable;
 /** A TCP listener that tracks each connection, below TLS, with a {@link ClientConnection}. */
 final class LimitedConnector extends ServerConnector {
 
+    private static final Duration DEADLINE_CHECK = Duration.ofMillis(500);
+
     private final Map<SocketChannel, ClientConnection> clients = new ConcurrentHashMap<>();
 
     /** Jetty creates an end point some time after it has accepted the connection. */
     private final Map<SocketChannel, LimitedEndPoint> endPoints = new ConcurrentHashMap<>();
 
     private final ClientLimits limits;
+    private final OnDemandTimer deadlines;
 
-    LimitedConnector(Server server, ClientLimits limits, ConnectionFactory... protocols) {
+    LimitedConnector(Server server, ClientLimits limits, TaskRunner tasks, ConnectionFactory... protocols) {
         super(server, 1, 1, protocols);
+        this.deadlines = tasks.whileNeeded(DEADLINE_CHECK, this::closeOverdue);
         this.limits = limits;
         addBean(new NodeRecognizer());
     }
@@ -48,13 +55,14 @@ final class LimitedConnector extends ServerConnector {
     }
 
     /** Closes connections that have missed a deadline. Jetty only measures time without a byte. */
-    void closeOverdue() {
+    private boolean closeOverdue() {
         clients.forEach((channel, client) -> {
             client.releaseFrames();
             if (client.isOverdue()) {
                 disconnect(channel);
             }
         });
+        return isRunning() && !clients.isEmpty();
     }
 
     /** See {@link EmbeddedHttpServer#disconnectNodes}. */
@@ -75,6 +83,7 @@ final class LimitedConnector extends ServerConnector {
         SocketChannel channel = socket.getChannel();
         ClientConnection client = new ClientConnection(channel, limits, () -> disconnect(channel));
         clients.put(channel, client);
+        deadlines.start();
         if (client.admit()) {
             super.configure(socket); // sets TCP_NODELAY
         } else {

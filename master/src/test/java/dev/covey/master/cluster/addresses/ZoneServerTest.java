@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.covey.master.guests.groups.ObservedBalancer;
+import dev.covey.model.BackendPolicy;
 import dev.covey.model.ClientPolicy;
 import dev.covey.model.DnsZone;
 import dev.covey.model.ElasticClusterSpec;
@@ -147,7 +148,9 @@ class ZoneServerTest {
                         443,
                         false,
                         0,
-                        ClientPolicy.DEFAULT),
+                        ClientPolicy.DEFAULT,
+                        BackendPolicy.DEFAULT,
+                        ""),
                 ElasticSpec.Rollout.LAZY);
         seed.create("shop", new ElasticClusterSpec(shop));
         seed.create("b1", new LoadBalancerSpec("shop", "w1", shop.listener(), List.of(), List.of(), ""));

@@ -97,6 +97,7 @@ final class StreamTest {
                             List.of(),
                             List.of(),
                             List.of(),
+                            List.of(),
                             List.of()),
                     Set.of()));
             EventReader.Event figures = events.next(e -> e.name().equals("metrics.put"));

@@ -97,10 +97,13 @@ final class DryRunTest {
     void aDryRunNeitherKeepsNorShowsSecrets() {
         String server = """
                 {"server":{"host":"192.0.2.1","password":"hunter2","hostKey":"SHA256:%s"}}""".formatted("a".repeat(43));
-        String pull = """
-                {"name":"web","reference":"example.org/web:1","user":"me","password":"hunter2"}""";
+        String download = """
+                {"name":"web","url":"https://example.org/web?key=hunter2","checksum":"sha256:%s"}""".formatted("a".repeat(64));
         assertThat(plan("POST", SELF + "/nodes", server).toString()).doesNotContain("hunter2");
-        rehearse("POST", SELF + "/images:pull", pull);
+        rehearse("POST", SELF + "/images:download", download);
+        assertThat(plan("POST", SELF + "/secrets", "{\"name\":\"db\",\"value\":\"hunter2\"}")
+                        .toString())
+                .doesNotContain("hunter2");
         assertThat(fixture.remembered).isEmpty();
         assertThat(fixture.passwords).isEmpty();
         assertThat(plan("POST", "/v1/tokens", "{\"name\":\"ci\"}").has("token")).isFalse();

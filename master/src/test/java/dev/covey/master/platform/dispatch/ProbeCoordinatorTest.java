@@ -42,6 +42,8 @@ final class ProbeCoordinatorTest {
 
     private ProbeOutcome own = ProbeOutcome.PASSED;
     private int probesInLastRound;
+    private int fullProbes;
+    private boolean quickChecksPass;
 
     @Test
     void threeRoundsWithdrawAnInboundAndThreeBringItBack() {
@@ -182,11 +184,43 @@ final class ProbeCoordinatorTest {
     }
 
     @Test
-    void threeHundredWorkersNeedSixProbesEachAndFindTheTenthThatIsBlocked() {
+    void threeHundredWorkersNeedAtMostSixProbesEachAndFindTheTenthThatIsBlocked() {
         workers(300);
         blocked = (_, inbound) -> inbound.endsWith("0");
         assertThat(after(9).values()).hasSize(30).containsOnly(UNREACHABLE);
-        assertThat(probesInLastRound).isEqualTo(300 * 6);
+        assertThat(probesInLastRound).isBetween(30 * 6, 300 * 6);
+    }
+
+    @Test
+    void aHealthyWorkerMakesTwoQuickChecksARoundAndFullProbesOnceInTenMinutes() {
+        workers(30);
+        after(1);
+        fullProbes = 0;
+
+        after(60);
+
+        assertThat(fullProbes).isEqualTo(30 * 6);
+        assertThat(probesInLastRound).isLessThan(30 * 3);
+    }
+
+    @Test
+    void aFaultThatOnlyFullProbesSeeIsFound() {
+        workers(8);
+        after(1);
+        quickChecksPass = true;
+        block("i1");
+
+        assertThat(after(63)).isEqualTo(Map.of("i1", UNREACHABLE));
+    }
+
+    @Test
+    void aFailedQuickCheckCountsAsTheFirstOfThreeRounds() {
+        workers(8);
+        after(5);
+        block("i1");
+
+        assertThat(after(2)).isEmpty();
+        assertThat(after(1)).isEqualTo(Map.of("i1", UNREACHABLE));
     }
 
     private void workers(int count) {
@@ -241,7 +275,10 @@ final class ProbeCoordinatorTest {
             for (ProbeTarget target : message.getProbes().getTargetsList()) {
                 ProbeOutcome remote =
                         blocked.test(node, target.getInbound()) ? ProbeOutcome.FAILED : ProbeOutcome.PASSED;
-                report.putOutcomes(target.getInbound(), target.getOwn() ? own : remote);
+                boolean full = !target.getCredential().isEmpty();
+                ProbeOutcome outcome = target.getOwn() ? own : remote;
+                report.putOutcomes(target.getInbound(), !full && quickChecksPass ? ProbeOutcome.PASSED : outcome);
+                fullProbes += full ? 1 : 0;
                 probesInLastRound++;
             }
             agent.say(FromAgent.newBuilder().setProbes(report));

@@ -31,6 +31,7 @@ class ClusterMetricsTest {
                 List.of(new InboundMetrics(inbound, users.length, 7)),
                 List.of(),
                 List.of(),
+                List.of(),
                 List.of());
         return new Beat(figures, Set.of(users));
     }

@@ -167,6 +167,7 @@ public final class SubscriptionFixture {
                 List.of(new InboundMetrics("any", 0, bytesPerSecond)),
                 List.of(),
                 List.of(),
+                List.of(),
                 List.of());
         telemetry.update(new Beat(figures, Set.of()));
         return this;

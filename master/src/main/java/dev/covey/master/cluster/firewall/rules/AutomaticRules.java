@@ -7,6 +7,7 @@ import dev.covey.model.LoadBalancerSpec;
 import dev.covey.model.NodePorts;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
+import dev.covey.model.PublishedPort;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
@@ -88,6 +89,12 @@ final class AutomaticRules {
                 .forEach(rule -> rules.add(rule.setChain(FirewallChain.NODE_OUT)
                         .setDestination(FirewallCompiler.NODES)
                         .build()));
+        if (balancersOn(node).stream()
+                .anyMatch(each -> !each.listener().floatingAddress().isEmpty())) {
+            FirewallRule.Builder vrrp = accept("VRRP for floating addresses").setProtocol(IpProtocols.VRRP);
+            rules.add(vrrp.clone().setSource(FirewallCompiler.NODES).build());
+            rules.add(vrrp.setChain(FirewallChain.NODE_OUT).build());
+        }
         return rules;
     }
 
@@ -136,6 +143,21 @@ final class AutomaticRules {
         return balancers.stream()
                 .filter(balancer -> balancer.node().equals(node))
                 .toList();
+    }
+
+    /** Whether load balancers lead to a published port of the single instance with an id. */
+    boolean isSite(String instance, PublishedPort port) {
+        return balancers.stream()
+                .anyMatch(balancer -> balancer.cluster().equals(instance)
+                        && balancer.listener().inside().orElse(0) == port.inside());
+    }
+
+    /** Whether the cluster with an id shares a port with another site. */
+    boolean sharesPorts(String cluster) {
+        List<LoadBalancerSpec> sites =
+                balancers.stream().filter(LoadBalancerSpec::sharesPorts).toList();
+        return sites.stream().anyMatch(site -> site.cluster().equals(cluster))
+                && sites.stream().anyMatch(site -> !site.cluster().equals(cluster));
     }
 
     List<Integer> inboundPorts(String node) {

@@ -24,12 +24,14 @@ import dev.covey.wire.v1.FirewallRuleset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Compiles a configuration and the cluster's inventory to each node's rules. Not thread-safe. */
@@ -156,14 +158,31 @@ public final class FirewallCompiler {
 
     private List<FirewallRule> balancerRules(String node) {
         List<FirewallRule> rules = new ArrayList<>();
-        for (LoadBalancerSpec balancer : automatic.balancersOn(node)) {
-            List<FirewallRule> incoming =
-                    incoming(section(balancer.cluster()).filter(Section::isEnabled), "Load balancers");
+        Set<String> filtered = filteredClusters();
+        Set<Integer> seen = new HashSet<>();
+        // If sites share a port with a filtered cluster against all advice, its rules come first and decide.
+        for (LoadBalancerSpec balancer : automatic.balancersOn(node).stream()
+                .sorted(Comparator.comparing(each -> !filtered.contains(each.cluster())))
+                .toList()) {
+            // The rules of a single instance are for its own ports, not for those that all sites share.
+            Optional<Section> section = section(balancer.cluster()).filter(_ -> filtered.contains(balancer.cluster()));
+            List<FirewallRule> incoming = incoming(section, "Load balancers");
             for (int port : new TreeSet<>(balancer.ports())) {
-                rules.addAll(forPort(incoming, new PublishedPort(port, port), FirewallChain.NODE_IN));
+                if (seen.add(port)) {
+                    rules.addAll(forPort(incoming, new PublishedPort(port, port), FirewallChain.NODE_IN));
+                }
             }
         }
         return rules;
+    }
+
+    /** Returns the ids of the elastic clusters whose sections are in force. */
+    public Set<String> filteredClusters() {
+        return referenced.values().stream()
+                .filter(resource -> config.isEnabled() && resource.spec() instanceof ElasticClusterSpec)
+                .map(Resource::id)
+                .filter(id -> section(id).filter(Section::isEnabled).isPresent())
+                .collect(Collectors.toSet());
     }
 
     private List<FirewallRule> instanceRules(Resource<WorkerInstanceSpec, InstanceStatus> instance) {
@@ -177,7 +196,7 @@ public final class FirewallCompiler {
 
         List<FirewallRule> rules = new ArrayList<>();
         for (PublishedPort port : spec.ports()) {
-            if (spec.owner().filter(owner -> !owner.isBastion()).isPresent()) {
+            if (spec.owner().filter(owner -> owner.isMember()).isPresent() || automatic.isSite(instance.id(), port)) {
                 rules.add(AutomaticRules.tcp("Load balancers to their members", List.of(port.outside()))
                         .setChain(FirewallChain.PUBLISHED)
                         .setSource(NODES)
@@ -273,6 +292,9 @@ public final class FirewallCompiler {
         Optional<Section> section = Optional.ofNullable(config.sections().get(reference));
         if (resource == null) {
             return Optional.of("does not exist.");
+        }
+        if (automatic.sharesPorts(resource.id()) && filteredClusters().contains(resource.id())) {
+            return Optional.of("shares port 80 or 443 with other sites, and its rules would apply to them all.");
         }
         ResourceSpec spec = resource.spec() instanceof ElasticClusterSpec elastic
                 ? elastic.definition().member()

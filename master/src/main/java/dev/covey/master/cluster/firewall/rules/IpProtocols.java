@@ -10,11 +10,12 @@ public final class IpProtocols {
     public static final int TCP = 6;
     public static final int UDP = 17;
     public static final int ICMPV6 = 58;
+    static final int VRRP = 112;
     private static final int SCTP = 132;
 
     private static final Map<String, Integer> NUMBERS = Map.of(
             "icmp", ICMP, "igmp", 2, "tcp", TCP, "udp", UDP, "gre", 47, "esp", 50, "ah", 51, "icmpv6", ICMPV6, "vrrp",
-            112, "sctp", SCTP);
+            VRRP, "sctp", SCTP);
 
     private IpProtocols() {}
 
