@@ -5,6 +5,7 @@ import dev.covey.cli.command.RootCommand;
 import dev.covey.node.command.NodeCommandLine;
 import dev.covey.node.doctor.LocalStatus;
 import dev.covey.node.program.BuildVersion;
+import dev.covey.node.program.CompilerDirectives;
 import dev.covey.node.program.LoggingSetup;
 import dev.covey.runtime.time.Clock;
 import java.io.BufferedReader;
@@ -20,6 +21,10 @@ public final class Main {
 
     /** Runs one command and exits with its code. */
     public static void main(String[] arguments) {
+        String directives = System.getProperty(CompilerDirectives.FILE);
+        if (directives != null) {
+            CompilerDirectives.add(directives);
+        }
         // A service logs at INFO; interactive commands log only problems.
         if (Arrays.asList(arguments).contains("server")) {
             System.setProperty(LoggingSetup.LEVEL, "INFO");

@@ -242,7 +242,8 @@ public final class DataDirectory {
         return root.resolve("run").resolve("keep-data");
     }
 
-    Path nodeFile() {
+    /** Returns the path of {@code node.json}. */
+    public Path nodeFile() {
         return root.resolve("node.json");
     }
 

@@ -10,6 +10,7 @@ import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.wire.CertificateMessages;
 import dev.covey.wire.v1.HeldCertificates;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -22,11 +23,15 @@ final class AgentCertificateAdapter implements AgentCertificates {
     private final NodeContext context;
     private final BooleanSupplier toBeMaster;
     private volatile String replaced = "";
+    private volatile @Nullable Schedule schedule;
     private volatile CachedMessage last = new CachedMessage(null, List.of(), HeldCertificates.getDefaultInstance());
 
     /** The cached message, which is read constantly and changes about once a day. */
     private record CachedMessage(
             @Nullable NodeIdentity identity, List<X509Certificate> console, HeldCertificates message) {}
+
+    /** The period in which a certificate is not due. */
+    private record Schedule(X509Certificate certificate, Instant from, Instant until) {}
 
     /**
      * The certificates of a node.
@@ -44,9 +49,19 @@ final class AgentCertificateAdapter implements AgentCertificates {
 
     @Override
     public boolean renewalDue() {
-        return RenewalSchedule.due(identity().current().certificate(), context.clock())
-                || !identity().isFromIssuing()
-                || mustReplaceKey();
+        return isScheduled(identity().current().certificate()) || !identity().isFromIssuing() || mustReplaceKey();
+    }
+
+    /** The session asks at every step, and the schedule hashes the certificate. */
+    private boolean isScheduled(X509Certificate certificate) {
+        Schedule known = schedule;
+        if (known == null || !known.certificate().equals(certificate)) {
+            known = new Schedule(certificate, certificate.getNotBefore().toInstant(), RenewalSchedule.at(certificate));
+            schedule = known;
+        }
+        Instant now = context.clock().instant();
+        return (now.isBefore(known.from()) || !now.isBefore(known.until()))
+                && RenewalSchedule.due(certificate, context.clock());
     }
 
     private boolean mustReplaceKey() {

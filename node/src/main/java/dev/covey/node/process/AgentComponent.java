@@ -2,11 +2,15 @@ package dev.covey.node.process;
 
 import dev.covey.agent.cluster.firewall.FirewallReconciler;
 import dev.covey.agent.elastic.balancer.LoadBalancerReconciler;
+import dev.covey.agent.elastic.balancer.floating.FloatingAddressDriver;
 import dev.covey.agent.elastic.balancer.haproxy.HaproxyDriver;
 import dev.covey.agent.guests.instances.NodeRequestHandler;
 import dev.covey.agent.guests.instances.NodeTask;
+import dev.covey.agent.guests.network.HostPrograms;
 import dev.covey.agent.guests.network.HostsFiles;
+import dev.covey.agent.guests.network.MemberPortGuard;
 import dev.covey.agent.guests.network.NetworkReconciler;
+import dev.covey.agent.guests.network.ServiceReconciler;
 import dev.covey.agent.guests.network.wireguard.WireGuardDriver;
 import dev.covey.agent.guests.watchdog.ProcessWatchdog;
 import dev.covey.agent.guests.watchdog.SingletonLeases;
@@ -171,9 +175,15 @@ final class AgentComponent implements AutoCloseable {
 
     /** Creates the loops that depend only on the desired state. */
     private List<StepLoop> others(DesiredState desired, HostsFiles files, StatusReporter report) {
+        String node = context.node().nodeId();
+        HostPrograms programs = new HostPrograms(System.getenv().getOrDefault("PATH", ""));
+        FloatingAddressDriver floating =
+                new FloatingAddressDriver(context.directory().agent().resolve("floating"), System.getenv());
         List<StepLoop> others = List.of(
-                loop("balancers", new LoadBalancerReconciler(desired, proxy, report)),
+                loop("balancers", new LoadBalancerReconciler(desired, proxy, Optional.of(floating), report)),
                 loop("firewall", firewall),
+                loop("member-ports", new MemberPortGuard(node, desired, programs, report)),
+                loop("services", new ServiceReconciler(node, desired, programs, report)),
                 loop("networks", new NetworkReconciler(desired, tunnels, files, report)));
         others.forEach(each -> desired.onChange(each::wake));
         return others;
@@ -188,6 +198,7 @@ final class AgentComponent implements AutoCloseable {
                         .addAllLinks(links.linkReports())
                         .addAllInstances(guests.loads())
                         .addAllMembers(proxy.loads())
+                        .addAllBalancers(proxy.rates())
                         .build(),
                 context.clock(),
                 context.ids());

@@ -7,6 +7,7 @@ import dev.covey.pki.ca.CertificateAuthority;
 import dev.covey.pki.identity.RenewalSchedule;
 import dev.covey.pki.identity.TlsCredentials;
 import dev.covey.pki.tls.ReloadableCredentials;
+import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.Store;
 import java.time.Duration;
@@ -31,6 +32,7 @@ final class ConsoleCertificate {
     private Duration issuedApart = Duration.ZERO;
     private long issuedNanos;
     private final Store store;
+    private final ResourceCache cache = new ResourceCache();
     private final ReloadableCredentials shown;
     private Set<String> hosts;
 
@@ -88,7 +90,7 @@ final class ConsoleCertificate {
     private Set<String> hosts() {
         Stream<String> configured =
                 hosts(context.node().publicAddress(), context.node().links());
-        Resources resources = new Resources(store.view());
+        Resources resources = new Resources(store.view(), cache);
         Stream<String> known = resources.get(Type.NODE, context.node().nodeId()).stream()
                 .map(Resource::spec)
                 .flatMap(spec -> hosts(spec.publicAddress(), spec.links()));

@@ -33,7 +33,8 @@ final class DriverFactory {
                 context.directory().agent().resolve("probe"),
                 report,
                 context.tasks(),
-                context.clock());
+                context.clock(),
+                context.ids());
     }
 
     FirewallReconciler firewall(DesiredState desired, StatusReporter report, ClusterTimeEstimate time) {

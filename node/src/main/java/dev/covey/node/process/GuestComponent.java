@@ -214,8 +214,7 @@ final class GuestComponent implements AutoCloseable {
     private MigrationEngine migrationEngine(InstanceItem instance) {
         return instance.hasMachine()
                 ? new MachineMigration(engines.qemu(), context.images().fetcher(NodeImageStore.User.MACHINES))
-                : new ContainerMigration(
-                        engines.docker(), engines.volumes(), engines.storage().directory(), context.clock());
+                : new ContainerMigration(engines.docker(), engines.volumes(), context.clock());
     }
 
     private TransferServer transferServer() {

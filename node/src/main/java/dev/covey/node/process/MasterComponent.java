@@ -225,12 +225,12 @@ final class MasterComponent implements MemberComponent {
                         new AcmeOrderJob(
                                 AcmeSettings.OPERATION, new JobCommandRunner(commands()), keys, context.clock()),
                         new AcmeOrderJob(DomainSpec.OPERATION, new JobCommandRunner(commands()), keys, context.clock()),
-                        new SnapshotJob(receiver),
-                        new ImagePullJob(receiver, provisioning.vault()),
+                        new SnapshotJob(receiver, TaskRunner::pause),
+                        new ImagePullJob(receiver, keys.secrets().unsealer()),
                         new ImageDownloadJob(
                                 receiver.steps(), receiver.images(), provisioning.vault(), context.clock()),
                         new ServerSnapshotJob(context.clock(), keys.secrets().unsealer(), TaskRunner::pause),
-                        new RolloutJob(context.clock(), TaskRunner::pause),
+                        new RolloutJob(broker, context.clock(), TaskRunner::pause),
                         new ElasticWorkerJoinJob(
                                 new JobCommandRunner(commands()), this::line, keys, context.clock(), TaskRunner::pause),
                         new ElasticWorkerLeaveJob(new JobCommandRunner(commands())),

@@ -49,6 +49,7 @@ final class MasterLinks implements MasterDialer, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(MasterLinks.class);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+    private static final int POLLS_BETWEEN_READS = 60;
     private static final int LARGEST_LIST = 1 << 20;
 
     /**
@@ -71,6 +72,8 @@ final class MasterLinks implements MasterDialer, AutoCloseable {
     private volatile Set<String> moved = Set.of();
     private volatile Optional<Supplier<Resources>> replica = Optional.empty();
     private volatile Pace pace = Pace.WORKER;
+    private List<Long> stamps = List.of();
+    private int unchangedPolls;
 
     /** Watches the list of masters on disk until the node stops. */
     MasterLinks(NodeContext context) {
@@ -83,13 +86,27 @@ final class MasterLinks implements MasterDialer, AutoCloseable {
                 context.clock()::nanos);
         this.process = context.ids().id();
         refreshMasters();
-        context.tasks().every(POLL_INTERVAL, this::refreshMasters);
+        context.tasks().every(POLL_INTERVAL, this::poll);
     }
 
     private void sendHeartbeats(String master, MultipathClient client) {
         if (client.equals(clients.get(master))) {
             client.sendHeartbeats();
             context.tasks().after(pace.beat(), () -> sendHeartbeats(master, client));
+        }
+    }
+
+    /** Parses the files again only if one has changed, or in case that a change kept the time stamp. */
+    private void poll() {
+        List<Long> now = List.of(
+                context.directory().nodeFile().toFile().lastModified(),
+                context.directory().masters().toFile().lastModified(),
+                context.directory().pendingAddresses().toFile().lastModified(),
+                replica.map(resources -> resources.get().view().revision()).orElse(0L));
+        unchangedPolls = now.equals(stamps) ? unchangedPolls + 1 : 0;
+        stamps = now;
+        if (unchangedPolls % POLLS_BETWEEN_READS <= 1 || !clients.isEmpty()) {
+            refreshMasters();
         }
     }
 
