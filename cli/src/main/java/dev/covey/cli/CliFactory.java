@@ -20,6 +20,7 @@ import dev.covey.cli.command.FlavorCommands;
 import dev.covey.cli.command.ImageCommands;
 import dev.covey.cli.command.InstanceBackupCommands;
 import dev.covey.cli.command.InstanceCommands;
+import dev.covey.cli.command.InstanceDomainCommands;
 import dev.covey.cli.command.KindCommands;
 import dev.covey.cli.command.MailCommands;
 import dev.covey.cli.command.MasterCommands;
@@ -46,6 +47,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -100,6 +102,11 @@ public final class CliFactory {
                     kind,
                     () -> KindCommands.group(kind, handWritten(kind, clock).map(CommandGroup::new), wanted, clock));
         }
+        Supplier<CommandLine> instances = Objects.requireNonNull(commands.get("instance"));
+        commands.put("instance", () -> {
+            CommandLine all = instances.get();
+            return all.getSubcommands().containsKey(wanted) ? all : all.addSubcommand(new InstanceDomainCommands());
+        });
         commands.put("operation", () -> group.apply(new OperationCommands(clock)));
         commands.put(
                 "backup",

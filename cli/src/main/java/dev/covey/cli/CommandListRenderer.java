@@ -16,7 +16,7 @@ final class CommandListRenderer {
                     "status nodes masters links top events cluster node master join-info"
                             + " quorum standby address firewall time upgrade"),
             new Group("VPN", "inbound route user"),
-            new Group("Instances", "instance image volume pool flavor network keypair loadbalancer cloud"),
+            new Group("Instances", "instance image volume pool flavor network keypair secret loadbalancer cloud"),
             new Group(
                     "Administration",
                     "apply export config admin token audit backup cert mail webhook operation operations"),

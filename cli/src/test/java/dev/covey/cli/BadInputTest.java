@@ -3,6 +3,7 @@ package dev.covey.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.cli.FakeMaster.Answer;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -52,7 +53,8 @@ final class BadInputTest {
 
     @Test
     void garbageInAnyArgumentGivesAtMostOneErrorLine() throws IOException {
-        try (FakeMaster master = new FakeMaster(directory)) {
+        try (FakeMaster master = new FakeMaster(directory);
+                Closeable _ = master.listenOnSocket(directory)) {
             master.answer(asked -> asked.target().length() > 8000
                     ? Answer.problem(400, "malformed_request")
                     : Answer.problem(404, "not_found"));

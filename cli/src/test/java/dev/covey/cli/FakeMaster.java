@@ -1,6 +1,7 @@
 package dev.covey.cli;
 
 import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import dev.covey.model.json.Json;
@@ -10,6 +11,7 @@ import dev.covey.pki.ca.CertificateTemplate;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PeerName;
 import dev.covey.pki.x509.PemCodec;
+import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -127,6 +129,18 @@ final class FakeMaster implements AutoCloseable {
             exchange.sendResponseHeaders(answer.status(), content.length == 0 ? -1 : content.length);
             exchange.getResponseBody().write(content);
         }
+    }
+
+    /** Also answers on the local socket until the result is closed. That saves each command a TLS handshake. */
+    Closeable listenOnSocket(Path dataDirectory) throws IOException {
+        HttpServer plain = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        plain.createContext("/", this::handle);
+        plain.start();
+        SocketRelay relay = new SocketRelay(dataDirectory.resolve("run/api.sock"), plain.getAddress());
+        return () -> {
+            plain.stop(0);
+            relay.close();
+        };
     }
 
     String url() {

@@ -4,6 +4,7 @@ import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.ApiReply;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
+import dev.covey.cli.client.InstanceRemoval;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.OutputPrinter;
 import java.time.Duration;
@@ -35,10 +36,19 @@ record ApplyExecutor(
             case PlannedChange.Create create -> create(change, create);
             case PlannedChange.Update update -> operation(patch(change.kind(), update.view(), update.patch()));
             // No If-Match: deleting an instance changes its volumes, and the path's id says which resource is meant.
-            case PlannedChange.Delete delete ->
-                operation(inventory.client().delete(inventory.path(change.kind(), delete.view())));
+            case PlannedChange.Delete delete -> delete(change.kind(), delete.view());
             case PlannedChange.Unchanged _ -> Optional.empty();
         };
+    }
+
+    private Optional<String> delete(DeclaredKind kind, JsonNode view) {
+        Optional<String> operation = operation(inventory.client().delete(inventory.path(kind, view)));
+        if (kind == DeclaredKind.CLUSTER) {
+            // Its draining instances still use the image and the network, which may be deleted next.
+            new InstanceRemoval(inventory.client(), timeout)
+                    .awaitCluster(view.path("id").asString());
+        }
+        return operation;
     }
 
     private Optional<String> replace(DeclaredKind kind, ObjectNode fields) {
@@ -58,9 +68,7 @@ record ApplyExecutor(
 
     private Optional<String> create(PlannedChange change, PlannedChange.Create create) {
         DeclaredKind kind = change.kind();
-        ApiReply reply = inventory
-                .client()
-                .post(inventory.createPath(create.request(), create.values()), create.body(change.name()));
+        ApiReply reply = inventory.client().post(create.request().path(), create.body(change.name()));
         Optional<String> operation = operation(reply);
         if (operation.isPresent()) {
             inventory.invalidate(kind);
@@ -92,10 +100,26 @@ record ApplyExecutor(
         if (kind == DeclaredKind.REPOSITORY && !patch.path("instances").isEmpty()) {
             awaitPlacement(patch.path("instances"));
         }
+        if (kind == DeclaredKind.SECRET) {
+            inventory.invalidate(DeclaredKind.INSTANCE);
+            inventory.invalidate(DeclaredKind.CLUSTER);
+        }
         String path = inventory.path(kind, view);
         return inventory.schema(kind).isConditional()
-                ? inventory.client().patch(path, patch, view.path("revision").asLong(0))
+                ? inventory.client().patch(path, patch, revision(kind, view))
                 : inventory.client().patch(path, patch);
+    }
+
+    /** Returns the revision that the plan saw, unless this run has changed it by giving a secret a new value. */
+    private long revision(DeclaredKind kind, JsonNode view) {
+        boolean usesSecrets = inventory
+                .value(kind, view, "secrets")
+                .filter(all -> !all.isEmpty())
+                .isPresent();
+        JsonNode latest = usesSecrets
+                ? inventory.find(kind, view.path("name").asString("")).orElse(view)
+                : view;
+        return latest.path("revision").asLong(0);
     }
 
     /** A backup schedule takes an instance only once it has a worker. After the timeout, the API refuses. */

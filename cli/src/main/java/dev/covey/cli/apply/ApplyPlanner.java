@@ -92,7 +92,7 @@ final class ApplyPlanner {
         ApiClient client = inventory.client();
         try {
             if (change.action() instanceof PlannedChange.Create create) {
-                String path = inventory.createPath(create.request(), create.values()) + DRY_RUN;
+                String path = create.request().path() + DRY_RUN;
                 ObjectNode body = create.body(change.name());
                 var _ = change.kind().isReplaced() ? client.put(path, body) : client.post(path, body);
             } else if (change.action() instanceof PlannedChange.Update update) {
@@ -119,7 +119,8 @@ final class ApplyPlanner {
         KindSchema schema = inventory.schema(change.kind());
         return (update.view().has("revision") || !change.kind().section().isEmpty())
                 && update.patch().propertyNames().stream()
-                        .allMatch(field -> schema.pointer(field).isPresent() && !FieldRules.isSealed(field));
+                        .allMatch(field -> change.kind().isComparedByMaster(field)
+                                || (schema.pointer(field).isPresent() && !FieldRules.isSealed(field)));
     }
 
     private static boolean changesNothing(JsonNode plan) {

@@ -84,13 +84,7 @@ final class ClusterInventory {
             JsonNode view = client.get(kind.readPath()).json().at(kind.section());
             return kind.isSet(view) ? List.of(view) : List.of();
         }
-        return switch (kind) {
-            case DOMAIN ->
-                all(DeclaredKind.CLUSTER).values().stream()
-                        .flatMap(cluster -> cluster.at("/elastic/domains").valueStream())
-                        .toList();
-            default -> client.list(kind.path()).path("items");
-        };
+        return client.list(kind.path()).path("items");
     }
 
     /** Returns the path of one resource. It has the id, so it never leads to a successor of the same name. */
@@ -99,21 +93,8 @@ final class ClusterInventory {
                 view.path("id").asString(view.path("name").asString("")));
         return switch (kind) {
             case CLUSTER -> clusterPath(id);
-            case DOMAIN -> clusterPath(view.path("cluster").asString("")) + "/domains/" + id;
             default -> kind.isNamed() ? kind.path() + "/" + id : kind.path();
         };
-    }
-
-    /** Returns the path at which a manifest's resource is created. */
-    String createPath(KindSchema.WriteRequest request, ObjectNode fields) {
-        if (!request.path().equals(DeclaredKind.DOMAIN.path())) {
-            return request.path();
-        }
-        String name = named("cluster", fields.path("cluster")).asString("");
-        JsonNode cluster = find(DeclaredKind.CLUSTER, name)
-                .orElseThrow(() -> new CliException(
-                        ExitCode.NOT_FOUND, "There is no %s.".formatted(DeclaredKind.CLUSTER.title(name))));
-        return path(DeclaredKind.CLUSTER, cluster) + "/domains";
     }
 
     private static String clusterPath(String id) {
@@ -154,7 +135,7 @@ final class ClusterInventory {
         }
         if (value.isObject()) {
             ObjectNode names = Json.object();
-            value.forEachEntry((key, each) -> names.set(key, named(key, each)));
+            value.forEachEntry((key, each) -> names.set(key, named(field.equals("secrets") ? field : key, each)));
             return names;
         }
         if (!value.isString()) {

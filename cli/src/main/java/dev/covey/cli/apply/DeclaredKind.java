@@ -25,6 +25,7 @@ enum DeclaredKind {
     USER("/v1/clusters/self/users"),
     FLAVOR("/v1/clusters/self/flavors"),
     KEYPAIR("/v1/clusters/self/keypairs"),
+    SECRET("/v1/clusters/self/secrets"),
     NETWORK("/v1/clusters/self/networks"),
     CLOUD("/v1/clusters/self/clouds"),
     IMAGE("/v1/clusters/self/images"),
@@ -32,7 +33,7 @@ enum DeclaredKind {
     VOLUME("/v1/clusters/self/volumes"),
     INSTANCE("/v1/clusters/self/instances"),
     CLUSTER("/v1/clusters"),
-    DOMAIN("/v1/clusters/{name}/{id}/domains"),
+    DOMAIN("/v1/clusters/self/domains"),
     REPOSITORY("/v1/clusters/self/backup-repositories"),
     FIREWALL("/v1/clusters/self/firewall");
 
@@ -92,6 +93,11 @@ enum DeclaredKind {
         return this == WEBHOOK && field.equals("url");
     }
 
+    /** Returns whether a dry run shows if the field differs, although the API does not return it. */
+    boolean isComparedByMaster(String field) {
+        return this == SECRET && field.equals("value");
+    }
+
     /** Returns how messages name a resource of this kind. */
     String title(String name) {
         return isNamed() ? "%s '%s'".formatted(word(), CellFormatter.quoted(name)) : word();
@@ -132,6 +138,7 @@ enum DeclaredKind {
                         "server",
                         "link",
                         "provider",
+                        "rolloutOverride",
                         "profileTitle",
                         "supportUrl",
                         "electionTimeoutMillis",
@@ -152,15 +159,16 @@ enum DeclaredKind {
             case "volume.node" -> List.of("/status/nodeName");
             case "volume.replicateTo" -> List.of("/replication/nodeName");
             case "volume.replicateEveryMinutes" -> List.of("/replication/everyMinutes");
+            case "secret.generate" -> List.of("/generated");
             case "balancer.address" -> List.of("/balancer");
             case "repository.node" -> List.of("/nodeName");
             default -> sections.stream().map(section -> section + field).toList();
         };
     }
 
-    /** Returns whether the field only says where a resource starts, so that a later value is no difference. */
+    /** Returns whether the field only says how a resource starts, so that a later value is no difference. */
     boolean isInitial(String field) {
-        return this == VOLUME && field.equals("node");
+        return (this == VOLUME && field.equals("node")) || (this == SECRET && field.equals("generate"));
     }
 
     /** Returns why manifests must leave this resource alone, if they must. */

@@ -48,6 +48,14 @@ final class ExternalValues {
         return value.isPojo() || value.valueStream().anyMatch(ExternalValues::occurIn);
     }
 
+    /** Returns whether the value is that of an environment variable which is not set. */
+    boolean isUnset(JsonNode value) {
+        return value instanceof POJONode holder
+                && holder.getPojo() instanceof Source source
+                && source.base().isEmpty()
+                && environment.getOrDefault(source.name(), "").isEmpty();
+    }
+
     /** Returns a copy of the value with each source replaced by its text. */
     JsonNode resolve(JsonNode value) {
         if (value instanceof POJONode holder && holder.getPojo() instanceof Source source) {
@@ -91,8 +99,7 @@ final class ExternalValues {
 
     private static String file(Path manifest, String name) {
         try (InputStream in = Files.newInputStream(manifest.resolveSibling(name))) {
-            String text = TextFile.decode(in, MAX_BYTES);
-            return text.lines().count() == 1 ? text.replaceFirst("\\R\\z", "") : text;
+            return TextFile.withoutLoneLineBreak(TextFile.decode(in, MAX_BYTES));
         } catch (IOException | InvalidPathException e) {
             throw new CliException(
                     ExitCode.USAGE,

@@ -7,7 +7,7 @@ import java.util.Set;
 /** What the OpenAPI document does not say about fields. A field's name means the same in every kind. */
 final class FieldRules {
 
-    private static final Set<String> SECRETS = Set.of("password", "passphrase", "secret", "secretKey", "key");
+    private static final Set<String> SECRETS = Set.of("password", "passphrase", "secret", "secretKey", "key", "value");
     private static final Set<String> SEALED = Set.of("environment", "userData");
     private static final Set<String> ORDERED = Set.of("command", "bridges");
 
@@ -36,12 +36,13 @@ final class FieldRules {
                     case "route", "routes", "vpnRoute" -> DeclaredKind.ROUTE;
                     case "flavor" -> DeclaredKind.FLAVOR;
                     case "keypair" -> DeclaredKind.KEYPAIR;
+                    case "secrets", "login" -> DeclaredKind.SECRET;
                     case "backendNetwork" -> DeclaredKind.NETWORK;
                     case "cloud" -> DeclaredKind.CLOUD;
                     case "image", "bastionImage" -> DeclaredKind.IMAGE;
                     case "pool" -> DeclaredKind.POOL;
                     case "volume", "volumes" -> DeclaredKind.VOLUME;
-                    case "instances" -> DeclaredKind.INSTANCE;
+                    case "instance", "instances" -> DeclaredKind.INSTANCE;
                     case "cluster" -> DeclaredKind.CLUSTER;
                     default -> null;
                 });

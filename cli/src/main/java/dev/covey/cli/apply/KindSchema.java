@@ -49,9 +49,6 @@ final class KindSchema {
         var answer = OpenApiSchema.of(
                 document, document.path("paths").path(kind.readPath()).at("/get/responses/200" + JSON));
         view = single ? answer.at(kind.section()) : answer.field("items").items();
-        if (kind == DeclaredKind.DOMAIN) {
-            fields.put("cluster", view.field("cluster")); // the request has it in its path
-        }
         Stream.concat(creates.stream(), update.stream())
                 .map(WriteRequest::body)
                 .forEach(body -> body.fields().forEach(name -> fields.putIfAbsent(name, body.field(name))));

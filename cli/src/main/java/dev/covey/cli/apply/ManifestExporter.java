@@ -76,7 +76,10 @@ public final class ManifestExporter {
                     case MAIL -> manifest.has("user") ? "To create it, add password." : null;
                     case DNS_NAME -> "To create it, add algorithm unless it is hmac-sha256.";
                     case IMAGE -> "To create it, add reference, or url and checksum.";
-                    case DOMAIN -> "To create it, add agree, or certificate and key.";
+                    case DOMAIN ->
+                        manifest.path("passthrough").asBoolean(false)
+                                ? null
+                                : "To create it without ACME, add certificate and key.";
                     case REPOSITORY ->
                         manifest.path("to").asString("").startsWith("s3://")
                                 ? "To create it, add endpoint, region, accessKey and secretKey."
@@ -112,6 +115,9 @@ public final class ManifestExporter {
             } else if (!FieldComparison.isEmpty(value)) {
                 manifest.set(field, value);
             }
+        }
+        if (kind == DeclaredKind.SECRET && !manifest.path("generate").asBoolean(false)) {
+            manifest.set("value", fromEnv("COVEY_SECRET_" + name)).remove("generate");
         }
         removeDerived(kind, manifest);
         return manifest;

@@ -92,7 +92,7 @@ final class ReferenceCheck {
     }
 
     private static Stream<String> names(JsonNode value) {
-        return (value.isArray() ? value.valueStream() : Stream.of(value))
+        return (value.isContainer() ? value.valueStream() : Stream.of(value))
                 .map(each -> each.isObject() ? each.path("volume") : each)
                 .filter(each -> each.isString() && !each.asString().isEmpty())
                 .map(JsonNode::asString);

@@ -44,7 +44,7 @@ record ResourceDiffer(
         ObjectNode values = Json.object();
         List<PlannedChange.FieldDiff> diffs = new ArrayList<>();
         declared.deepCopy().removeNulls().forEachEntry((field, value) -> {
-            if (!request.get().takes(field) && !schema().isUpdatable(field) && !field.equals("cluster")) {
+            if (!request.get().takes(field) && !schema().isUpdatable(field)) {
                 String other = request.get().body().required().getLast();
                 errors.add(manifest.place(field), "'%s' cannot be given together with '%s'.".formatted(field, other));
             }
@@ -57,7 +57,8 @@ record ResourceDiffer(
     private List<String> missing(KindSchema.WriteRequest request) {
         List<String> missing = new ArrayList<>(request.missing(manifest.kind(), manifest.fields()));
         if (manifest.kind() == DeclaredKind.DOMAIN
-                && FieldComparison.isEmpty(manifest.fields().path("cluster"))) {
+                && FieldComparison.isEmpty(manifest.fields().path("cluster"))
+                && FieldComparison.isEmpty(manifest.fields().path("instance"))) {
             missing.add("cluster");
         }
         return missing;
@@ -80,7 +81,7 @@ record ResourceDiffer(
             boolean differs = actual.filter(value -> differs(field, value)).isPresent();
             if (differs && !updatable) {
                 refuse(field, actual.orElseThrow());
-            } else if (updatable && (readable || differs || resend)) {
+            } else if (updatable && (readable || differs || resend || isComparedByMaster(field))) {
                 JsonNode from = actual.orElseGet(MissingNode::getInstance);
                 patch.set(field, withRemovals(field, from));
                 if (differs || !readable) {
@@ -119,6 +120,12 @@ record ResourceDiffer(
                     manifest.place(),
                     "Give '%s' to update %s.".formatted(String.join("' and '", missing), manifest.title()));
         }
+    }
+
+    /** An export names variables that need not be set as long as their secrets exist. */
+    private boolean isComparedByMaster(String field) {
+        return manifest.kind().isComparedByMaster(field)
+                && !external.isUnset(manifest.fields().path(field));
     }
 
     private boolean differs(String field, JsonNode actual) {

@@ -24,6 +24,11 @@ public final class TextFile {
         }
     }
 
+    /** Removes the final line break from a text of one line, where an editor or {@code echo} has put it. */
+    public static String withoutLoneLineBreak(String text) {
+        return text.lines().count() == 1 ? text.replaceFirst("\\R\\z", "") : text;
+    }
+
     /** Reads a stream to its end. Throws if it is longer than {@code maxBytes} or is not UTF-8. */
     public static String decode(InputStream in, int maxBytes) throws IOException {
         byte[] bytes = in.readNBytes(maxBytes + 1);

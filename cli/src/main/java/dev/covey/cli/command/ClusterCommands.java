@@ -6,6 +6,7 @@ import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TextTable;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.PluralForms;
 import dev.covey.model.json.Json;
 import java.time.InstantSource;
@@ -25,6 +26,8 @@ import tools.jackson.databind.node.ObjectNode;
         subcommands = ClusterDeleteCommand.class,
         description = "Manages this cluster, linked and elastic clusters.")
 public final class ClusterCommands {
+
+    private static final int MAX_LOG_LINES = 100_000;
 
     private final InstantSource clock;
 
@@ -98,7 +101,8 @@ public final class ClusterCommands {
     @Command(
             name = "rollout",
             description = "Starts a rolling update of an elastic cluster. If the new instances do not"
-                    + " become healthy, the update is rolled back.")
+                    + " become healthy, the update is rolled back. --lazy, --canary, --surge,"
+                    + " --max-unavailable and --min-ready hold for this roll-out only.")
     void rollout(
             @Mixin GlobalOptions options,
             @Mixin OperationFollower follow,
@@ -121,7 +125,10 @@ public final class ClusterCommands {
                     @Nullable
                     Integer canary) {
         ObjectNode body = elastic.body("image", image);
-        body.set("rollout", elastic.rollout(lazy ? "lazy" : "rolling", canary));
+        body.set("rolloutOverride", elastic.rollout(lazy ? "lazy" : "rolling", canary));
+        if (elastic.defaultMode != null) {
+            body.set("rollout", ApiRequests.body("mode", elastic.defaultMode));
+        }
         ApiClient client = options.client();
         JsonNode answer = client.patch(client.cluster(cluster), body).json();
         if (answer.has("attempt")) {
@@ -129,6 +136,30 @@ public final class ClusterCommands {
         } else {
             options.output().done(answer, "There is nothing to replace.");
         }
+    }
+
+    @Command(name = "logs", description = "Prints the logs of an elastic cluster's instances.")
+    int logs(
+            @Mixin GlobalOptions options,
+            @Parameters(paramLabel = "CLUSTER", description = "The cluster's name or id.") String cluster,
+            @Option(
+                            names = {"-f", "--follow"},
+                            description = "Keep printing new lines, also those of instances that start later.")
+                    boolean follow,
+            @Option(
+                            names = "--lines",
+                            paramLabel = "N",
+                            defaultValue = "100",
+                            description = "How many of each instance's last lines (default: ${DEFAULT-VALUE}).")
+                    int lines) {
+        FieldChecks.range("--lines", lines, 0, MAX_LOG_LINES);
+        ClusterLogs logs = new ClusterLogs(
+                options.client(), options.output(), options.client().cluster(cluster));
+        if (!follow) {
+            return logs.print(lines);
+        }
+        logs.follow(lines);
+        return 0;
     }
 
     @Command(name = "scale", description = "Sets a fixed size or resumes autoscaling.")
@@ -300,6 +331,9 @@ public final class ClusterCommands {
         }
         ApiClient client = options.client();
         String path = cluster == null ? ApiRequests.cluster() : client.cluster(cluster);
-        options.output().done(client.patch(path, body).json(), "The cluster is updated.");
+        JsonNode answer = client.patch(path, body).json();
+        boolean started = answer.has("attempt");
+        options.output()
+                .done(answer, ClusterUpdateReport.of(started ? client.get(path).json() : answer, started));
     }
 }

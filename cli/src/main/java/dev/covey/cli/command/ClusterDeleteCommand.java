@@ -4,6 +4,7 @@ import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.ApiReply;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
+import dev.covey.cli.client.InstanceRemoval;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.OutputPrinter;
 import dev.covey.cli.output.TableColumn;
@@ -32,6 +33,9 @@ final class ClusterDeleteCommand implements Runnable {
 
     @Mixin
     ConfirmOption confirm = new ConfirmOption();
+
+    @Mixin
+    WaitOptions waitOptions = new WaitOptions();
 
     @Parameters(paramLabel = "CLUSTER", description = "The cluster's name or id.")
     String name = "";
@@ -70,6 +74,10 @@ final class ClusterDeleteCommand implements Runnable {
         confirm.ask("Delete cluster '" + name + "'");
         ApiReply reply = client.delete(path);
         if (target.has("elastic")) {
+            if (waitOptions.wait) {
+                new InstanceRemoval(client, ApiRequests.parseDuration(waitOptions.timeout))
+                        .awaitCluster(target.path("id").asString());
+            }
             output.deleted(name, "Cluster '%s' deleted.".formatted(name));
             return;
         }

@@ -48,8 +48,14 @@ final class ClusterSummary {
                         "Load balancers",
                         "elastic.balancers",
                         "{address} port {port}[ on {nodeName}], {serves:serving/not serving}[: {why}]"),
+                Column.text(
+                        "Floating address",
+                        "{elastic.floatingAddress}[, held by {elastic.floating.heldBy}][: {elastic.floating.problem}]"),
                 Column.of("Domains", "elastic.domains", "{name}[, expires {expiresAt:date}][: {why}]"),
                 Column.of("DNS name", "elastic.dnsName"),
+                Column.of("Published as", "elastic.publishedName"),
+                Column.of("Stack", "elastic.stack", "{name}[ ({id})]"),
+                Column.of("Internal names", "elastic.internalNames"),
                 Column.of("Bastion", "elastic.bastion", "{state}[, {address} port {port}]"),
                 Column.of(
                         "Instances",
@@ -60,6 +66,8 @@ final class ClusterSummary {
                 Column.of("Image", "elastic.imageName"),
                 Column.of("Flavor", "elastic.flavorName"),
                 Column.text("Command", "{elastic.command:words}"),
+                Column.of("Environment", "elastic.environment"),
+                Column.of("Secrets", "elastic.secrets"),
                 Column.of(
                         "Scaling",
                         "elastic",
@@ -68,7 +76,23 @@ final class ClusterSummary {
                 Column.of("Schedules", "elastic.schedules"),
                 Column.of(
                         "Rollout", "elastic.rollout", "{mode}, max surge {maxSurge}, max unavailable {maxUnavailable}"),
+                Column.of(
+                        "This rollout",
+                        "elastic.rolloutOverride",
+                        "{mode}, max surge {maxSurge}, max unavailable {maxUnavailable}, canary {canary}"),
+                Column.of("Release command", "elastic.releaseCommand"),
+                Column.of("Last release", "elastic.release", "{since:date}: {message}"),
+                Column.of(
+                        "Timeouts",
+                        "elastic",
+                        "start-up {startupTimeoutSeconds} s, unhealthy {unhealthyTimeoutSeconds} s,"
+                                + " drain {drainSeconds} s, shutdown {shutdownSeconds} s"),
                 Column.of("Health path", "elastic.healthPath"),
+                Column.of(
+                        "Health check",
+                        "elastic",
+                        "every {healthIntervalSeconds} s, time-out {healthTimeoutSeconds} s[, host {healthHost}]"),
+                Column.text("Sessions", "{elastic.stickySessions:sticky/}"),
                 Column.of("Masquerade", "elastic.masquerade"),
                 Column.of("Size changes", "elastic.decisions", "{at:date} from {from} to {to}: {why}"));
     }

@@ -1,5 +1,6 @@
 package dev.covey.cli.command;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -123,9 +124,58 @@ final class ElasticOptions {
     List<String> trustedProxies;
 
     @Option(
+            names = "--health-host",
+            paramLabel = "HOST",
+            description = "Host header of health checks. Defaults to the cluster's first domain.")
+    @Nullable
+    String healthHost;
+
+    @Option(
+            names = "--health-status",
+            paramLabel = "CODES",
+            description = "Statuses that pass a health check, such as 200,401. Defaults to 200-399.")
+    @Nullable
+    String healthStatus;
+
+    @ApiField("healthIntervalSeconds")
+    @Option(
+            names = "--health-interval",
+            paramLabel = "SECONDS",
+            description = "Time between health checks. Defaults to 1.")
+    @Nullable
+    Integer healthIntervalSeconds;
+
+    @ApiField("healthTimeoutSeconds")
+    @Option(
+            names = "--health-timeout",
+            paramLabel = "SECONDS",
+            description = "How long a health check may take. Defaults to 5.")
+    @Nullable
+    Integer healthTimeoutSeconds;
+
+    @ApiField("stickySessions")
+    @Option(names = "--sticky", negatable = true, description = "Keep each browser on one instance, by a cookie.")
+    @Nullable
+    Boolean stickySessions;
+
+    @Option(
+            names = "--proxy-protocol",
+            paramLabel = "off|v1|v2",
+            description = "Send a tcp cluster's instances the client's address in a PROXY header.")
+    @Nullable
+    String proxyProtocol;
+
+    @Option(
+            names = "--floating-address",
+            paramLabel = "IP",
+            description = "Free address that one load balancer holds and another takes over; '' for none.")
+    @Nullable
+    String floatingAddress;
+
+    @Option(
             names = "--dns-name",
-            paramLabel = "LABEL",
-            description = "Name in the cluster's DNS zone. Defaults to the elastic cluster's name.")
+            paramLabel = "NAME",
+            description = "Full DNS name, or a label in the DNS zone. Defaults to the elastic cluster's name.")
     @Nullable
     String dnsName;
 
@@ -170,6 +220,20 @@ final class ElasticOptions {
     @Option(names = "--env", paramLabel = "NAME=VALUE", description = "Environment variable for each instance.")
     @Nullable
     Map<String, String> environment;
+
+    @Option(names = "--unset-env", paramLabel = "NAME", description = "Remove an environment variable.")
+    List<String> unset = new ArrayList<>();
+
+    @Mixin
+    LifecycleOptions lifecycle = new LifecycleOptions();
+
+    @ApiField("rollout.mode")
+    @Option(
+            names = "--rollout-mode",
+            paramLabel = "lazy|rolling",
+            description = "Whether 'cluster update' keeps running instances (lazy, the default) or replaces them.")
+    @Nullable
+    String defaultMode;
 
     @ApiField("rollout.maxSurge")
     @Option(
@@ -225,6 +289,13 @@ final class ElasticOptions {
                 "requestTimeoutSeconds", requestTimeoutSeconds,
                 "maxConnectionsPerClient", maxConnectionsPerClient,
                 "trustedProxies", proxies,
+                "healthHost", healthHost,
+                "healthStatus", healthStatus,
+                "healthIntervalSeconds", healthIntervalSeconds,
+                "healthTimeoutSeconds", healthTimeoutSeconds,
+                "stickySessions", stickySessions,
+                "proxyProtocol", proxyProtocol,
+                "floatingAddress", floatingAddress,
                 "dnsName", dnsName,
                 "createBastion", bastion,
                 "bastionImage", bastionImage,
@@ -234,7 +305,9 @@ final class ElasticOptions {
                 "zone", zone,
                 "rebalance", rebalance,
                 "environment", environment));
+        unset.forEach(variable -> body.withObjectProperty("environment").putNull(variable));
         body.setAll(given.body());
+        body.setAll(lifecycle.body());
         return body;
     }
 
@@ -245,7 +318,7 @@ final class ElasticOptions {
     /** Returns the rollout settings; empty if none was given. */
     ObjectNode rollout(@Nullable String mode, @Nullable Integer canary) {
         return ApiRequests.body(
-                "mode", mode,
+                "mode", mode == null ? defaultMode : mode,
                 "maxSurge", surge,
                 "maxUnavailable", maxUnavailable,
                 "minReady", readySeconds,

@@ -113,13 +113,14 @@ public final class ImageCommands {
                             defaultValue = "",
                             description = "Worker that pulls the image. Defaults to any.")
                     String node,
-            @Option(names = "--user", paramLabel = "NAME", description = "Registry user name.") @Nullable String user,
-            @Option(names = "--password-stdin", description = "Read the password from standard input.")
-                    boolean passwordFromInput) {
-        ObjectNode body = ApiRequests.body("name", name, "reference", reference, "node", node, "user", user);
-        if (passwordFromInput) {
-            body.put("password", SecretReader.fromInput());
-        }
+            @Option(
+                            names = "--login",
+                            paramLabel = "SECRET",
+                            description = "Secret with the registry's user name and password; see 'covey secret"
+                                    + " create --user'.")
+                    @Nullable
+                    String login) {
+        ObjectNode body = ApiRequests.body("name", name, "reference", reference, "node", node, "login", login);
         JsonNode started =
                 options.client().post(ApiRequests.of(ALL) + ":pull", body).json();
         follow.await(options, started, clock);

@@ -40,6 +40,9 @@ abstract class InstanceWrites implements WriteHook {
     @Option(names = "--env", paramLabel = "NAME=VALUE", description = "Set an environment variable of a container.")
     Map<String, String> environment = new TreeMap<>();
 
+    @Mixin
+    SecretOptions secrets = new SecretOptions();
+
     @Option(
             names = "--ssh-key",
             paramLabel = "FILE",
@@ -172,6 +175,7 @@ abstract class InstanceWrites implements WriteHook {
         }
         environment.forEach(
                 (name, value) -> body.withObjectProperty("environment").put(name, value));
+        secrets.addTo(body);
         List<String> words = command.getValue();
         if (words != null) {
             words.forEach(body.putArray("command")::add);

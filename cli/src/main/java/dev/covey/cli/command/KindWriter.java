@@ -69,7 +69,7 @@ record KindWriter(
         if (plan) {
             options.output().plan(reply.json());
         } else if (verb.name().equals("delete")) {
-            options.output().deleted(name, sentence);
+            hook.deleted(options, name, sentence);
         } else {
             hook.finish(options, reply.json(), sentence);
         }

@@ -4,6 +4,7 @@ import dev.covey.cli.client.TextFile;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -42,6 +43,9 @@ final class LaunchOptions {
     @Nullable
     Integer maxProcesses;
 
+    @Mixin
+    SecretOptions secrets = new SecretOptions();
+
     private @Nullable List<String> capabilities() {
         return capabilities == null
                 ? null
@@ -50,7 +54,7 @@ final class LaunchOptions {
 
     /** Returns these options as API fields. */
     ObjectNode body() {
-        return ApiRequests.body(
+        ObjectNode body = ApiRequests.body(
                 "backendNetwork",
                 network,
                 "keypair",
@@ -61,5 +65,7 @@ final class LaunchOptions {
                 maxProcesses,
                 "userData",
                 userData == null ? null : TextFile.read(userData));
+        secrets.addTo(body);
+        return body;
     }
 }

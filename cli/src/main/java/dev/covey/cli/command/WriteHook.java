@@ -24,6 +24,10 @@ interface WriteHook {
                     case "cloud create" -> new CloudLoginOptions();
                     case "instance create" -> new InstanceWrites.Create(clock);
                     case "instance update" -> new InstanceWrites.Update(clock);
+                    case "instance delete" -> new InstanceDeletion();
+                    case "secret create" -> new SecretWrites.Create();
+                    case "secret update" -> new SecretWrites.Update();
+                    case "secret rotate" -> new SecretWrites.Rotate();
                     case "volume create", "volume update" -> new VolumeWaiter(clock);
                     default -> null;
                 });
@@ -52,4 +56,9 @@ interface WriteHook {
 
     /** Throws if the write cannot be made with {@code --filter}. */
     default void checkBulk(ObjectNode body) {}
+
+    /** Reports a deletion that the API has accepted. */
+    default void deleted(GlobalOptions options, String name, String sentence) {
+        options.output().deleted(name, sentence);
+    }
 }

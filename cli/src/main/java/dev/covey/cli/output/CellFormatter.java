@@ -36,8 +36,14 @@ public final class CellFormatter {
             case CAPACITY -> capacity(node);
             case CORES -> cores(node.asLong(0));
             case DATE -> time(node);
-            case PLAIN, SECONDS, MINUTES, FILE -> text(node);
+            case PLAIN, SECONDS, MINUTES, FILE -> node.isObject() ? pairs(node) : text(node);
         };
+    }
+
+    private static String pairs(JsonNode map) {
+        return map.propertyStream()
+                .map(each -> safe(each.getKey()).replace('\n', '?') + "=" + text(each.getValue()))
+                .collect(Collectors.joining(","));
     }
 
     /** Formats thousandths of a core as cores, such as {@code 0.5}. */

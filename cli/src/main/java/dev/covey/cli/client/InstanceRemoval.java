@@ -1,0 +1,39 @@
+package dev.covey.cli.client;
+
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Waits for deleted members of elastic clusters, which stay until they have finished their requests.
+ *
+ * @param timeout about how long to wait at most
+ */
+public record InstanceRemoval(ApiClient client, Duration timeout) {
+
+    private static final String INSTANCES = "/v1/clusters/self/instances";
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
+    /** Returns when no instance of the cluster with this id is left. */
+    public void awaitCluster(String id) {
+        await(instance -> instance.path("cluster").asString("").equals(id));
+    }
+
+    /** Returns when the instance with this id is gone. */
+    public void awaitInstance(String id) {
+        await(instance -> instance.path("id").asString("").equals(id));
+    }
+
+    private void await(Predicate<JsonNode> deleted) {
+        long polls = timeout.dividedBy(POLL_INTERVAL);
+        for (long done = 0; client.list(INSTANCES).path("items").valueStream().anyMatch(deleted); done++) {
+            if (done >= polls) {
+                throw new CliException(
+                        ExitCode.UNKNOWN,
+                        "Requests are still in flight. The deletion goes on; see 'covey instance list'.");
+            }
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+        }
+    }
+}
