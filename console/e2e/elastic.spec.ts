@@ -1,6 +1,6 @@
 import { PHONE, WIDE } from "../playwright.browser";
 import { Guests } from "../simulated/guests";
-import { dialogOf, expect, test } from "./app";
+import { choose, dialogOf, expect, test } from "./app";
 import { checkThemes } from "./axe";
 import { sideways } from "./page";
 
@@ -12,16 +12,30 @@ const HISTORY = [
   { minutes: 4, from: 3, to: 2, why: "Its instances are 11 % busy, less than 20 %." },
 ];
 
+const PAGES = [
+  "/",
+  "/elastic",
+  "/elastic/shop",
+  "/elastic/shop?tab=domains",
+  "/elastic/shop?tab=logs",
+  "/elastic/shop?tab=rollouts",
+  "/elastic?dialog=new-elastic",
+  "/settings/instances",
+];
+
 test("an elastic cluster is created, gets another image, and is deleted", async ({
   page,
   enter,
+  cluster,
 }) => {
   await enter("/");
   // The form picks its default image from the data that is loaded when it opens.
   await expect(page.getByText(/^\d+ clusters$/)).toBeVisible();
-  const web = page.getByRole("article").filter({ hasText: /^web/ });
+  await page.getByRole("link", { name: "Clusters", exact: true }).click();
+  await expect(page.getByRole("table", { name: "Clusters" })).toBeVisible();
+  const web = page.getByRole("row", { name: /^web/ });
   await page.getByRole("button", { name: "New elastic cluster" }).click();
-  await page.getByLabel("Name").fill("web");
+  await page.getByLabel("Name", { exact: true }).fill("web");
   await page.getByLabel("Load balancer port").fill("0");
   await page.getByRole("button", { name: "Create cluster" }).click();
   await expect(dialogOf(page)).toContainText("a number from 1 to 65535");
@@ -30,28 +44,30 @@ test("an elastic cluster is created, gets another image, and is deleted", async 
   await expect(dialogOf(page)).toContainText(/instances are healthy/);
   await page.getByRole("button", { name: "Close" }).click();
   await expect(web).toContainText(":8000");
+  await new Guests(cluster).upload("patched", "archive");
   await page.getByRole("button", { name: "Actions for web" }).click();
   await page.getByRole("menuitem", { name: "New image…" }).click();
+  await choose(page, "Image", "patched");
   await page.getByRole("button", { name: "Roll out" }).click();
   await expect(dialogOf(page)).toContainText(/instances are healthy/);
   await page.getByRole("button", { name: "Close" }).click();
   await page.getByRole("button", { name: "Actions for web" }).click();
   await page.getByRole("menuitem", { name: "Delete…" }).click();
   await expect(dialogOf(page)).toContainText(
-    "Its instances are stopped and their disks are deleted.",
+    "Its instances finish their requests, then they are stopped and their disks are deleted.",
   );
   await page.getByRole("button", { name: "Delete cluster" }).click();
   await expect(web).toHaveCount(0);
 });
 
-test("an elastic cluster's card explains its scaling decisions", async ({
+test("an elastic cluster's chart explains its scaling decisions", async ({
   page,
   enter,
   cluster,
 }) => {
   await new Guests(cluster).recordDecisions("shop", HISTORY);
-  await enter("/");
-  const shop = page.getByRole("article").filter({ hasText: "shop" });
+  await enter("/elastic/shop?period=1d");
+  const shop = page.getByRole("main");
   const latest = shop.getByRole("button", { name: /^From 3 to 2, \d+ min ago: / });
   await latest.focus();
   await latest.press("ArrowLeft");
@@ -66,6 +82,15 @@ test("the pages of guests and elastic clusters pass axe and fit a phone", async 
   cluster,
 }) => {
   await new Guests(cluster).recordDecisions("shop", HISTORY);
+  const { id } = await new Guests(cluster).elastic("shop");
+  await cluster.api("POST", `/v1/clusters/shop/${id}/domains`, {
+    name: "a-long-name.for-the-shop.example.org",
+    agree: true,
+  });
+  await cluster.api("PATCH", `/v1/clusters/shop/${id}`, {
+    environment: { VERSION: "2" },
+    rollout: { mode: "lazy" },
+  });
   await cluster.pace(false);
   const devtools = await page.context().newCDPSession(page);
   const emulatePhone = async (enabled: boolean) => {
@@ -73,7 +98,7 @@ test("the pages of guests and elastic clusters pass axe and fit a phone", async 
     await page.setViewportSize(enabled ? PHONE : WIDE);
     await page.waitForFunction((on) => matchMedia("(pointer: coarse)").matches === on, enabled);
   };
-  for (const path of ["/", "/?dialog=new-elastic", "/settings/instances"]) {
+  for (const path of PAGES) {
     await enter(path);
     await expect(dialogOf(page)).toHaveCount(path.includes("dialog=") ? 1 : 0);
     await expect(page.getByRole("status", { name: "Loading", includeHidden: true })).toHaveCount(0);

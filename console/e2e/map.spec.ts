@@ -14,11 +14,14 @@ test("shows masters, workers with inbounds, and routes, and updates them live", 
   await expect(page.locator(".react-flow__node-worker")).toHaveCount(6);
   await expect(page.locator(".react-flow__node-route")).toHaveCount(3);
   await expect(page.getByText("6 ready")).toBeVisible();
+  const line = await page.locator(".react-flow__edge-line").first().elementHandle();
   await cluster.lose("lon-1");
   await expect(page.getByText("5 of 6 ready")).toBeVisible();
   const london = page.locator(".react-flow__node-worker").filter({ hasText: "lon-1" });
   await expect(london).toContainText("Lost");
   await expect(route(page, "United Kingdom")).toContainText("0 of 1 inbound live");
+  // An update that removes the lines for a moment has also lost the handles that a drag needs.
+  expect(await line?.evaluate((drawn) => drawn.isConnected)).toBe(true);
 });
 
 test("an inbound is dragged to another route, and out of all routes", async ({ page, enter }) => {

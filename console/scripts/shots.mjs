@@ -31,6 +31,9 @@ const PAGES = [
   ["users", "/clusters/self/users"],
   ["instances", "/clusters/self/instances"],
   ["instance", "/clusters/self/instances/database"], // with SEED=guests
+  ["clusters", "/elastic"],
+  ["cluster", "/elastic/shop"], // with SEED=elastic
+  ["cluster-logs", "/elastic/shop?tab=logs"], // with SEED=elastic
   ["volumes", "/clusters/self/volumes"],
   ["volume", "/clusters/self/volumes/database-root"], // with SEED=guests
   ["backups", "/clusters/self/backups"], // with SEED=guests

@@ -42,6 +42,18 @@ export class Guests {
     await this.mergeRow(`e/elastic/${(await this.elastic(name)).id}`, { decisions });
   }
 
+  /** Replaces an elastic cluster's history with that many minutes of samples, 10 s apart. */
+  async recordMetrics(
+    name: string,
+    minutes: number,
+    valuesAt: (minutesAgo: number) => Record<string, number>,
+  ): Promise<void> {
+    const samples = Array.from({ length: minutes * 6 + 1 }, (_, i) => minutes - i / 6).map(
+      (ago) => ({ at: this.ago(ago), values: valuesAt(ago) }),
+    );
+    await this.control("record-metrics", { id: (await this.elastic(name)).id, samples });
+  }
+
   /** Finds an elastic cluster. */
   async elastic(name: string): Promise<{ id: string }> {
     const { items } = await this.cluster.api<{ items: { id: string; name: string }[] }>(

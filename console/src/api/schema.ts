@@ -10,6 +10,11 @@ export interface Acme {
 
 export interface AddDomainRequest {
   name: string;
+  cluster?: string | null;
+  instance?: string | null;
+  port?: number | null;
+  passthrough?: boolean | null;
+  allowHttp?: boolean | null;
   directory?: string | null;
   email?: string | null;
   agree?: boolean | null;
@@ -437,6 +442,7 @@ export interface CreateClusterRequest {
   name?: string | null;
   labels?: Record<string, string | null>;
   environment?: Record<string, string | null>;
+  secrets?: Record<string, string | null>;
   userData?: string | null;
   cloud?: string | null;
   provider?: string | null;
@@ -465,6 +471,13 @@ export interface CreateClusterRequest {
   requestTimeoutSeconds?: number;
   maxConnectionsPerClient?: number;
   trustedProxies?: string[];
+  healthHost?: string;
+  healthStatus?: string;
+  healthIntervalSeconds?: number;
+  healthTimeoutSeconds?: number;
+  stickySessions?: boolean;
+  proxyProtocol?: string;
+  floatingAddress?: string;
   dnsName?: string;
   createBastion?: boolean;
   bastionImage?: string;
@@ -472,6 +485,13 @@ export interface CreateClusterRequest {
   vpnRoute?: string;
   masquerade?: string;
   blockTorrents?: boolean;
+  responseTimeoutSeconds?: number;
+  idleTimeoutSeconds?: number;
+  startupTimeoutSeconds?: number;
+  unhealthyTimeoutSeconds?: number;
+  shutdownSeconds?: number;
+  releaseCommand?: string;
+  releaseTimeoutSeconds?: number;
   rollout?: {
     mode?: string;
     maxSurge?: number;
@@ -519,6 +539,9 @@ export interface CreateInboundRequest {
   masquerade: string;
   blockTorrents?: boolean;
   allowedNetworks?: string[];
+  ownSite?: boolean;
+  localPort?: number;
+  proxyProtocol?: boolean;
   labels?: Record<string, string | null>;
 }
 
@@ -532,6 +555,7 @@ export interface CreateInstanceRequest {
   running?: boolean | null;
   command?: string[] | null;
   environment?: Record<string, string | null>;
+  secrets?: Record<string, string | null>;
   ports?: {
     outside: number;
     inside: number;
@@ -596,6 +620,14 @@ export interface CreateRouteRequest {
   labels?: Record<string, string | null>;
 }
 
+export interface CreateSecretRequest {
+  name: string;
+  labels?: Record<string, string | null>;
+  value?: string | null;
+  generate?: boolean | null;
+  user?: string | null;
+}
+
 export interface CreateSessionRequest {
   name: string;
   password: string;
@@ -657,6 +689,10 @@ export interface Domain {
   labels: Record<string, string>;
   revision: number;
   cluster: string;
+  instance: string;
+  port: number;
+  passthrough: boolean;
+  allowHttp: boolean;
   acme: boolean;
   serves: boolean;
   expiresAt: string | null;
@@ -690,6 +726,7 @@ export interface Elastic {
   maxProcesses: number;
   command: string[];
   environment: string[];
+  secrets: Record<string, string>;
   zone: string;
   minSize: number;
   maxSize: number;
@@ -707,10 +744,43 @@ export interface Elastic {
   vpnRoute: string;
   masquerade: string;
   dnsName: string;
+  publishedName: string;
+  stack: {
+    name: string;
+    id: string;
+  } | null;
+  internalNames: string[];
   drainSeconds: number;
   requestTimeoutSeconds: number;
   maxConnectionsPerClient: number;
   trustedProxies: string[];
+  responseTimeoutSeconds: number;
+  idleTimeoutSeconds: number;
+  healthHost: string;
+  healthStatus: string;
+  healthIntervalSeconds: number;
+  healthTimeoutSeconds: number;
+  stickySessions: boolean;
+  proxyProtocol: "off" | "v1" | "v2";
+  floatingAddress: string;
+  floating: {
+    heldBy: string[];
+    problem: string;
+  } | null;
+  startupTimeoutSeconds: number;
+  unhealthyTimeoutSeconds: number;
+  releaseCommand: string;
+  releaseTimeoutSeconds: number;
+  shutdownSeconds: number;
+  release: {
+    version: number;
+    state: "running" | "succeeded" | "failed";
+    instance: string;
+    name: string;
+    node: string;
+    since: string;
+    message: string;
+  } | null;
   rollout: {
     mode: "lazy" | "rolling";
     maxSurge: number;
@@ -718,6 +788,13 @@ export interface Elastic {
     minReady: number;
     canary: number;
   };
+  rolloutOverride: {
+    mode: "lazy" | "rolling";
+    maxSurge: number;
+    maxUnavailable: number;
+    minReady: number;
+    canary: number;
+  } | null;
   rebalance: boolean;
   size: number;
   healthy: number;
@@ -752,6 +829,7 @@ export interface Elastic {
     id: string;
     name: string;
     cluster: string;
+    passthrough: boolean;
     acme: boolean;
     serves: boolean;
     expiresAt: string | null;
@@ -765,6 +843,20 @@ export interface Elastic {
     port: number;
     serves: boolean;
     why: string;
+  }[];
+}
+
+export interface ElasticMetrics {
+  from: string;
+  to: string;
+  stepSeconds: number;
+  points: {
+    at: string;
+    desired: number;
+    healthy: number;
+    load: number | null;
+    requestsPerSecond: number | null;
+    errorsPerSecond: number | null;
   }[];
 }
 
@@ -963,6 +1055,9 @@ export interface Inbound {
   masquerade: string;
   blockTorrents: boolean;
   allowedNetworks: string[];
+  ownSite: boolean;
+  localPort: number;
+  proxyProtocol: boolean;
   nodeName: string;
   routeName: string;
   protocol: "vlessReality";
@@ -1002,6 +1097,7 @@ export interface Instance {
   maxProcesses: number;
   command: string[];
   environment: string[];
+  secrets: Record<string, string>;
   zone: string;
   address: string;
   running: boolean;
@@ -1290,11 +1386,17 @@ export interface Metrics {
       cpuStalled: number;
       queuedRequests: number;
     };
+    hasClients: boolean;
   }[];
   members: {
     instance: string;
     requestsPerSecond: number;
     connections: number;
+  }[];
+  balancers: {
+    id: string;
+    requestsPerSecond: number;
+    errorsPerSecond: number;
   }[];
 }
 
@@ -1522,9 +1624,8 @@ export interface ProjectInventory {
 export interface PullImageRequest {
   name: string;
   reference: string;
-  user?: string | null;
+  login?: string | null;
   node?: string | null;
-  password?: string | null;
 }
 
 export interface Readiness {
@@ -1628,6 +1729,31 @@ export interface ScheduleRepositoryRequest {
   labels?: Record<string, string | null>;
 }
 
+export interface Secret {
+  id: string;
+  name: string;
+  generation: number;
+  createdAt: string;
+  labels: Record<string, string>;
+  revision: number;
+  version: number;
+  changedAt: string;
+  generated: boolean;
+  user: string;
+  usedBy: {
+    kind: string;
+    id: string;
+    name: string;
+    current: boolean;
+  }[];
+}
+
+export interface SecretList {
+  items: Secret[];
+  continue?: string;
+  revision: number;
+}
+
 export interface Session {
   admin: string;
   role: "admin" | "viewer";
@@ -1715,6 +1841,13 @@ export interface SimulateScalingRequest {
   requestTimeoutSeconds?: number;
   maxConnectionsPerClient?: number;
   trustedProxies?: string[];
+  healthHost?: string;
+  healthStatus?: string;
+  healthIntervalSeconds?: number;
+  healthTimeoutSeconds?: number;
+  stickySessions?: boolean;
+  proxyProtocol?: string;
+  floatingAddress?: string;
   dnsName?: string;
   createBastion?: boolean;
   bastionImage?: string;
@@ -1722,6 +1855,13 @@ export interface SimulateScalingRequest {
   vpnRoute?: string;
   masquerade?: string;
   blockTorrents?: boolean;
+  responseTimeoutSeconds?: number;
+  idleTimeoutSeconds?: number;
+  startupTimeoutSeconds?: number;
+  unhealthyTimeoutSeconds?: number;
+  shutdownSeconds?: number;
+  releaseCommand?: string;
+  releaseTimeoutSeconds?: number;
   rollout?: {
     mode?: string;
     maxSurge?: number;
@@ -1856,6 +1996,7 @@ export interface UpdateClusterRequest {
   name?: string | null;
   labels?: Record<string, string | null>;
   environment?: Record<string, string | null>;
+  secrets?: Record<string, string | null>;
   userData?: string | null;
   cloud?: string | null;
   provider?: string | null;
@@ -1884,6 +2025,13 @@ export interface UpdateClusterRequest {
   requestTimeoutSeconds?: number;
   maxConnectionsPerClient?: number;
   trustedProxies?: string[];
+  healthHost?: string;
+  healthStatus?: string;
+  healthIntervalSeconds?: number;
+  healthTimeoutSeconds?: number;
+  stickySessions?: boolean;
+  proxyProtocol?: string;
+  floatingAddress?: string;
   dnsName?: string;
   createBastion?: boolean;
   bastionImage?: string;
@@ -1891,6 +2039,13 @@ export interface UpdateClusterRequest {
   vpnRoute?: string;
   masquerade?: string;
   blockTorrents?: boolean;
+  responseTimeoutSeconds?: number;
+  idleTimeoutSeconds?: number;
+  startupTimeoutSeconds?: number;
+  unhealthyTimeoutSeconds?: number;
+  shutdownSeconds?: number;
+  releaseCommand?: string;
+  releaseTimeoutSeconds?: number;
   rollout?: {
     mode?: string;
     maxSurge?: number;
@@ -1899,10 +2054,23 @@ export interface UpdateClusterRequest {
     maxUnavailable?: number;
   };
   rebalance?: boolean;
+  rolloutOverride?: {
+    mode?: string;
+    maxSurge?: number;
+    minReady?: number;
+    canary?: number;
+    maxUnavailable?: number;
+  } | null;
   profileTitle?: string | null;
   supportUrl?: string | null;
   electionTimeoutMillis?: number | null;
   nodeTimeoutMillis?: number | null;
+}
+
+export interface UpdateDomainRequest {
+  allowHttp?: boolean | null;
+  certificate?: string | null;
+  key?: string | null;
 }
 
 export interface UpdateFlavorRequest {
@@ -1917,6 +2085,9 @@ export interface UpdateInboundRequest {
   masquerade?: string;
   blockTorrents?: boolean;
   allowedNetworks?: string[];
+  ownSite?: boolean;
+  localPort?: number;
+  proxyProtocol?: boolean;
   labels?: Record<string, string | null>;
 }
 
@@ -1932,6 +2103,7 @@ export interface UpdateInstanceRequest {
   running?: boolean | null;
   command?: string[] | null;
   environment?: Record<string, string | null>;
+  secrets?: Record<string, string | null>;
   ports?: {
     outside: number;
     inside: number;
@@ -1993,6 +2165,13 @@ export interface UpdateRouteRequest {
   name?: string;
   algorithm?: "leastLoaded" | "roundRobin";
   labels?: Record<string, string | null>;
+}
+
+export interface UpdateSecretRequest {
+  name?: string | null;
+  labels?: Record<string, string | null>;
+  value?: string | null;
+  user?: string | null;
 }
 
 export interface UpdateUserRequest {
@@ -2592,6 +2771,31 @@ export interface Paths {
   "keypairs:bulk": {
     POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
   };
+  "secrets": {
+    GET: {
+      query: {
+        filter?: string;
+        sort?: string;
+        limit?: number;
+        continue?: string;
+        q?: string;
+        watch?: boolean;
+      };
+      answer: SecretList;
+    };
+    POST: { query: { plan?: boolean }; body: CreateSecretRequest; answer: Secret };
+  };
+  "secrets/{secret}": {
+    GET: { answer: Secret };
+    PATCH: { query: { plan?: boolean }; body: UpdateSecretRequest; answer: Secret };
+    DELETE: { query: { plan?: boolean }; answer: undefined };
+  };
+  "secrets/{secret}:rotate": {
+    POST: { query: { plan?: boolean }; answer: Secret };
+  };
+  "secrets:bulk": {
+    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
+  };
   "networks": {
     GET: {
       query: {
@@ -2614,6 +2818,31 @@ export interface Paths {
   "networks:bulk": {
     POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
   };
+  "/v1/clusters/{name}/{id}/history": {
+    GET: { query: { seconds?: number }; answer: ElasticMetrics };
+  };
+  "domains": {
+    GET: {
+      query: {
+        filter?: string;
+        sort?: string;
+        limit?: number;
+        continue?: string;
+        q?: string;
+        watch?: boolean;
+      };
+      answer: DomainList;
+    };
+    POST: { query: { plan?: boolean }; body: AddDomainRequest; answer: Domain };
+  };
+  "domains/{domain}": {
+    GET: { answer: Domain };
+    PATCH: { query: { plan?: boolean }; body: UpdateDomainRequest; answer: Domain };
+    DELETE: { query: { plan?: boolean }; answer: undefined };
+  };
+  "domains:bulk": {
+    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
+  };
   "/v1/clusters/{name}/{id}/domains": {
     GET: {
       query: {
@@ -2630,6 +2859,7 @@ export interface Paths {
   };
   "/v1/clusters/{name}/{id}/domains/{domain}": {
     GET: { answer: Domain };
+    PATCH: { query: { plan?: boolean }; body: UpdateDomainRequest; answer: Domain };
     DELETE: { query: { plan?: boolean }; answer: undefined };
   };
   "/v1/clusters/{name}/{id}/domains:bulk": {

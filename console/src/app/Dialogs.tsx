@@ -20,7 +20,7 @@ const PLAIN: Record<string, Form<{ id: string }>> = {
   "new-user": lazy(() => import("~/forms/NewUser")),
 };
 
-/** Dialogs for one instance or volume. */
+/** Dialogs for one instance, volume or elastic cluster. */
 const GUESTS: Record<string, ComponentType<{ id: string; onClose(): void }>> = {
   "instance-log": about("instances", () => import("~/pages/instances/InstanceLog")),
   "clone-instance": about("instances", () => import("~/pages/instances/CloneInstance")),
@@ -28,6 +28,7 @@ const GUESTS: Record<string, ComponentType<{ id: string; onClose(): void }>> = {
   "edit-instance": about("instances", () => import("~/pages/instances/EditInstance")),
   "migrate-instance": about("instances", () => import("~/pages/instances/MigrateInstance")),
   "delete-instance": about("instances", () => import("~/pages/instances/DeleteInstance")),
+  "snapshot-elastic": about("clusters", () => import("~/forms/SnapshotRollout")),
   "grow-volume": about("volumes", () => import("~/pages/volumes/GrowVolume")),
   "attach-volume": about("volumes", () => import("~/pages/volumes/AttachVolume")),
   "detach-volume": about("volumes", () => import("~/pages/volumes/DetachVolume")),
@@ -50,7 +51,7 @@ function about<K extends KindName>(
 
 const AccessElastic = lazy(() => import("~/forms/AccessElastic"));
 const BalancerSettings = lazy(() => import("~/forms/BalancerSettings"));
-const ElasticDomains = lazy(() => import("~/forms/ElasticDomains"));
+const AddDomain = lazy(() => import("~/forms/AddDomain"));
 const EditInbound = lazy(() => import("~/forms/EditInbound"));
 const EditNode = lazy(() => import("~/forms/EditNode"));
 const EditRoute = lazy(() => import("~/forms/EditRoute"));
@@ -83,6 +84,7 @@ const ABOUT: Record<string, KindName> = {
   "delete-elastic": "clusters",
   "size-elastic": "clusters",
   "domains-elastic": "clusters",
+  "domains-instance": "instances",
   "access-elastic": "clusters",
   "balancer-elastic": "clusters",
   "rollout-cluster": "clusters",
@@ -149,7 +151,8 @@ function About(props: { open: OpenDialog; onClose(): void }) {
     case "size-elastic":
       return <SizeElastic item={item as Kinds["clusters"]} onClose={onClose} />;
     case "domains-elastic":
-      return <ElasticDomains item={item as Kinds["clusters"]} onClose={onClose} />;
+    case "domains-instance":
+      return <AddDomain item={item as Kinds["clusters" | "instances"]} onClose={onClose} />;
     case "access-elastic":
       return <AccessElastic item={item as Kinds["clusters"]} onClose={onClose} />;
     case "balancer-elastic":

@@ -5,6 +5,8 @@ import { FleetPage } from "~/pages/fleet/FleetPage";
 import { Empty } from "~/ui/Empty";
 import { FleetLink } from "./FleetLink";
 
+const ElasticListPage = lazy(() => import("~/pages/elastic/ElasticListPage"));
+const ElasticPage = lazy(() => import("~/pages/elastic/ElasticPage"));
 const FilesPage = lazy(() => import("~/pages/files/FilesPage"));
 const FirewallPage = lazy(() => import("~/pages/firewall/FirewallPage"));
 const InboundsPage = lazy(() => import("~/pages/inbounds/InboundsPage"));
@@ -28,6 +30,12 @@ export function Pages() {
         path="/"
         element={linked === undefined ? <FleetPage /> : <Navigate to="/clusters/self" replace />}
       />
+      {linked === undefined ? (
+        <>
+          <Route path="/elastic" element={<ElasticListPage />} />
+          <Route path="/elastic/:id" element={<ElasticPage />} />
+        </>
+      ) : null}
       <Route path="/clusters/self" element={<MapPage />} />
       <Route path="/clusters/self/inbounds" element={<InboundsPage />} />
       <Route path="/clusters/self/routes" element={<RoutesPage />} />

@@ -7,7 +7,7 @@ import { toneOf } from "~/ui/tone";
 import { cx } from "~/util/cx";
 import { AccountMenu } from "./AccountMenu";
 import { FleetLink } from "./FleetLink";
-import { CLUSTER, FLEET, type NavEntry, SETTINGS } from "./nav";
+import { CLUSTER, ELASTIC, FLEET, type NavEntry, SETTINGS } from "./nav";
 import styles from "./Sidebar.module.css";
 
 export function Sidebar(props: { onNavigate?: () => void }) {
@@ -22,7 +22,9 @@ export function Sidebar(props: { onNavigate?: () => void }) {
         <Logo size={22} />
         Covey
       </div>
-      <ul className={styles["list"]}>{linked === undefined ? entry(FLEET) : <Back />}</ul>
+      <ul className={styles["list"]}>
+        {linked === undefined ? [FLEET, ELASTIC].map(entry) : <Back />}
+      </ul>
       <h2 className={styles["cluster"]}>
         {self ? <Dot tone={stale ? "idle" : toneOf(self.status.state)} /> : null}
         <span className={styles["clusterName"]}>{self?.name ?? "This cluster"}</span>

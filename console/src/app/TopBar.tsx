@@ -4,14 +4,14 @@ import { useItems, useLive, useStale } from "~/live/hooks";
 import { NotificationsButton } from "~/pages/notifications/NotificationsButton";
 import { Dot, State } from "~/ui/State";
 import { FleetLink } from "./FleetLink";
-import { CLUSTER, SETTINGS } from "./nav";
+import { CLUSTER, ELASTIC, SETTINGS } from "./nav";
 import styles from "./TopBar.module.css";
 
 export function TopBar(props: { menu: ReactNode }) {
   const self = useItems("clusters").items.find((c) => c.self);
   const { pathname } = useLocation();
   const stale = useStale();
-  const here = [...CLUSTER, SETTINGS].findLast((e) => pathname.startsWith(e.to));
+  const here = [ELASTIC, ...CLUSTER, SETTINGS].findLast((e) => pathname.startsWith(e.to));
   const inCluster = pathname.startsWith("/clusters/");
   return (
     <header className={styles["bar"]}>

@@ -2,6 +2,7 @@ import {
   Archive,
   Bell,
   Box,
+  Boxes,
   DoorOpen,
   FileText,
   HardDrive,
@@ -24,6 +25,8 @@ export interface NavEntry {
 }
 
 export const FLEET: NavEntry = { to: "/", label: "Fleet", icon: LayoutGrid };
+
+export const ELASTIC: NavEntry = { to: "/elastic", label: "Clusters", icon: Boxes };
 
 export const CLUSTER: readonly NavEntry[] = [
   { to: "/clusters/self", label: "Map", icon: Waypoints },

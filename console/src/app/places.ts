@@ -12,7 +12,15 @@ export interface Place {
  */
 export const PLACES: ReadonlyMap<string, Place | null> = new Map([
   ...at("Map", MAP, "node", "nodes", "master", "masters", "links"),
-  ...at("Fleet", "/", "cluster", "loadbalancer", "time"),
+  ...at("Fleet", "/", "cluster", "time"),
+  ...at(
+    "Clusters",
+    "/elastic",
+    "loadbalancer",
+    "cluster domain",
+    "cluster rollout",
+    "cluster scale",
+  ),
   ...at("Instances", `${MAP}/instances`, "instance"),
   ...at("Volumes", `${MAP}/volumes`, "volume"),
   ...at("Files", `${MAP}/files`, "config"),
@@ -21,6 +29,7 @@ export const PLACES: ReadonlyMap<string, Place | null> = new Map([
   ...at("Notifications", `${MAP}/notifications`, "events"),
   ...at("Cluster settings", "/settings/cluster", "address", "backup", "cluster delete"),
   ...at("Alert settings", "/settings/alerts", "mail", "webhook"),
+  ...at("Secrets", "/settings/instances", "secret"),
   ...at("Join strings", "/settings/join-strings", "join-info"),
   ...at("Certificates", "/settings/certificates", "cert"),
   ...at("Upgrade", "/settings/upgrade", "upgrade"),

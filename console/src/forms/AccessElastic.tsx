@@ -5,6 +5,7 @@ import { useList } from "~/live/useList";
 import { AccessFields } from "./AccessFields";
 import { BastionFields, noBastion } from "./BastionFields";
 import { FormDialog } from "./FormDialog";
+import { SecretFields, secretsPatch, usesOf } from "./SecretFields";
 import { changed, useFields } from "./useFields";
 import { useRollout } from "./useRollout";
 
@@ -13,7 +14,7 @@ const EFFECTS = {
   lazy: "Running instances keep their network and key until the next rollout replaces them.",
 };
 
-/** Edits an elastic cluster's private network, keypair and bastion. */
+/** Edits an elastic cluster's private network, keypair, bastion and secrets. */
 export default function AccessElastic(props: { item: Cluster; onClose(): void }) {
   return props.item.elastic === undefined ? null : <Form {...props} elastic={props.item.elastic} />;
 }
@@ -23,6 +24,8 @@ function Form(props: { item: Cluster; elastic: Elastic; onClose(): void }) {
   const [before] = useState(() => accessOf(props.elastic));
   const { cloud } = props.elastic;
   const [fields, set] = useFields(before);
+  const [secrets] = useState(props.elastic.secrets);
+  const [uses, setUses] = useState(() => usesOf(secrets));
   const clouds = useList(apiPath("clouds")).items ?? [];
   const action = useRollout(item.id, onClose);
   const reason = noBastion(
@@ -32,7 +35,8 @@ function Form(props: { item: Cluster; elastic: Elastic; onClose(): void }) {
 
   function submit() {
     const createBastion = fields.createBastion && reason === undefined;
-    const { bastionImage, ...rest } = changed(before, { ...fields, createBastion });
+    const { bastionImage, ...access } = changed(before, { ...fields, createBastion });
+    const rest = { ...access, ...secretsPatch(uses, secrets) };
     const patch = createBastion && bastionImage !== undefined ? { ...rest, bastionImage } : rest;
     if (Object.keys(patch).length === 0) {
       onClose();
@@ -47,7 +51,7 @@ function Form(props: { item: Cluster; elastic: Elastic; onClose(): void }) {
       description={EFFECTS[props.elastic.rollout.mode]}
       submit="Save"
       action={action}
-      fields={["backendNetwork", "keypair", "bastionImage"]}
+      fields={["backendNetwork", "keypair", "bastionImage", "secrets"]}
       onSubmit={submit}
       onClose={onClose}
     >
@@ -61,6 +65,9 @@ function Form(props: { item: Cluster; elastic: Elastic; onClose(): void }) {
         cloud={cloud}
         reason={reason}
       />
+      {cloud === "" ? (
+        <SecretFields uses={uses} onChange={setUses} problem={action.problem} />
+      ) : null}
     </FormDialog>
   );
 }

@@ -1,6 +1,7 @@
 import type { ApiProblem } from "~/api/problem";
 import { Check } from "~/ui/CheckList";
 import { TextArea, TextField } from "~/ui/Field";
+import { Switch } from "~/ui/Switch";
 import { fieldError } from "./useAction";
 
 interface Fields {
@@ -9,6 +10,8 @@ interface Fields {
   certificate: string;
   key: string;
 }
+
+export const NO_CERTIFICATE: Fields = { email: "", agree: false, certificate: "", key: "" };
 
 /** Fields for a domain's certificate: ACME settings, or a certificate and its key. */
 export function CertificateFields(props: {
@@ -35,10 +38,7 @@ export function CertificateFields(props: {
         <Check
           label={
             <span>
-              I agree to the{" "}
-              <a href="https://letsencrypt.org/repository/" target="_blank" rel="noreferrer">
-                terms of Let's Encrypt
-              </a>
+              I agree to the <AcmeTerms />
             </span>
           }
           checked={fields.agree}
@@ -68,5 +68,17 @@ export function CertificateFields(props: {
         error={fieldError(problem, "key")}
       />
     </>
+  );
+}
+
+export function AllowHttp(props: { checked: boolean; onChange(checked: boolean): void }) {
+  return <Switch label="Allow plain HTTP" hint="Otherwise it is redirected to HTTPS." {...props} />;
+}
+
+export function AcmeTerms() {
+  return (
+    <a href="https://letsencrypt.org/repository/" target="_blank" rel="noreferrer">
+      terms of Let's Encrypt
+    </a>
   );
 }

@@ -7,6 +7,7 @@ import { SelectField } from "~/ui/SelectField";
 import { Notice } from "~/ui/Notice";
 import { Switch } from "~/ui/Switch";
 import { FormDialog } from "./FormDialog";
+import { MasqueradeServer, serverFields, serverSettings } from "./MasqueradeServer";
 import { PORT_ERROR, parsePort } from "./inbound";
 import { SiteProblem, isSiteProblem } from "./SiteProblem";
 import { fieldError } from "./useAction";
@@ -27,6 +28,7 @@ export default function EditInbound(props: { item: Inbound; onClose(): void }) {
   }));
   const routes = useItems("routes").items;
   const [fields, set] = useFields(before);
+  const [server, setServer] = useState(() => serverFields(item));
   const [portError, setPortError] = useState<string>();
   const edit = useEdit("inbounds", item, apiPath("inbounds/{inbound}", item.id), props.onClose);
   const { problem } = edit.action;
@@ -38,9 +40,11 @@ export default function EditInbound(props: { item: Inbound; onClose(): void }) {
     setPortError(port === undefined ? PORT_ERROR : undefined);
     if (port !== undefined) {
       const { port: changedPort, route, allowedNetworks, ...rest } = changed(before, fields);
+      const remote = server.servedBy === "internet" && serverFields(item).servedBy === "internet";
       edit.save(
         {
           ...rest,
+          ...(remote ? {} : serverSettings(server)),
           ...(allowedNetworks === undefined ? {} : { allowedNetworks: networks }),
           ...(changedPort === undefined ? {} : { port }),
           ...(route === undefined ? {} : { route: route === NO_ROUTE ? "" : route }),
@@ -57,7 +61,7 @@ export default function EditInbound(props: { item: Inbound; onClose(): void }) {
       description={`Inbound on ${item.nodeName}`}
       submit="Save"
       action={edit.action}
-      fields={["name", "port", "masquerade", "route", "allowedNetworks"]}
+      fields={["name", "port", "masquerade", "localPort", "route", "allowedNetworks"]}
       onSubmit={() => submit()}
       shown={isSiteProblem(problem)}
       onOverwrite={edit.overwrite}
@@ -84,6 +88,7 @@ export default function EditInbound(props: { item: Inbound; onClose(): void }) {
         onChange={set("masquerade")}
         error={fieldError(problem, "masquerade")}
       />
+      <MasqueradeServer value={server} problem={problem} onChange={setServer} />
       <SiteProblem problem={problem} onForce={() => submit({ force: true })} />
       <SelectField
         label="Route"

@@ -49,28 +49,17 @@ export function ListenerFields(props: Props<Listener>) {
   );
 }
 
-/** Fields for the DNS label and the TLS port. */
-export function NameFields(props: Props<{ name: string; dnsName: string; tlsPort: string }>) {
+/** The field for the TLS port. */
+export function TlsPortField(props: Props<{ tlsPort: string }>) {
   const { fields, set, problem } = props;
-  return (
-    <FieldRow>
-      <TextField
-        label="DNS label"
-        placeholder={fields.name || "the same"}
-        value={fields.dnsName}
-        onChange={set("dnsName")}
-        error={fieldError(problem, "dnsName")}
-      />
-      {props.cloud === "" ? (
-        <TextField
-          label="TLS port"
-          inputMode="numeric"
-          placeholder="443"
-          value={fields.tlsPort}
-          onChange={set("tlsPort")}
-          error={fieldError(problem, "tlsPort")}
-        />
-      ) : null}
-    </FieldRow>
-  );
+  return props.cloud === "" ? (
+    <TextField
+      label="TLS port"
+      inputMode="numeric"
+      placeholder="443"
+      value={fields.tlsPort}
+      onChange={set("tlsPort")}
+      error={fieldError(problem, "tlsPort")}
+    />
+  ) : null;
 }

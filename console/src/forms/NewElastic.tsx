@@ -10,19 +10,22 @@ import { More } from "~/ui/More";
 import { SelectField } from "~/ui/SelectField";
 import { AccessFields } from "./AccessFields";
 import { BastionFields, noBastion } from "./BastionFields";
-import { ListenerFields, NameFields } from "./ListenerFields";
+import { DnsNameFields, orderCertificate } from "./DnsNameFields";
+import { LifecycleFields, NO_LIFECYCLE, lifecycleBody } from "./LifecycleFields";
+import { ListenerFields, TlsPortField } from "./ListenerFields";
 import { FormDialog } from "./FormDialog";
 import { ImageAndFlavor, missing } from "./ImageAndFlavor";
 import { DEFAULT_PRIVILEGES, PrivilegeFields, privilegesOf } from "./PrivilegeFields";
+import { SecretFields, type SecretUse, secretsPatch } from "./SecretFields";
 import { SizeFields } from "./SizeFields";
 import { StartFields, startOf } from "./StartFields";
+import { dnsNameOf } from "./dnsName";
 import { sizeOf } from "./size";
 import { fieldError, useAction } from "./useAction";
 import { useFields } from "./useFields";
 
 /** The fields under "More". */
 const RARE = new Set([
-  "dnsName",
   "tlsPort",
   "scaleOutThreshold",
   "scaleInThreshold",
@@ -32,7 +35,9 @@ const RARE = new Set([
   "bastionImage",
   "environment",
   "userData",
+  "secrets",
   "maxProcesses",
+  ...Object.keys(NO_LIFECYCLE),
 ]);
 
 const FIRST = {
@@ -50,10 +55,13 @@ const FIRST = {
   instancePort: "",
   healthPath: "",
   dnsName: "",
+  certificate: false,
   tlsPort: "",
   environment: "",
   userData: "",
+  secrets: [] as readonly SecretUse[],
   ...DEFAULT_PRIVILEGES,
+  ...NO_LIFECYCLE,
   scaleOutThreshold: "70",
   scaleInThreshold: "20",
 };
@@ -71,13 +79,17 @@ export default function NewElastic(props: { onClose(): void }) {
     image: ready?.id ?? "",
     flavor: flavors[0]?.id ?? "",
   });
-  const { cloud } = fields;
+  const { cloud, dnsName } = fields;
+  const certificate = fields.certificate && dnsNameOf(dnsName).includes(".");
   const done = useCallback(
     (operation: Operation) => {
       store.put("operations", operation);
       show("operation", operation.id);
+      if (certificate) {
+        void orderCertificate(operation.parameters["cluster"] ?? "", dnsNameOf(dnsName));
+      }
     },
-    [store, show],
+    [store, show, certificate, dnsName],
   );
   const action = useAction(sender("POST", apiPath("/v1/clusters")), done);
   const { problem } = action;
@@ -144,6 +156,12 @@ export default function NewElastic(props: { onClose(): void }) {
       <ImageAndFlavor fields={fields} set={set} problem={problem} cloud={cloud} />
       <SizeFields fields={fields} set={set} problem={problem} cloud={cloud} />
       <ListenerFields fields={fields} set={set} problem={problem} cloud={cloud} />
+      <DnsNameFields
+        fields={fields}
+        onName={set("dnsName")}
+        onCertificate={set("certificate")}
+        problem={problem}
+      />
       <More label="More" wrong={RARE.has(problem?.field ?? "")}>
         <AccessFields fields={fields} set={set} problem={problem} cloud={cloud} />
         <BastionFields
@@ -155,9 +173,13 @@ export default function NewElastic(props: { onClose(): void }) {
           cloud={cloud}
           reason={bastionReason}
         />
-        <NameFields fields={fields} set={set} problem={problem} cloud={cloud} />
+        <TlsPortField fields={fields} set={set} problem={problem} cloud={cloud} />
         <StartFields fields={fields} set={set} problem={problem} cloud={cloud} />
         {cloud === "" ? <PrivilegeFields fields={fields} set={set} problem={problem} /> : null}
+        <LifecycleFields fields={fields} set={set} problem={problem} cloud={cloud} />
+        {cloud === "" ? (
+          <SecretFields uses={fields.secrets} onChange={set("secrets")} problem={problem} />
+        ) : null}
         <FieldRow>
           {threshold("scaleOutThreshold", "Scale out above")}
           {threshold("scaleInThreshold", "Scale in below")}
@@ -186,8 +208,10 @@ function bodyOf(fields: typeof FIRST & { image: string; flavor: string }) {
     ...(fields.createBastion ? { createBastion: true, bastionImage: fields.bastionImage } : {}),
     ...sizeOf(fields),
     ...startOf(fields, cloud),
+    ...lifecycleBody(fields, NO_LIFECYCLE, cloud),
+    ...(cloud === "" ? secretsPatch(fields.secrets) : {}),
     healthPath,
-    dnsName: fields.dnsName.trim(),
+    dnsName: dnsNameOf(fields.dnsName),
     ...(fields.tlsPort === "" ? {} : { tlsPort: Number(fields.tlsPort) }),
     port: Number(fields.port),
     instancePort: Number(fields.instancePort),

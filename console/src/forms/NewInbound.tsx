@@ -8,6 +8,7 @@ import { SelectField } from "~/ui/SelectField";
 import { Notice } from "~/ui/Notice";
 import { Switch } from "~/ui/Switch";
 import { FormDialog } from "./FormDialog";
+import { MasqueradeServer, serverFields, serverSettings } from "./MasqueradeServer";
 import { PORT_ERROR, freePort, nodeReason, parsePort } from "./inbound";
 import { fieldError } from "./useAction";
 import { SiteProblem, isSiteProblem } from "./SiteProblem";
@@ -32,9 +33,11 @@ export default function NewInbound(props: { id: string; onClose(): void }) {
     route: routes[0]?.id ?? NO_ROUTE,
     blockTorrents: true,
   });
+  const [server, setServer] = useState(() => serverFields());
   const [portError, setPortError] = useState<string>();
   const action = useCreate("inbounds", create, props.onClose);
-  const suggested = useMemo(() => freePort(inbounds, fields.node), [inbounds, fields.node]);
+  const free = useMemo(() => freePort(inbounds, fields.node), [inbounds, fields.node]);
+  const suggested = server.servedBy === "own" ? 443 : free;
 
   function submit(force = false) {
     const port = fields.port === "" ? suggested : parsePort(fields.port);
@@ -44,7 +47,9 @@ export default function NewInbound(props: { id: string; onClose(): void }) {
       const name = fields.name.trim();
       const masquerade = fields.masquerade.trim();
       const route = fields.route === NO_ROUTE ? undefined : fields.route;
-      void action.run({ body: { name, node, port, masquerade, route, blockTorrents }, force });
+      const served = server.servedBy === "internet" ? {} : serverSettings(server);
+      const body = { name, node, port, masquerade, route, blockTorrents, ...served };
+      void action.run({ body, force });
     }
   }
 
@@ -57,7 +62,7 @@ export default function NewInbound(props: { id: string; onClose(): void }) {
       description="An entry point into the VPN on one worker: VLESS with Reality."
       submit="Create inbound"
       action={action}
-      fields={["name", "node", "port", "masquerade", "route"]}
+      fields={["name", "node", "port", "masquerade", "localPort", "route"]}
       reason={workers.length === 0 ? "There is no worker yet. Connect a server first." : undefined}
       onSubmit={() => submit()}
       shown={isSiteProblem(action.problem)}
@@ -101,6 +106,7 @@ export default function NewInbound(props: { id: string; onClose(): void }) {
         onChange={set("masquerade")}
         error={fieldError(action.problem, "masquerade")}
       />
+      <MasqueradeServer value={server} problem={action.problem} onChange={setServer} />
       <SiteProblem problem={action.problem} onForce={() => submit(true)} />
       <SelectField
         label="Route"

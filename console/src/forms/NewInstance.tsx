@@ -20,6 +20,7 @@ import { FormDialog } from "./FormDialog";
 import { missing } from "./ImageAndFlavor";
 import { PlaceFields, placeOf } from "./PlaceFields";
 import { DEFAULT_PRIVILEGES, PrivilegeFields, privilegesOf } from "./PrivilegeFields";
+import { SecretFields, type SecretUse, secretsPatch } from "./SecretFields";
 import { StartFields, startOf } from "./StartFields";
 import { PORT_ERROR, parsePort } from "./inbound";
 import { fieldError } from "./useAction";
@@ -45,6 +46,7 @@ export default function NewInstance(props: { onClose(): void }) {
     together: "",
     userData: "",
     pool: "",
+    secrets: [] as readonly SecretUse[],
     volumes: [] as readonly Mount[],
   });
   const [flavor, setFlavor] = useState<string>();
@@ -60,7 +62,7 @@ export default function NewInstance(props: { onClose(): void }) {
   };
   const { problem } = action;
   const form = { fields, set, problem, errors };
-  const rare = [...RARE, ...MACHINE];
+  const rare = [...RARE, ...MACHINE, "secrets"];
 
   function submit() {
     const { name, image, flavor, outside, inside, backendNetwork, keypair } = fields;
@@ -80,7 +82,7 @@ export default function NewInstance(props: { onClose(): void }) {
     if (Object.keys(request.errors).length === 0) {
       const own = vm
         ? { userData: fields.userData, pool: fields.pool || undefined }
-        : { ...startOf(fields), ...privilegesOf(fields) };
+        : { ...startOf(fields), ...secretsPatch(fields.secrets), ...privilegesOf(fields) };
       const volumes = fields.volumes.map(({ volume, path }) =>
         vm ? { volume } : { volume, path },
       );
@@ -153,6 +155,9 @@ export default function NewInstance(props: { onClose(): void }) {
         {vm ? <PoolField value={fields.pool} onChange={set("pool")} problem={problem} /> : null}
         <MountFields vm={vm} mounts={fields.volumes} onChange={set("volumes")} />
         <StartFields {...form} vm={vm} />
+        {vm ? null : (
+          <SecretFields uses={fields.secrets} onChange={set("secrets")} problem={problem} />
+        )}
         {vm ? null : <PrivilegeFields {...form} />}
       </More>
     </FormDialog>

@@ -1,9 +1,11 @@
 import { useState } from "react";
 import type { Cluster } from "~/api/types/cluster";
+import { More } from "~/ui/More";
 import { SelectField } from "~/ui/SelectField";
 import { Switch } from "~/ui/Switch";
 import { FormDialog } from "./FormDialog";
 import { ImageAndFlavor } from "./ImageAndFlavor";
+import { LifecycleFields, lifecycleBody, lifecycleOf } from "./LifecycleFields";
 import { fieldError } from "./useAction";
 import { useFields } from "./useFields";
 import { useRollout } from "./useRollout";
@@ -36,36 +38,35 @@ const IN_PLACE = { maxSurge: 0, maxUnavailable: 1 };
 const SURGE = { maxSurge: 1, maxUnavailable: 0 };
 
 /** Rolls out another image or flavor to an elastic cluster. */
-export default function RolloutCluster(props: { item: Cluster; onClose(): void }) {
+export default function RolloutCluster(props: { item: Cluster; image?: string; onClose(): void }) {
   const { item, onClose } = props;
   const [fields, set] = useFields<{ image: string; flavor: string; mode: keyof typeof ROLLOUTS }>({
-    image: item.elastic?.image ?? "",
+    image: props.image ?? item.elastic?.image ?? "",
     flavor: item.elastic?.flavor ?? "",
     mode: "rolling",
   });
   const wasInPlace = item.elastic?.rollout.maxSurge === 0;
   const [inPlace, setInPlace] = useState(wasInPlace);
   const limits = inPlace ? IN_PLACE : SURGE;
-  // Limits that were set through the API stay unless the switch is changed.
-  const rollout = { ...ROLLOUTS[fields.mode], ...(inPlace === wasInPlace ? {} : limits) };
+  // The cluster's own limits apply unless the switch is changed.
+  const rolloutOverride = { ...ROLLOUTS[fields.mode], ...(inPlace === wasInPlace ? {} : limits) };
   const action = useRollout(item.id, onClose);
   const { image, flavor, mode } = fields;
+  const cloud = item.elastic?.cloud ?? "";
+  const [before] = useState(() => lifecycleOf(item.elastic));
+  const [lifecycle, setLifecycle] = useFields(before);
+  const body = { image, flavor, rolloutOverride, ...lifecycleBody(lifecycle, before, cloud) };
   return (
     <FormDialog
       title={`New image for ${item.name}`}
       description="If the new instances do not become healthy, the update is rolled back."
       submit="Roll out"
       action={action}
-      fields={["image", "flavor"]}
-      onSubmit={() => void action.run({ image, flavor, rollout })}
+      fields={["image", "flavor", ...Object.keys(before)]}
+      onSubmit={() => void action.run(body)}
       onClose={onClose}
     >
-      <ImageAndFlavor
-        fields={fields}
-        set={set}
-        problem={action.problem}
-        cloud={item.elastic?.cloud ?? ""}
-      />
+      <ImageAndFlavor fields={fields} set={set} problem={action.problem} cloud={cloud} />
       <SelectField
         label="Running instances"
         value={mode}
@@ -79,6 +80,14 @@ export default function RolloutCluster(props: { item: Cluster; onClose(): void }
         checked={inPlace}
         onChange={setInPlace}
       />
+      <More label="Release command and time-outs" wrong={(action.problem?.field ?? "") in before}>
+        <LifecycleFields
+          fields={lifecycle}
+          set={setLifecycle}
+          problem={action.problem}
+          cloud={cloud}
+        />
+      </More>
     </FormDialog>
   );
 }

@@ -14,6 +14,7 @@ const GROUP: readonly KindName[] = [
   "images",
   "flavors",
   "instances",
+  "domains",
   "volumes",
   "pools",
   "operations",

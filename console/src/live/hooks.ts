@@ -60,7 +60,7 @@ export function useHistory(node: string): History | undefined {
 
 const names = new Intl.Collator("en", { numeric: true, sensitivity: "base" });
 
-function byName(a: { name: string; id: string }, b: { name: string; id: string }): number {
+export function byName(a: { name: string; id: string }, b: { name: string; id: string }): number {
   return names.compare(a.name ?? "", b.name ?? "") || (a.id < b.id ? -1 : 1);
 }
 

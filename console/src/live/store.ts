@@ -1,4 +1,4 @@
-import type { Cluster, JoinString, Node, NodeMetrics } from "~/api/types/cluster";
+import type { Cluster, Domain, JoinString, Node, NodeMetrics } from "~/api/types/cluster";
 import type { Flavor, Image, Instance, Pool, Volume } from "~/api/types/instance";
 import type { Inbound, Route, User } from "~/api/types/vpn";
 import type { Event, Operation } from "~/api/types/work";
@@ -17,6 +17,7 @@ export interface Kinds {
   images: Image;
   flavors: Flavor;
   instances: Instance;
+  domains: Domain;
   volumes: Volume;
   pools: Pool;
   operations: Operation;
@@ -36,6 +37,7 @@ const NAMES: readonly KindName[] = [
   "images",
   "flavors",
   "instances",
+  "domains",
   "volumes",
   "pools",
   "operations",

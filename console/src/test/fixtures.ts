@@ -47,6 +47,9 @@ export function inbound(
     masquerade: "example.org",
     blockTorrents: false,
     allowedNetworks: [],
+    ownSite: false,
+    localPort: 0,
+    proxyProtocol: false,
     publicKey: "k",
     shortIds: ["ab"],
     status: { state: "Active", why: "", observedGeneration: 1 },
@@ -137,6 +140,7 @@ export function sample(of: string, at: string, rx = 10): NodeMetrics {
     links: [],
     instances: [],
     members: [],
+    balancers: [],
     online: 3,
   };
 }

@@ -3,6 +3,7 @@ import type * as api from "../schema";
 export type {
   Cluster,
   Elastic,
+  ElasticMetrics,
   Domain,
   Webhook,
   Time,
@@ -16,7 +17,6 @@ export type {
 } from "../schema";
 
 export type ClusterState = api.Cluster["status"]["state"];
-export type DomainState = api.Elastic["domains"][number];
 export type PublicCertificate = api.Acme;
 export type StableAddress = api.Address;
 export type ClusterLink = api.LinkOfCluster;

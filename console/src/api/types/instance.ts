@@ -1,6 +1,16 @@
 import type * as api from "../schema";
 
-export type { Image, Flavor, Cloud, Keypair, Network, Instance, Volume, Pool } from "../schema";
+export type {
+  Image,
+  Flavor,
+  Cloud,
+  Keypair,
+  Secret,
+  Network,
+  Instance,
+  Volume,
+  Pool,
+} from "../schema";
 
 export type { Repository } from "../schema";
 

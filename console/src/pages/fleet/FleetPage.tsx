@@ -4,6 +4,7 @@ import type { Cluster } from "~/api/types/cluster";
 import { useDialog } from "~/app/useDialog";
 import { useWriteReason } from "~/app/useWriteReason";
 import { useItems } from "~/live/hooks";
+import { isElastic } from "~/pages/elastic/elastic";
 import { EventList } from "~/pages/notifications/EventList";
 import { useEvents } from "~/pages/notifications/useEvents";
 import { CLUSTER_CONNECT, hasEnded } from "~/pages/operations/words";
@@ -15,7 +16,7 @@ import { Skeleton } from "~/ui/Skeleton";
 import { plural } from "~/util/words";
 import { AttentionCard } from "./AttentionCard";
 import { ClusterCard } from "./ClusterCard";
-import { ElasticCard } from "./ElasticCard";
+import { ElasticLink } from "./ElasticLink";
 import styles from "./FleetPage.module.css";
 import { LinkedCard } from "./LinkedCard";
 import { ProvisioningCard } from "./ProvisioningCard";
@@ -61,10 +62,12 @@ export function FleetPage() {
             </Empty>
           ) : null}
           {items
+            .filter((cluster) => !isElastic(cluster))
             .toSorted((a, b) => Number(b.self) - Number(a.self))
             .map((cluster) => (
               <AnyCard key={cluster.id} cluster={cluster} />
             ))}
+          <ElasticLink clusters={items.filter(isElastic)} />
           {provisioning.map((operation) => (
             <ProvisioningCard key={operation.id} operation={operation} />
           ))}
@@ -88,9 +91,7 @@ export function FleetPage() {
 
 function AnyCard(props: { cluster: Cluster }) {
   const { cluster } = props;
-  if (cluster.elastic !== undefined) {
-    return <ElasticCard cluster={cluster} elastic={cluster.elastic} />;
-  }
+
   return cluster.link === undefined ? (
     <ClusterCard cluster={cluster} />
   ) : (

@@ -1,6 +1,7 @@
 import type { Cluster, JoinString, Node } from "~/api/types/cluster";
 import type { Inbound, Route } from "~/api/types/vpn";
 import type { Operation } from "~/api/types/work";
+import { ELASTIC_PAGE } from "~/pages/elastic/elastic";
 import { pagesOf } from "~/api/paths";
 import { askedWith, rolesOf, titleOf } from "~/forms/joining";
 import { operationTitle } from "~/pages/operations/words";
@@ -56,7 +57,7 @@ function clusterConcern(cluster: Cluster): Concern[] {
   const word = link?.awaySince ? "unreachable" : status.state.toLowerCase();
   const where =
     link === undefined
-      ? { to: `${MAP}/instances` }
+      ? { to: `${ELASTIC_PAGE}/${id}` }
       : { to: `${pagesOf(id)}${MAP}`, linked: true as const };
   const tone = word === "degraded" ? "warn" : "bad";
   return [{ id, tone, title: `Cluster ${name} is ${word}`, text: status.why, ...where }];

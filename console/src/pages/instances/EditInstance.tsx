@@ -3,6 +3,7 @@ import { apiPath } from "~/api/paths";
 import type { Instance } from "~/api/types/instance";
 import { AccessFields } from "~/forms/AccessFields";
 import { FormDialog } from "~/forms/FormDialog";
+import { SecretFields, secretsPatch, usesOf } from "~/forms/SecretFields";
 import { useEdit } from "~/forms/useEdit";
 import { changed, useFields } from "~/forms/useFields";
 import { useItems } from "~/live/hooks";
@@ -40,6 +41,8 @@ export default function EditInstance(props: { item: Instance; onClose(): void })
   const [before] = useState(() => settingsOf(item));
   const [variables] = useState(item.environment);
   const [fields, set] = useFields(before);
+  const [secrets] = useState(item.secrets);
+  const [uses, setUses] = useState(() => usesOf(secrets));
   const [errors, setErrors] = useState<Errors>({});
   const edit = useEdit("instances", item, apiPath("instances/{instance}", item.id), onClose);
   const { problem } = edit.action;
@@ -52,7 +55,7 @@ export default function EditInstance(props: { item: Instance; onClose(): void })
     const request = requestOf(changed(before, next), variables);
     setErrors(request.errors);
     if (Object.keys(request.errors).length === 0) {
-      edit.save(request.body);
+      edit.save({ ...request.body, ...secretsPatch(uses, secrets) });
     }
   }
 
@@ -62,7 +65,7 @@ export default function EditInstance(props: { item: Instance; onClose(): void })
       description="Settings that cannot change while it runs take effect at its next start."
       submit="Save"
       action={edit.action}
-      fields={[...USUAL, ...RARE]}
+      fields={[...USUAL, ...RARE, "secrets"]}
       onSubmit={submit}
       onOverwrite={edit.overwrite}
       onClose={onClose}
@@ -88,6 +91,7 @@ export default function EditInstance(props: { item: Instance; onClose(): void })
           {...bind(form, "environment")}
         />
       )}
+      {vm ? null : <SecretFields uses={uses} onChange={setUses} problem={problem} />}
       <More label="More" wrong={RARE.some((name) => name === problem?.field || name in errors)}>
         <ClassField {...form} />
         <BootFields {...form} vm={vm} />

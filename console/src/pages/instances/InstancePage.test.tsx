@@ -93,3 +93,30 @@ test("deleting a virtual machine names its root volume", async ({ page, enter })
   await act(page, "database", "Delete…");
   await expect(dialogOf(page)).toContainText("root volume database-root (80 GiB)");
 });
+
+test("an instance gets domains, with plain HTTP and with TLS passed through", async ({
+  page,
+  enter,
+  cluster,
+}) => {
+  await enter(`${LIST}/wiki`);
+  const domains = page.getByRole("table", { name: "Domains" });
+  await page.getByRole("button", { name: "Add a domain" }).click();
+  await page.getByLabel("Name").fill("wiki.example.org");
+  await page.getByLabel("I agree to the terms of Let's Encrypt").click();
+  await page.getByRole("switch", { name: "Allow plain HTTP" }).click();
+  await page.getByRole("button", { name: "Add domain" }).click();
+  await expect(domains).toContainText(/wiki.example.org.*ACME/);
+  expect(await cluster.api("GET", "domains/wiki.example.org")).toMatchObject({
+    port: 80,
+    allowHttp: true,
+  });
+  await page.getByRole("button", { name: "Remove wiki.example.org" }).click();
+  await page.getByRole("button", { name: "Remove domain" }).click();
+  await expect(page.getByText("No domain yet")).toBeVisible();
+  await page.getByRole("button", { name: "Add a domain" }).click();
+  await page.getByLabel("Name").fill("mail.example.org");
+  await choose(page, "Certificate", "Pass TLS through");
+  await page.getByRole("button", { name: "Add domain" }).click();
+  await expect(domains).toContainText(/mail.example.org.*The application's/);
+});

@@ -1,6 +1,9 @@
 import { Link, useParams } from "react-router";
+import { linked } from "~/api/paths";
 import type { Guest, Instance } from "~/api/types/instance";
-import { useItems } from "~/live/hooks";
+import { useItem, useItems } from "~/live/hooks";
+import { DomainList } from "~/pages/elastic/DomainList";
+import { ELASTIC_PAGE } from "~/pages/elastic/elastic";
 import { VolumeTable } from "~/pages/volumes/VolumeTable";
 import { Fact } from "~/ui/Facts";
 import { Page } from "~/ui/Page";
@@ -48,9 +51,21 @@ export default function InstancePage() {
             <Fact name="Bridges">{guest.machine.bridges.join(", ") || "None"}</Fact>
           ) : null}
           <Fact name="Keypair">{instance.keypair || "None"}</Fact>
+          {Object.entries(instance.secrets).map(([target, secret]) => (
+            <Fact key={target} name={`Secret ${secret}`}>
+              {target}
+            </Fact>
+          ))}
         </FactCard>
       </div>
       {guest ? <Volumes instance={instance} /> : null}
+      {guest && instance.cluster === "" ? (
+        <DomainList
+          owner={instance}
+          dialog="domains-instance"
+          refusal={instance.ports.length === 0 ? "Publish a port first." : undefined}
+        />
+      ) : null}
     </Page>
   );
 }
@@ -58,6 +73,7 @@ export default function InstancePage() {
 function Overview(props: { instance: Instance }) {
   const { instance } = props;
   const { guest } = instance;
+  const cluster = useItem("clusters", instance.cluster);
   const policy = RESTART_POLICIES.find(({ value }) => value === guest?.restartPolicy);
   return (
     <FactCard title="Overview">
@@ -68,6 +84,11 @@ function Overview(props: { instance: Instance }) {
         <Fact name="Last exit">
           <div>{instance.status.lastExit.message}</div>
           <div>{exact(instance.status.lastExit.at)}</div>
+        </Fact>
+      ) : null}
+      {cluster && linked === undefined ? (
+        <Fact name="Cluster">
+          <Link to={`${ELASTIC_PAGE}/${cluster.id}`}>{cluster.name}</Link>
         </Fact>
       ) : null}
       <Fact name="Image">{instance.imageName || "None"}</Fact>

@@ -77,19 +77,59 @@ test("an image is downloaded from a URL with its checksum", async ({
   await expect(page.getByRole("table", { name: "Images" })).toContainText("trixie");
 });
 
+test("an instance gets a secret, which is then changed and cannot be deleted", async ({
+  page,
+  enter,
+  cluster,
+}) => {
+  await cluster.api("POST", "secrets", { name: "db", generate: true });
+  await cluster.api("POST", "secrets", { name: "spare", generate: true });
+  await enter("/clusters/self/instances");
+  await page.getByRole("button", { name: "New instance" }).first().click();
+  await page.getByLabel("Name").fill("pg");
+  await dialogOf(page).getByText("More", { exact: true }).click();
+  await page.getByRole("button", { name: "Use a secret" }).click();
+  await choose(page, "Secret 1", "db");
+  await page.getByRole("button", { name: "Create instance" }).click();
+  await expect(page.getByLabel("Variable or file 1")).toHaveAccessibleDescription(/DB_PASSWORD/);
+  await page.getByLabel("Variable or file 1").fill("PASSWORD");
+  await page.getByRole("button", { name: "Create instance" }).click();
+  await expect(page.getByRole("row", { name: "pg" })).toBeVisible();
+
+  await page.getByRole("link", { name: "Settings" }).click();
+  await page.getByRole("link", { name: "For instances" }).click();
+  const table = page.getByRole("table", { name: "Secrets" });
+  await expect(table).toContainText("instance pg");
+  await table.getByRole("button", { name: "Change…" }).first().click();
+  await expect(dialogOf(page)).toContainText("Instance pg restarts.");
+  await page.getByLabel("Value").fill("hush");
+  await page.getByRole("button", { name: "Change secret" }).click();
+  await expect(table.getByRole("row", { name: /^db/ })).toContainText("2");
+  await page.getByRole("button", { name: "Remove spare" }).click();
+  await page.getByRole("button", { name: "Delete secret" }).click();
+  await expect(table).not.toContainText("spare");
+  await page.getByRole("button", { name: "Remove db" }).click();
+  await expect(page.getByRole("button", { name: "Delete secret" })).toBeDisabled();
+});
+
 test("an image is pulled, a flavor is created, and an instance uses both", async ({
   page,
   enter,
 }) => {
   await enter("/settings/instances");
+  await page.getByRole("button", { name: "New secret" }).click();
+  await page.getByLabel("Name").fill("registry");
+  await page.getByLabel("Value").fill("a token");
+  await page.getByLabel("Registry user").fill("ci");
+  await page.getByRole("button", { name: "Create secret" }).click();
+  await expect(page.getByRole("table", { name: "Secrets" })).toContainText("ci");
   await page.getByRole("button", { name: "Get an image" }).click();
   await page.getByLabel("Name").fill("nginx");
   await page.getByLabel("From").fill("a name with spaces");
   await page.getByRole("button", { name: "Get image" }).click();
   await expect(page.getByLabel("From")).toHaveAccessibleDescription(/nginx:stable/);
   await page.getByLabel("From").fill("docker.io/library/nginx:stable");
-  await page.getByLabel("User").fill("ci");
-  await page.getByLabel("Password or token").fill("a token");
+  await choose(page, "Login", "registry");
   await page.getByRole("button", { name: "Get image" }).click();
   await expect(dialogOf(page)).toContainText("image nginx");
   await page.getByRole("button", { name: "Close" }).click();

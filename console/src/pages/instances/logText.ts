@@ -14,11 +14,14 @@ export class LogText {
   private readonly events = new TextDecoder();
   private readonly decoder = new TextDecoder();
   text = "";
+  /** The text of the latest chunk. */
+  added = "";
   /** Why the log ended; undefined while it is open. */
   end: string | undefined;
 
   /** Consumes a chunk of the event stream. */
   feed(piece: Uint8Array): void {
+    this.added = "";
     for (const { event, data } of this.parser.feed(this.events.decode(piece, { stream: true }))) {
       const item = JSON.parse(data) as { data?: string; why?: string };
       if (event === "end") {
@@ -27,8 +30,9 @@ export class LogText {
         this.end = item.why ?? "";
       } else if (item.data !== undefined) {
         const bytes = Uint8Array.from(atob(item.data), (c) => c.charCodeAt(0));
-        const more = this.text + this.decoder.decode(bytes, { stream: true });
-        this.text = more.replace(ESCAPES, "").slice(-MOST_CHARACTERS);
+        const more = this.decoder.decode(bytes, { stream: true });
+        this.text = (this.text + more).replace(ESCAPES, "").slice(-MOST_CHARACTERS);
+        this.added = (this.added + more).replace(ESCAPES, "");
       }
     }
   }

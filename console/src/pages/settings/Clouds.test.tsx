@@ -18,9 +18,9 @@ test("a cloud is added, and a cluster runs in it", async ({ page, enter, cluster
   await page.getByRole("button", { name: "Add cloud" }).click();
   await expect(page.getByRole("table", { name: "Clouds" })).toContainText("north");
 
-  await page.getByRole("link", { name: "Fleet" }).first().click();
-  await page.getByRole("button", { name: "New elastic cluster" }).click();
-  await page.getByLabel("Name").fill("mail");
+  await page.getByRole("link", { name: "Clusters" }).click();
+  await page.getByRole("button", { name: "New elastic cluster" }).first().click();
+  await page.getByLabel("Name", { exact: true }).fill("mail");
   await page.getByLabel("Runs").click();
   await page.getByRole("option", { name: "In north" }).click();
   await page.getByLabel("Image").click();
@@ -35,7 +35,11 @@ test("a cloud is added, and a cluster runs in it", async ({ page, enter, cluster
   await page.getByRole("button", { name: "Create cluster" }).click();
   await expect(dialogOf(page)).toContainText(/instances are healthy/);
   await page.getByRole("button", { name: "Close" }).click();
-  await expect(page.getByRole("article").filter({ hasText: "mail" })).toContainText("north");
+  await expect(page.getByRole("row", { name: /^mail/ })).toContainText("mail in north");
   await page.getByRole("button", { name: "Actions for mail" }).click();
-  await expect(page.getByRole("menuitem", { name: /^Domains/ })).toContainText("load balancer");
+  await page.getByRole("menuitem", { name: "Add a domain…" }).click();
+  await page.getByLabel("Name").fill("mail.example.org");
+  await page.getByLabel("I agree to the terms of Let's Encrypt").click();
+  await page.getByRole("button", { name: "Add domain" }).click();
+  await expect(dialogOf(page).getByRole("alert")).toContainText(/load balancer|Octavia/);
 });

@@ -10,10 +10,11 @@ import { RemoveDialog } from "~/forms/RemoveDialog";
 import { fieldError, useAction } from "~/forms/useAction";
 import { useFields } from "~/forms/useFields";
 import { useLive } from "~/live/hooks";
-import { useStreamed } from "~/live/useList";
+import { useList, useStreamed } from "~/live/useList";
 import { IMAGE_TYPES } from "~/pages/instances/guest";
 import { Button } from "~/ui/Button";
 import { TextField } from "~/ui/Field";
+import { SelectField } from "~/ui/SelectField";
 import { binary } from "~/util/bytes";
 import { type Column, type Ends, Parts } from "./Parts";
 import { UploadImage } from "./UploadImage";
@@ -57,7 +58,7 @@ function RemoveImage(props: { item: Image; onClose(): void }) {
   );
 }
 
-const EMPTY = { name: "", reference: "", user: "", password: "", checksum: "" };
+const EMPTY = { name: "", reference: "", login: "", checksum: "" };
 
 const isUrl = (reference: string) => /^\s*https?:\/\//i.test(reference);
 
@@ -69,8 +70,7 @@ function toRequest(fields: typeof EMPTY): ImageRequest {
     return { name: fields.name.trim(), url: fields.reference.trim(), checksum };
   }
   const image = { name: fields.name.trim(), reference: fields.reference.trim() };
-  const user = fields.user.trim();
-  return user === "" ? image : { ...image, user, password: fields.password };
+  return fields.login === "" ? image : { ...image, login: fields.login };
 }
 
 function send(body: ImageRequest, requestId: string) {
@@ -86,6 +86,9 @@ function PullImage(props: Ends) {
   const { show } = useDialog();
   const [fields, set] = useFields(EMPTY);
   const download = isUrl(fields.reference);
+  const logins = (useList(apiPath("secrets")).items ?? [])
+    .filter(({ user }) => user !== "")
+    .map(({ id, name, user }) => ({ value: id, label: name, hint: user }));
   const done = useCallback(
     (operation: Operation) => {
       store.put("operations", operation);
@@ -137,21 +140,12 @@ function PullImage(props: Ends) {
           error={fieldError(action.problem, "checksum")}
         />
       ) : (
-        <TextField
-          label="User"
-          optional
-          hint="Only for private registries."
-          autoCapitalize="none"
-          value={fields.user}
-          onChange={set("user")}
-        />
-      )}
-      {download || fields.user.trim() === "" ? null : (
-        <TextField
-          label="Password or token"
-          type="password"
-          value={fields.password}
-          onChange={set("password")}
+        <SelectField
+          label="Login"
+          hint="For a private registry: a secret with a registry user."
+          value={fields.login}
+          choices={[{ value: "", label: "None" }, ...logins]}
+          onChange={set("login")}
         />
       )}
     </FormDialog>

@@ -21,6 +21,7 @@ import { Password } from "./Password";
 import styles from "./SettingsPage.module.css";
 import { Pools } from "./Pools";
 import { PublicCertificate } from "./PublicCertificate";
+import { Secrets } from "./Secrets";
 import { Tokens } from "./Tokens";
 import { Upgrade } from "./Upgrade";
 import { Webhook } from "./Webhook";
@@ -110,6 +111,7 @@ export default function SettingsPage() {
               <Images />
               <Flavors />
               <Keypairs />
+              <Secrets />
               <Networks />
               <Pools />
             </>

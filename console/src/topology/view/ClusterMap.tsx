@@ -7,6 +7,7 @@ import {
   ReactFlowProvider,
   useReactFlow,
   useStore,
+  useUpdateNodeInternals,
 } from "@xyflow/react";
 import { type ReactNode, useCallback, useEffect, useMemo, useRef } from "react";
 import { useSize } from "~/util/useSize";
@@ -14,7 +15,7 @@ import type { Choice } from "../model/edges";
 import type { Topology } from "../model/graph";
 import { type Layout, layoutFor, zoomOf } from "../model/layout";
 import { DragLine, edgeTypes } from "./flowEdgeTypes";
-import { flowEdges, flowNodes, routeOfDrop } from "./flow";
+import { flowEdges, flowNodes, routeOfDrop, workerId } from "./flow";
 import styles from "./flow.module.css";
 import { nodeTypes } from "./flowNodeTypes";
 import { MapControls } from "./MapControls";
@@ -60,6 +61,7 @@ function Canvas(props: MapProps) {
   const edges = useMemo(() => flowEdges(topology, layout, choice), [topology, layout, choice]);
   const fit = useFit(layout, size);
   const far = useStore((state) => state.transform[2] < FAR);
+  useMeasuredRows(topology, far);
 
   const connect = useCallback(
     (connection: Connection) => {
@@ -104,6 +106,19 @@ function Canvas(props: MapProps) {
       </ReactFlow>
     </div>
   );
+}
+
+/** Measures the inbounds' handles again when rows move or hide in a card that keeps its size. */
+function useMeasuredRows({ workers }: Topology, far: boolean): void {
+  const measure = useUpdateNodeInternals();
+  const rows = `${far} ${workers.map((w) => w.inbounds.map((i) => i.id).join()).join(";")}`;
+  const measured = useRef(rows);
+  useEffect(() => {
+    if (measured.current !== rows) {
+      measured.current = rows;
+      measure(workers.map((w) => workerId(w.node.id)));
+    }
+  }, [rows, workers, measure]);
 }
 
 /** Fits the map into the view, at first and whenever the layout or the window changes size. */

@@ -37,7 +37,10 @@ export function flowNodes(
       const { x, y, width, height } = box;
       // React Flow's dragging and selection are off, but cards still need clicks and drops.
       const style = { pointerEvents: "all" as const };
-      nodes.push({ id, type, position: { x, y }, width, height, style, data } as AnyFlow);
+      // Without `measured`, React Flow forgets a card's handles at each update. It then misses
+      // that it must measure them again if the next update comes before it has rendered.
+      const measured = { width, height };
+      nodes.push({ id, type, position: { x, y }, ...measured, measured, style, data } as AnyFlow);
     }
   };
   const heading = (name: "masters" | "workers" | "routes", title: string) =>

@@ -1,16 +1,25 @@
-import { EllipsisVertical, Globe, KeyRound, RefreshCw, Scaling, Split, Trash2 } from "lucide-react";
-import type { Cluster } from "~/api/types/cluster";
+import {
+  Camera,
+  EllipsisVertical,
+  Globe,
+  KeyRound,
+  RefreshCw,
+  Scaling,
+  Split,
+  Trash2,
+} from "lucide-react";
 import { useDialog } from "~/app/useDialog";
 import { useWriteReason } from "~/app/useWriteReason";
 import { IconButton } from "~/ui/IconButton";
 import { Menu, MenuItem } from "~/ui/Menu";
+import { type ElasticCluster, whyNoDomains } from "./elastic";
 
-export function ElasticMenu(props: { cluster: Cluster }) {
+export function ElasticMenu(props: { cluster: ElasticCluster }) {
   const { id, name, elastic } = props.cluster;
   const { show } = useDialog();
   const reason = useWriteReason();
-  const abroad = elastic?.cloud === "" ? undefined : "Configure this on the cloud's load balancer.";
-  const hidden = elastic?.vpnRoute === "" ? undefined : "VPN clusters have no domains.";
+  const abroad = elastic.cloud === "" ? undefined : "Configure this on the cloud's load balancer.";
+  const hidden = whyNoDomains(elastic);
   return (
     <Menu
       trigger={<IconButton name={`Actions for ${name}`} icon={<EllipsisVertical size={15} />} />}
@@ -24,10 +33,10 @@ export function ElasticMenu(props: { cluster: Cluster }) {
       </MenuItem>
       <MenuItem
         icon={<Globe size={14} />}
-        reason={abroad ?? hidden}
+        reason={reason ?? hidden}
         onSelect={() => show("domains-elastic", id)}
       >
-        Domains…
+        Add a domain…
       </MenuItem>
       <MenuItem
         icon={<Split size={14} />}
@@ -53,6 +62,13 @@ export function ElasticMenu(props: { cluster: Cluster }) {
         onSelect={() => show("rollout-cluster", id)}
       >
         New image…
+      </MenuItem>
+      <MenuItem
+        icon={<Camera size={14} />}
+        reason={reason}
+        onSelect={() => show("snapshot-elastic", id)}
+      >
+        Update from a snapshot…
       </MenuItem>
       <MenuItem
         danger

@@ -1,10 +1,10 @@
-import type { DomainState } from "~/api/types/cluster";
+import type { Domain } from "~/api/types/cluster";
 import { State } from "~/ui/State";
 import { tableStyles as t } from "~/ui/Table";
 import { day } from "~/util/time";
 
 /** Shows a domain's certificate state, its expiry and any error. */
-export function DomainStatus(props: { domain: DomainState }) {
+export function DomainStatus(props: { domain: Domain }) {
   const { serves, acme, expiresAt, why } = props.domain;
   const until = expiresAt === null ? "" : `${acme ? "Renewed before" : "Until"} ${day(expiresAt)}`;
   return (

@@ -1,0 +1,84 @@
+import { useQueryClient } from "@tanstack/react-query";
+import { useEffect, useState } from "react";
+import { sender } from "~/api/client";
+import { apiPath } from "~/api/paths";
+import type { Cluster } from "~/api/types/cluster";
+import { useItem, useItems, useLive } from "~/live/hooks";
+import { StageList } from "~/pages/operations/StageList";
+import { hasEnded } from "~/pages/operations/words";
+import { TextField } from "~/ui/Field";
+import { Notice } from "~/ui/Notice";
+import { SelectField } from "~/ui/SelectField";
+import { FormDialog } from "./FormDialog";
+import RolloutCluster from "./RolloutCluster";
+import { fieldError, useAction } from "./useAction";
+import { useFields } from "./useFields";
+
+/** Makes an image of one of a cluster's instances, then offers to roll that image out. */
+export default function SnapshotRollout(props: { item: Cluster; onClose(): void }) {
+  const { item, onClose } = props;
+  const { instances = [], cloud = "" } = item.elastic ?? {};
+  const sources = instances.filter(({ state, leaving }) => state === "Running" && !leaving);
+  const images = useItems("images").items;
+  const [fields, set] = useFields({ instance: sources[0]?.id ?? "", name: imageName(item.name) });
+  const [started, setStarted] = useState<{ operation: string; name: string }>();
+  const { store } = useLive();
+  const action = useAction(
+    sender("POST", apiPath("instances/{instance}/snapshots", fields.instance)),
+    (operation, { name }) => {
+      store.put("operations", operation);
+      setStarted({ operation: operation.id, name });
+    },
+  );
+  const operation = useItem("operations", started?.operation);
+  const made = operation?.status.state === "Succeeded" ? started?.name : undefined;
+  const queries = useQueryClient();
+  useEffect(() => {
+    if (made !== undefined) {
+      void queries.invalidateQueries({ queryKey: ["offer", cloud] });
+    }
+  }, [made, cloud, queries]);
+
+  const image = cloud === "" ? images.find(({ name }) => name === made)?.id : made;
+  if (image !== undefined) {
+    return <RolloutCluster item={item} image={image} onClose={onClose} />;
+  }
+  const running = operation !== undefined && !hasEnded(operation);
+  return (
+    <FormDialog
+      title={`Update ${item.name} from a snapshot`}
+      description="First the instance's disk is copied into an image, which pauses it. Then you choose how to roll the image out."
+      submit="Take snapshot"
+      action={{ ...action, busy: action.busy || running }}
+      fields={["name"]}
+      reason={fields.instance === "" ? "No instance is running." : undefined}
+      onSubmit={() => void action.run({ name: fields.name.trim() })}
+      onClose={onClose}
+    >
+      <SelectField
+        label="Instance"
+        value={fields.instance}
+        choices={sources.map(({ id, name }) => ({ value: id, label: name }))}
+        onChange={set("instance")}
+      />
+      <TextField
+        label="Name of the image"
+        value={fields.name}
+        onChange={set("name")}
+        error={fieldError(action.problem, "name")}
+      />
+      {running ? <StageList stages={operation.status.stages} /> : null}
+      {operation?.status.state === "Failed" ? (
+        <Notice tone="bad" live>
+          {operation.status.result}
+        </Notice>
+      ) : null}
+    </FormDialog>
+  );
+}
+
+/** "shop-20260504-120005", so that a second snapshot needs no new name. */
+function imageName(cluster: string): string {
+  const time = new Date().toISOString().slice(0, 19).replaceAll(/[-:]/g, "").replace("T", "-");
+  return `${cluster}-${time}`;
+}

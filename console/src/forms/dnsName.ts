@@ -1,0 +1,5 @@
+/** The name in what somebody typed or pasted: "https://Shop.example.org/" → "shop.example.org". */
+export function dnsNameOf(typed: string): string {
+  const bare = typed.trim().replaceAll(/^https?:\/\/|\.?\/?$/gi, "");
+  return bare.replace(/^[^/]*/, (host) => host.toLowerCase());
+}

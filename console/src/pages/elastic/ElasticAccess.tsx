@@ -1,0 +1,68 @@
+import { FactCard } from "~/pages/instances/Details";
+import { CopyLine } from "~/ui/Copy";
+import { Fact } from "~/ui/Facts";
+import { State } from "~/ui/State";
+import { tableStyles as t } from "~/ui/Table";
+import { hostPort } from "~/ui/hostPort";
+import { type ElasticCluster, namesOf } from "./elastic";
+
+/** Shows what an elastic cluster runs and how to reach it. */
+export function ElasticAccess({ cluster }: { cluster: ElasticCluster }) {
+  const { elastic } = cluster;
+  const { balancers, bastion, instances, stack } = elastic;
+  const inside = instances.find(({ address }) => address !== "")?.address;
+  const names = namesOf(elastic);
+  return (
+    <FactCard title="Details">
+      {names.length === 0 ? null : (
+        <Fact name="DNS names">
+          {names.map((name) => (
+            <div key={name}>{name}</div>
+          ))}
+        </Fact>
+      )}
+      {elastic.internalNames.length === 0 ? null : (
+        <Fact name="Names in its network">
+          {elastic.internalNames.map((name) => (
+            <div key={name}>{name}</div>
+          ))}
+        </Fact>
+      )}
+      {balancers.map(({ id, address, port, nodeName, serves, why }) => (
+        <Fact key={id} name="Load balancer">
+          <State
+            state={serves ? "Active" : "Unavailable"}
+            label={address === "" ? "No address yet" : hostPort(address, port)}
+          />
+          <div className={t["muted"]}>
+            {serves ? "In service" : "Not in service"} on {nodeName}. {why}
+          </div>
+        </Fact>
+      ))}
+      {bastion === null ? null : (
+        <Fact name="Bastion">
+          {bastion.address === "" ? (
+            <State state={bastion.state} />
+          ) : (
+            <CopyLine
+              name="Copy the SSH command for the bastion"
+              text={`ssh -J root@${hostPort(bastion.address, bastion.port)} root@${inside ?? "ADDRESS"}`}
+              wrap
+            />
+          )}
+        </Fact>
+      )}
+      <Fact name="Image">{elastic.imageName}</Fact>
+      <Fact name="Flavor">{elastic.flavorName}</Fact>
+      {stack === null ? null : (
+        <Fact name="Stack">
+          {stack.name}
+          {stack.id === "" ? null : <CopyLine name="Copy the stack's id" text={stack.id} />}
+        </Fact>
+      )}
+      <Fact name="Id">
+        <code>{cluster.id}</code>
+      </Fact>
+    </FactCard>
+  );
+}

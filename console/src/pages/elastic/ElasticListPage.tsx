@@ -1,0 +1,132 @@
+import { Boxes, Plus } from "lucide-react";
+import { Link } from "react-router";
+import { useDialog } from "~/app/useDialog";
+import { useWriteReason } from "~/app/useWriteReason";
+import { useItems } from "~/live/hooks";
+import { Button } from "~/ui/Button";
+import { Empty } from "~/ui/Empty";
+import { Page } from "~/ui/Page";
+import { Skeleton } from "~/ui/Skeleton";
+import { State } from "~/ui/State";
+import { Head, TableFrame, tableStyles as t } from "~/ui/Table";
+import styles from "./Elastic.module.css";
+import { ElasticMenu } from "./ElasticMenu";
+import {
+  ELASTIC_PAGE,
+  type ElasticCluster,
+  addressesOf,
+  isElastic,
+  namesOf,
+  placeOf,
+} from "./elastic";
+
+const COLUMNS = [
+  "Name",
+  "State",
+  "Instances",
+  "Load balancer",
+  "Stack",
+  { name: "Actions", hidden: true },
+] as const;
+
+/** The most names shown in a row; the cluster's page lists all. */
+const MOST_NAMES = 2;
+
+/** Lists the elastic clusters. */
+export default function ElasticListPage() {
+  const { items, synced } = useItems("clusters");
+  const clusters = items.filter(isElastic);
+  const { show } = useDialog();
+  const create = (
+    <Button
+      look="primary"
+      icon={<Plus size={15} />}
+      reason={useWriteReason()}
+      onClick={() => show("new-elastic")}
+    >
+      New elastic cluster
+    </Button>
+  );
+  return (
+    <Page
+      title="Clusters"
+      text="Identical instances behind a load balancer that scale with load."
+      actions={create}
+    >
+      {synced ? null : <Skeleton rows={3} />}
+      {synced && clusters.length === 0 ? (
+        <Empty title="No elastic cluster yet" icon={<Boxes size={18} />} action={create}>
+          An elastic cluster runs a website or another service from an image, on your workers or in
+          an OpenStack cloud.
+        </Empty>
+      ) : null}
+      {clusters.length > 0 ? (
+        <TableFrame label="Clusters">
+          <Head columns={COLUMNS} />
+          <tbody>
+            {clusters.map((cluster) => (
+              <Row key={cluster.id} cluster={cluster} />
+            ))}
+          </tbody>
+        </TableFrame>
+      ) : null}
+    </Page>
+  );
+}
+
+function Row({ cluster }: { cluster: ElasticCluster }) {
+  const { elastic, status } = cluster;
+  const names = namesOf(elastic);
+  const lines = names.length > 0 ? names : addressesOf(elastic);
+  const running = elastic.instances.filter(({ state }) => state === "Running").length;
+  return (
+    <tr>
+      <td>
+        <div>
+          <Link to={`${ELASTIC_PAGE}/${cluster.id}`} className={t["name"]}>
+            {cluster.name}
+          </Link>
+          <div className={t["muted"]}>{elastic.imageName}</div>
+        </div>
+      </td>
+      <td data-label="State" className={t["grow"]}>
+        <div className={styles["state"]}>
+          <State state={status.state} />
+          <div className={t["muted"]}>{status.why}</div>
+        </div>
+      </td>
+      <td data-label="Instances">
+        <div>
+          {running} running
+          <div className={t["muted"]}>
+            {elastic.healthy} healthy, {elastic.size} desired
+          </div>
+        </div>
+      </td>
+      <td data-label="Load balancer">
+        <div className={styles["long"]}>
+          {lines.slice(0, MOST_NAMES).map((line) => (
+            <div key={line}>{line}</div>
+          ))}
+          <div className={t["muted"]}>
+            {lines.length > MOST_NAMES ? `and ${lines.length - MOST_NAMES} more` : null}
+            {lines.length === 0 ? "None in service" : null}
+          </div>
+        </div>
+      </td>
+      <td data-label="Stack">
+        <div className={styles["long"]}>
+          {elastic.stack === null
+            ? placeOf(elastic)
+            : `${elastic.stack.name} in ${elastic.cloudName}`}
+          <div className={t["muted"]}>
+            <code>{elastic.stack?.id}</code>
+          </div>
+        </div>
+      </td>
+      <td className={t["actions"]}>
+        <ElasticMenu cluster={cluster} />
+      </td>
+    </tr>
+  );
+}

@@ -1,0 +1,130 @@
+import { RefreshCw, Scaling } from "lucide-react";
+import { useState } from "react";
+import { Navigate, useParams } from "react-router";
+import { Advice } from "~/app/Advice";
+import { useDialog } from "~/app/useDialog";
+import { useWriteReason } from "~/app/useWriteReason";
+import { useItems } from "~/live/hooks";
+import { Missing } from "~/pages/instances/Details";
+import { Button } from "~/ui/Button";
+import { Notice } from "~/ui/Notice";
+import { Page } from "~/ui/Page";
+import { Segments } from "~/ui/Segments";
+import { State } from "~/ui/State";
+import { useParam } from "~/util/useParam";
+import { ClusterLog } from "./ClusterLog";
+import { DomainList } from "./DomainList";
+import styles from "./Elastic.module.css";
+import { ElasticAccess } from "./ElasticAccess";
+import { ElasticCharts } from "./ElasticCharts";
+import { ElasticInstances } from "./ElasticInstances";
+import { ElasticMenu } from "./ElasticMenu";
+import { RolloutList, RolloutProgress } from "./Rollouts";
+import { ScalingDecisions } from "./ScalingDecisions";
+import {
+  ELASTIC_PAGE,
+  type ElasticCluster,
+  hasOutdated,
+  isElastic,
+  placeOf,
+  whyNoDomains,
+} from "./elastic";
+
+const TABS = [
+  { value: "", label: "Overview", Content: Overview },
+  { value: "domains", label: "Domains", Content: Domains },
+  { value: "logs", label: "Logs", Content: ClusterLog },
+  { value: "rollouts", label: "Roll-outs", Content: RolloutList },
+] as const;
+
+/** One elastic cluster. Once it is deleted, the page leads back to the list. */
+export default function ElasticPage() {
+  const { id } = useParams();
+  const { items, synced } = useItems("clusters");
+  const cluster = items.filter(isElastic).find((each) => each.id === id || each.name === id);
+  const [found, setFound] = useState<string>();
+  if (cluster !== undefined && found !== id) {
+    setFound(id);
+  }
+  if (cluster !== undefined) {
+    return <Details key={cluster.id} cluster={cluster} />;
+  }
+  return synced && found === id ? (
+    <Navigate to={ELASTIC_PAGE} replace />
+  ) : (
+    <Missing what="Cluster" list={ELASTIC_PAGE} synced={synced} />
+  );
+}
+
+function Details({ cluster }: { cluster: ElasticCluster }) {
+  const { id, name, status, elastic } = cluster;
+  const { show } = useDialog();
+  const reason = useWriteReason();
+  const [chosen, choose] = useParam("tab");
+  const tab = TABS.find(({ value }) => value === chosen) ?? TABS[0];
+  return (
+    <Page
+      title={name}
+      text={
+        <span className={styles["summary"]}>
+          <State state={status.state} pill />
+          {elastic.healthy} healthy, {elastic.size} desired · {placeOf(elastic)}
+        </span>
+      }
+      actions={
+        <>
+          <Button
+            icon={<Scaling size={15} />}
+            reason={reason}
+            onClick={() => show("size-elastic", id)}
+          >
+            Scale
+          </Button>
+          <Button
+            icon={<RefreshCw size={15} />}
+            reason={reason}
+            onClick={() => show("rollout-cluster", id)}
+          >
+            Update
+          </Button>
+          <ElasticMenu cluster={cluster} />
+        </>
+      }
+    >
+      {status.why && !(status.state === "Active" && hasOutdated(elastic)) ? (
+        <Notice tone={status.state === "Degraded" ? "warn" : "info"}>
+          <Advice text={status.why} />
+        </Notice>
+      ) : null}
+      {(status.warnings ?? []).map((warning) => (
+        <Notice key={warning} tone="warn">
+          <Advice text={warning} />
+        </Notice>
+      ))}
+      <RolloutProgress cluster={cluster} />
+      <div>
+        <Segments label="Section" value={tab.value} choices={TABS} onChange={choose} />
+      </div>
+      <tab.Content cluster={cluster} />
+    </Page>
+  );
+}
+
+function Domains({ cluster }: { cluster: ElasticCluster }) {
+  const refusal = whyNoDomains(cluster.elastic);
+  return <DomainList owner={cluster} dialog="domains-elastic" refusal={refusal} />;
+}
+
+function Overview({ cluster }: { cluster: ElasticCluster }) {
+  return (
+    <>
+      <ElasticCharts cluster={cluster} />
+      <h2 className={styles["heading"]}>Instances</h2>
+      <ElasticInstances name={cluster.name} elastic={cluster.elastic} />
+      <div className={styles["cards"]}>
+        <ElasticAccess cluster={cluster} />
+        <ScalingDecisions elastic={cluster.elastic} />
+      </div>
+    </>
+  );
+}
