@@ -3,7 +3,7 @@
 # build.sh.
 
 # What figures are compared with, and what asks for them.
-bench_packages=(wrk)
+bench_packages=(wrk haproxy)
 
 # build_plain_etcd FOLDER: stock etcd of the version that Covey runs, with etcdctl and benchmark.
 build_plain_etcd() {
@@ -31,9 +31,14 @@ dev_bench() {
     if [[ " $* " == *" migration "* || ${1:--} == -* ]]; then
         install_test_packages && classes=Migration export_guest_images
     fi
+    if [[ " $* " == *" scale"* || ${1:--} == -* ]]; then
+        install_test_packages && COVEY_SING_BOX=$(find_sing_box) && export COVEY_SING_BOX
+    fi
     ensure_built
     peer=$(cache_dir)/plain-etcd-$("$app/bin/covey-etcd" version)
-    [ -x "$peer/benchmark" ] || build_plain_etcd "$peer"
+    if [[ " $* " =~ \ (start|store|files)\  || ${1:--} == -* ]]; then
+        [ -x "$peer/benchmark" ] || build_plain_etcd "$peer"
+    fi
     # Benchmarks use the tests' fixtures and are built with them, so every test run compiles them.
     need_java && run_maven -q "${build_for_tests[@]}" >&2 || return 1
     mkdir -p "$root/build/bench/data"

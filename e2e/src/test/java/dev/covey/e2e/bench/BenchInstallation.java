@@ -2,6 +2,7 @@ package dev.covey.e2e.bench;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.covey.node.bundle.PackageBuilder;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
@@ -96,20 +97,25 @@ final class BenchInstallation {
         this.log = log;
     }
 
-    /** Copies the program that the property {@code covey.app} names, with a checkout's caches. */
-    static BenchInstallation copy(Path directory) {
-        Path from = Path.of(System.getProperty("covey.app"));
-        BenchInstallation copy = new BenchInstallation(directory.resolve("app"), directory.resolve("log.txt"));
-        copy.run(List.of("cp", "-a", from.toString(), copy.home.toString()));
-        copy.run(List.of("rm", "-rf", copy.home.resolve("cache").toString()));
-        copy.run(List.of(copy.home.resolve("bin/covey-warm").toString(), "server"));
-        return copy;
+    /** Copies the program that the property {@code covey.app} names, with the class caches of a checkout. */
+    static BenchInstallation built(Path directory) {
+        return copy(directory, "server");
     }
 
-    /** Makes the caches of classes, as an installation does. */
-    BenchInstallation warmed() {
-        run(List.of(home.resolve("bin/covey-warm").toString()));
-        return this;
+    /** The same with the caches of an installation, which has one for workers too. */
+    static BenchInstallation installed(Path directory) {
+        return copy(directory, "");
+    }
+
+    private static BenchInstallation copy(Path directory, String caches) {
+        Path home = directory.resolve("app");
+        BenchInstallation copy = new BenchInstallation(home, directory.resolve("log.txt"));
+        copy.run(List.of("cp", "-a", System.getProperty("covey.app"), home.toString()));
+        copy.run(List.of("rm", "-rf", home.resolve("cache").toString()));
+        copy.run(List.of(home.resolve("bin/covey-warm").toString(), caches));
+        // Otherwise each master would pack the program for new servers while it is measured.
+        new PackageBuilder(home, home.resolve("cache")).prepare();
+        return copy;
     }
 
     /** Starts for the first time, which makes a cluster with a route, an inbound and a user. */
@@ -179,6 +185,10 @@ final class BenchInstallation {
         } catch (IOException e) {
             return false;
         }
+    }
+
+    Path home() {
+        return home;
     }
 
     List<String> command(String... arguments) {

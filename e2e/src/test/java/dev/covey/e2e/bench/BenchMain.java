@@ -3,6 +3,7 @@ package dev.covey.e2e.bench;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** Measures: {@code [NAME...] [--quick] [-o json]}. */
 public final class BenchMain {
@@ -13,15 +14,17 @@ public final class BenchMain {
             "store",
             "failover",
             "membership",
-            "subscriptions",
+            "scale",
             "scheduler",
             "elastic",
             "rollout",
+            "balancer",
             "files",
             "migration");
 
-    /** A part of another by itself. */
-    private static final String INSTANCE = "failover/instance";
+    /** Parts of benchmarks that can also run alone. */
+    private static final List<String> PARTS =
+            List.of("failover/instance", "scale/workers", "scale/users", "scale/agents");
 
     private BenchMain() {}
 
@@ -30,12 +33,13 @@ public final class BenchMain {
         List<String> words = new ArrayList<>(List.of(arguments));
         boolean json = words.remove("json") && words.remove("-o");
         BenchReport report = new BenchReport(words.remove("--quick"), json);
-        if (!words.stream().allMatch(word -> ALL.contains(word) || word.equals(INSTANCE))) {
-            System.err.println("Give any of " + ALL + ", --quick, -o json; not " + words);
+        if (!words.stream().allMatch(word -> ALL.contains(word) || PARTS.contains(word))) {
+            System.err.println("Give any of " + ALL + ", " + PARTS + ", --quick, -o json; not " + words);
 
             System.exit(2);
         }
-        if (!PlainEtcd.isInstalled()) {
+        if (!PlainEtcd.isInstalled()
+                && (words.isEmpty() || words.stream().anyMatch(Set.of("start", "store", "files")::contains))) {
             report.say("etcd and its benchmark could not be built: our figures alone.");
         }
         // A measurement that fails or is interrupted leaves no servers behind.
@@ -56,6 +60,7 @@ public final class BenchMain {
         return switch (benchmark) {
             case "migration" -> "QEMU";
             case "peers" -> "peer";
+            case "balancer" -> "HAProxy";
             default -> "etcd";
         };
     }
@@ -64,7 +69,7 @@ public final class BenchMain {
         ProcessHandle.current()
                 .descendants()
                 .filter(process ->
-                        process.info().command().orElse("").matches(".*(java|etcd|xray|nomad|kube-apiserver)"))
+                        process.info().command().orElse("").matches(".*(java|etcd|xray|haproxy|nomad|kube-apiserver)"))
                 .forEach(ProcessHandle::destroyForcibly);
     }
 
@@ -76,16 +81,24 @@ public final class BenchMain {
                 new FailoverBench(report).run();
                 new InstanceBench(report).run();
             }
-            case INSTANCE -> new InstanceBench(report).run();
+            case "failover/instance" -> new InstanceBench(report).run();
             case "membership" -> new MembershipBench(report).run();
             case "elastic" -> new ElasticBench(report).growth();
             case "rollout" -> new ElasticBench(report).rollouts();
+            case "balancer" -> new BalancerBench(report).run();
             case "scheduler" -> new SchedulerBench(report).run();
 
             case "files" -> new ConfigFilesBench(report).run();
             case "migration" -> new MigrationBench(report).run();
             case "start" -> new StartBench(report).run();
-            case "subscriptions" -> new SubscriptionBench(report).run();
+            case "scale" -> {
+                WorkersBench.run(report);
+                new SubscriptionBench(report).run();
+                AgentsBench.run(report);
+            }
+            case "scale/workers" -> WorkersBench.run(report);
+            case "scale/users" -> new SubscriptionBench(report).run();
+            case "scale/agents" -> AgentsBench.run(report);
             default -> throw new IllegalArgumentException(name);
         }
     }

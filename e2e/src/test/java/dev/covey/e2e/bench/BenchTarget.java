@@ -1,7 +1,5 @@
 package dev.covey.e2e.bench;
 
-import java.util.Locale;
-
 /**
  * What a figure should be.
  *
@@ -38,11 +36,7 @@ record BenchTarget(Of of, boolean least, double bound) {
             case RATIO -> result.ratio().orElse(bound);
         };
         boolean met = least ? found >= bound : found <= bound;
-        String number = bound == (long) bound ? Long.toString((long) bound) : dotted();
+        String number = bound == (long) bound ? Long.toString((long) bound) : Double.toString(bound);
         return (least ? ">= " : "<= ") + number + (of == Of.RATIO ? "x" : "") + (met ? "" : "  MISSED");
-    }
-
-    private String dotted() {
-        return String.format(Locale.ROOT, "%.1f", bound);
     }
 }

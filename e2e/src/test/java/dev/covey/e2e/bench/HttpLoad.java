@@ -1,9 +1,14 @@
 package dev.covey.e2e.bench;
 
+import dev.covey.cli.client.ApiTarget;
 import dev.covey.model.json.Json;
+import dev.covey.pki.tls.TlsContexts;
+import dev.covey.pki.x509.PemCodec;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -25,6 +30,18 @@ import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
 record HttpLoad(URI server, SSLContext tls, String token) {
 
     private static final AtomicLong NAMES = new AtomicLong();
+
+    /** Returns a client of the master that runs from a data directory. An empty token is not sent. */
+    static HttpLoad to(Path data, String token) throws IOException {
+        ApiTarget master = ApiTarget.local(data).orElseThrow();
+        return to(master.server(), master.caFile().orElseThrow(), token);
+    }
+
+    /** Returns a client that trusts the certificates of a PEM file. */
+    static HttpLoad to(String server, Path authorities, String token) throws IOException {
+        SSLContext tls = TlsContexts.externalClient(PemCodec.certificates(Files.readString(authorities)));
+        return new HttpLoad(URI.create(server), tls, token);
+    }
 
     /** Returns the answer to one request; throws unless it succeeds. */
     String send(String method, String path, String body) {
@@ -73,7 +90,9 @@ record HttpLoad(URI server, SSLContext tls, String token) {
         byte[] bytes = Json.utf8(body);
         ClassicHttpRequest request = new BasicClassicHttpRequest(method, path);
         request.addHeader("Host", server.getAuthority());
-        request.addHeader("Authorization", "Bearer " + token);
+        if (!token.isEmpty()) {
+            request.addHeader("Authorization", "Bearer " + token);
+        }
         request.addHeader("Content-Type", "application/json");
         request.addHeader("Content-Length", bytes.length);
         request.setEntity(new ByteArrayEntity(bytes, ContentType.APPLICATION_JSON));

@@ -12,11 +12,13 @@ record MigrationBench(BenchReport report) {
         MigrationComparison longest = MigrationComparison.run(report.times(1, 10));
         report.publish(new BenchResult(
                 "migration/bridged",
-                (double) longest.bridgedWait(),
+                (double) longest.covey().bridged(),
                 OptionalDouble.of((double) longest.plainWait()),
                 "ms",
                 Optional.empty()));
-        report.publish(BenchResult.free("migration/private-network", (double) longest.routedWait(), "ms"));
-        report.publish(BenchResult.free("migration/pause", (double) longest.pause(), "ms"));
+        report.publish(BenchResult.free(
+                "migration/private-network", (double) longest.covey().routed(), "ms"));
+        report.publish(
+                BenchResult.free("migration/pause", (double) longest.covey().pause(), "ms"));
     }
 }

@@ -3,7 +3,6 @@ package dev.covey.e2e.bench;
 import dev.covey.model.json.Json;
 import dev.covey.node.fixtures.ShellRunner;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,14 +10,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ThrowingRunnable;
 
-/** One server each of Nomad and of kube-apiserver with etcd, on loopback, with TLS and a token. */
+/** One server each of Nomad, of kube-apiserver with etcd and of {@link FloorProgram}, on loopback, with TLS. */
 final class PeerServers implements AutoCloseable {
 
     static final String HOW_TO_INSTALL = "To compare with Nomad and Kubernetes, run 'micromamba create -p DIR"
             + " -c conda-forge nomad=1.11 kubernetes-server=1.34 kubernetes-client=1.34 etcd' and set COVEY_PEERS=DIR/bin.";
 
     private static final Path PROGRAMS = Path.of(System.getenv().getOrDefault("COVEY_PEERS", "/usr/local/bin"));
+    private static final String CLASSES = System.getProperty("covey.bench.classes", "");
     private static final String KUBERNETES_TOKEN = "secret";
 
     private final Path directory;
@@ -101,23 +102,17 @@ final class PeerServers implements AutoCloseable {
     PeersBench.Product kubernetes() throws IOException {
         openssl("genrsa -out accounts.pem 2048");
         Files.writeString(directory.resolve("tokens"), KUBERNETES_TOKEN + ",bench,1,system:masters\n");
-        String database = "http://127.0.0.1:" + (base + 10);
-        Process etcd = start(command(
-                "etcd --listen-client-urls=%1$s --advertise-client-urls=%1$s --listen-peer-urls=http://127.0.0.1:%2$d",
-                database, base + 11));
+        Process etcd = etcd(base + 10);
         Process server = start(command(
-                "kube-apiserver --etcd-servers=%s --secure-port=%d --bind-address=127.0.0.1 --advertise-address=192.0.2.1"
+                "kube-apiserver --etcd-servers=http://127.0.0.1:%d --secure-port=%d --bind-address=127.0.0.1 --advertise-address=192.0.2.1"
                         + " --endpoint-reconciler-type=none --tls-cert-file=cert.pem --tls-private-key-file=key.pem"
                         + " --token-auth-file=tokens --authorization-mode=RBAC --service-account-issuer=bench"
                         + " --service-account-key-file=accounts.pem --service-account-signing-key-file=accounts.pem"
                         + " --service-cluster-ip-range=10.96.0.0/16",
-                database, base + 12));
+                base + 10, base + 12));
         HttpLoad api = load(base + 12, KUBERNETES_TOKEN);
         String namespace = "/api/v1/namespaces/default";
-        Awaitility.await()
-                .atMost(Duration.ofMinutes(1))
-                .ignoreExceptions()
-                .untilAsserted(() -> api.send("GET", namespace, ""));
+        eventually(() -> api.send("GET", namespace, ""));
         String secret = "{\"metadata\":{\"name\":\"NAME\"},\"stringData\":{\"note\":\"paid\"}}";
         return new PeersBench.Product(
                 "kubernetes",
@@ -129,8 +124,59 @@ final class PeerServers implements AutoCloseable {
                 (clients, time) -> api.rate(clients, time, "POST", namespace + "/secrets", secret));
     }
 
+    /** Runs {@link FloorProgram} through the launcher of an installation, with class caches of its own. */
+    PeersBench.Product floor(Path installation) throws IOException {
+        openssl("pkcs12 -export -in cert.pem -inkey key.pem -out keys.p12 -passout pass:"
+                + FloorProgram.KEY_STORE_PASSWORD);
+        shell("cp -a '%s' floor && rm -r floor/cache".formatted(installation));
+        shell("""
+                jar=$PWD/floor/lib/covey.jar && cd '%s' &&
+                '%s/bin/jar' --update --file "$jar" --main-class %s $(find . -name 'FloorProgram*.class')
+                """.formatted(CLASSES, System.getProperty("java.home"), FloorProgram.class.getName()));
+        int port = base + 14;
+        Process etcd = etcd(port + 2);
+        List<Process> training = startFloor(port, "COVEY_TRAIN=1");
+        shell("COVEY_TRAIN=1 floor/bin/covey nodes 0");
+        training.reversed().forEach(process -> {
+            process.destroy();
+            process.onExit().join();
+        });
+        shell("for part in cli server worker; do mv floor/cache/$part.aot.new floor/cache/$part.aot || exit; done");
+        List<Process> nodes = startFloor(port, "COVEY_TRAIN=");
+        HttpLoad api = load(port, "");
+        return new PeersBench.Product(
+                PeersBench.FLOOR,
+                List.of(nodes.getFirst().toHandle(), etcd.toHandle()),
+                List.of(nodes.getLast().toHandle()),
+                List.of(directory.resolve("floor/bin/covey").toString(), "nodes", "0"),
+                (clients, time) -> api.rate(clients, time, "POST", "/", PeersBench.USER));
+    }
+
+    /** Returns the master and the worker once they are connected. */
+    private List<Process> startFloor(int port, String variable) throws IOException {
+        Process master = start(List.of("env", variable, "floor/bin/covey", "create", Integer.toString(port)));
+        HttpLoad api = load(port, "");
+        eventually(() -> api.send("POST", "/", PeersBench.USER));
+        Process worker = start(List.of("env", variable, "floor/bin/covey", "join", Integer.toString(port)));
+        // Four segments with data are more than the handshakes.
+        eventually(() -> shell("ss -Hti dport = :%d | grep -E 'data_segs_in:([4-9]|[0-9]{2})'".formatted(port + 1)));
+        return List.of(master, worker);
+    }
+
+    /** Starts etcd for clients on a port; it takes the next one as well. */
+    private Process etcd(int port) throws IOException {
+        return start(command(
+                "etcd --data-dir=etcd-%1$d --listen-client-urls=%2$s --advertise-client-urls=%2$s"
+                        + " --listen-peer-urls=http://127.0.0.1:%3$d",
+                port, "http://127.0.0.1:" + port, port + 1));
+    }
+
+    private static void eventually(ThrowingRunnable attempt) {
+        Awaitility.await().atMost(Duration.ofMinutes(1)).ignoreExceptions().untilAsserted(attempt);
+    }
+
     private HttpLoad load(int port, String token) throws IOException {
-        return new HttpLoad(URI.create("https://127.0.0.1:" + port), BenchUsers.trusting(certificate), token);
+        return HttpLoad.to("https://127.0.0.1:" + port, certificate, token);
     }
 
     /** Fills in each word of a command line by itself, so that values may have spaces. */
@@ -142,8 +188,11 @@ final class PeerServers implements AutoCloseable {
     }
 
     private void openssl(String arguments) {
-        List<String> command = new ArrayList<>(List.of("env", "-C", directory.toString(), "openssl"));
-        command.addAll(List.of(arguments.split(" ")));
+        shell("openssl " + arguments);
+    }
+
+    private void shell(String script) {
+        List<String> command = List.of("env", "-C", directory.toString(), "sh", "-c", script);
         ShellRunner.run(Duration.ofMinutes(1), command).orThrow(command);
     }
 

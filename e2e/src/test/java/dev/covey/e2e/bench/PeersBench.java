@@ -25,6 +25,11 @@ import java.util.stream.Stream;
  */
 record PeersBench(BenchReport report) {
 
+    /** The name of {@link FloorProgram} as a product. No aim refers to it. */
+    static final String FLOOR = "floor";
+
+    static final String USER = "{\"name\":\"NAME\",\"note\":\"paid\"}";
+
     private static final String USERS = "/v1/clusters/self/users";
 
     /**
@@ -43,7 +48,7 @@ record PeersBench(BenchReport report) {
 
     void run() throws IOException {
         Path directory = TempDirectories.make();
-        BenchInstallation installation = BenchInstallation.copy(directory).warmed();
+        BenchInstallation installation = BenchInstallation.installed(directory);
         var home = new BenchInstallation.Home(installation, directory.resolve("master"), BenchInstallation.freeBase());
         String[] create = BenchInstallation.onLoopback(home.ports(), "create", "bench", "--no-worker");
         try (BenchInstallation.Node master = installation.node(home.data(), create);
@@ -53,16 +58,15 @@ record PeersBench(BenchReport report) {
                     .lines()
                     .toList()
                     .getLast();
-            HttpLoad api = new BenchUsers(home.data()).load(token);
+            HttpLoad api = HttpLoad.to(home.data(), token);
             List<Product> products = new ArrayList<>(List.of(new Product(
                     "covey",
                     master.processes(),
                     worker.processes(),
                     installation.command("nodes", "--data-dir", home.data().toString()),
-                    (clients, time) ->
-                            api.rate(clients, time, "POST", USERS, "{\"name\":\"NAME\",\"note\":\"paid\"}"))));
+                    (clients, time) -> api.rate(clients, time, "POST", USERS, USER))));
             if (PeerServers.areInstalled()) {
-                products.addAll(List.of(peers.nomad(), peers.kubernetes()));
+                products.addAll(List.of(peers.floor(installation.home()), peers.nomad(), peers.kubernetes()));
             } else {
                 report.say(PeerServers.HOW_TO_INSTALL);
             }
@@ -107,7 +111,8 @@ record PeersBench(BenchReport report) {
         }
         for (Product peer : products.subList(1, products.size())) {
             OptionalDouble theirs = OptionalDouble.of(figure.applyAsDouble(peer));
-            report.publish(new BenchResult(name + "/" + peer.name(), ours, theirs, unit, Optional.of(aim)));
+            Optional<BenchTarget> target = peer.name().equals(FLOOR) ? Optional.empty() : Optional.of(aim);
+            report.publish(new BenchResult(name + "/" + peer.name(), ours, theirs, unit, target));
         }
     }
 

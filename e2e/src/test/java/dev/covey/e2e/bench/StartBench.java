@@ -29,8 +29,8 @@ final class StartBench {
             Path built = Files.createDirectory(directory.resolve("built"));
             Path installed = Files.createDirectory(directory.resolve("installed"));
             measure(
-                    BenchInstallation.copy(built).founded(built.resolve("data")),
-                    BenchInstallation.copy(installed).warmed().founded(installed.resolve("data")));
+                    BenchInstallation.built(built).founded(built.resolve("data")),
+                    BenchInstallation.installed(installed).founded(installed.resolve("data")));
         } finally {
             TempDirectories.delete(directory);
         }

@@ -1,54 +1,59 @@
 package dev.covey.e2e.bench;
 
+import dev.covey.e2e.lab.LabHost;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
-/** Measures subscriptions of a running master over HTTPS, with wrk from the same machine. */
-final class SubscriptionBench {
+/**
+ * Grows a cluster with three real workers to 100,000 users, and measures subscriptions at three sizes. wrk runs on the
+ * active master's host, to which no rate limit applies.
+ */
+record SubscriptionBench(BenchReport report) {
 
     private static final Path WRK = Path.of("/usr/bin/wrk");
     private static final int SAMPLE = 500;
-
-    private final BenchReport report;
-
-    SubscriptionBench(BenchReport report) {
-        this.report = report;
-    }
 
     void run() throws IOException {
         if (!Files.isExecutable(WRK)) {
             report.say("wrk is not on this machine (package wrk): subscriptions are left out.");
             return;
         }
-        Path directory = TempDirectories.make();
-        try {
-            BenchInstallation.Home home = BenchInstallation.copy(directory).founded(directory.resolve("data"));
-            try (BenchInstallation.Node node = home.up()) {
-                measure(directory, new BenchUsers(home.data()), node);
+        try (ScaleCluster cluster = new ScaleCluster()) {
+            cluster.addWorkers(cluster.bootWorkers(3));
+            LabHost laptop = cluster.lab.host("laptop", 30);
+            double seconds = 0;
+            for (int users : report.quick() ? List.of(10_000) : List.of(10_000, 30_000, 100_000)) {
+                String size = "/" + users / 1000 + "k";
+                long began = System.nanoTime();
+                cluster.addUsers(users);
+                try (AllInboundsClient _ = new AllInboundsClient(laptop, cluster.subscription("user-" + users), 3)) {
+                    seconds += (System.nanoTime() - began) / 1e9;
+                }
+                report.publish(BenchResult.free("users/all-work" + size, seconds, "s"));
+                measure(cluster, users, size);
             }
-        } finally {
-            TempDirectories.delete(directory);
         }
     }
 
-    private void measure(Path directory, BenchUsers benchUsers, BenchInstallation.Node node) throws IOException {
-        int users = report.times(10_000, 100_000);
-        double seconds = benchUsers.make(users);
-        String size = "/" + users / 1000 + "k";
-        report.publish(BenchResult.free("users-made" + size, users / seconds, "1/s"));
-        Path script = directory.resolve("wrk.lua");
-        Files.writeString(script, script(benchUsers.paths(SAMPLE)));
-        wrk(benchUsers.server(), script, 10); // compiles what runs often
+    private void measure(ScaleCluster cluster, int users, String size) throws IOException {
+        LabHost master = cluster.active();
+        List<String> paths = IntStream.rangeClosed(1, SAMPLE)
+                .mapToObj(n -> cluster.subscription("user-" + n * (users / SAMPLE)))
+                .map(url -> URI.create(url).getPath())
+                .toList();
+        Files.writeString(master.path("/root/wrk.lua"), script(paths));
+        wrk(master, 10); // compiles what runs often
         List<Double> rates = new ArrayList<>();
         List<Double> highs = new ArrayList<>();
-        for (int i = 0; i < report.times(3, 7); i++) {
-            String printed = wrk(benchUsers.server(), script, report.times(3, 6));
+        for (int i = 0; i < 3; i++) {
+            String printed = wrk(master, 4);
             rates.add(number(printed, "Requests/sec: +([0-9.]+)"));
             highs.add(millis(printed));
         }
@@ -56,7 +61,13 @@ final class SubscriptionBench {
                 BenchResult.alone("subscriptions" + size, BenchReport.middle(rates), "1/s", BenchTarget.atLeast(5000)));
         report.publish(
                 BenchResult.alone("subscriptions-p99" + size, BenchReport.middle(highs), "ms", BenchTarget.atMost(20)));
-        report.publish(BenchResult.free("memory" + size, node.memory() / (double) (1 << 20), "MiB"));
+        report.publish(BenchResult.free("users/master-memory" + size, mebibytes(master), "MiB"));
+        report.publish(BenchResult.free(
+                "users/worker-memory" + size, mebibytes(cluster.workers().getFirst()), "MiB"));
+    }
+
+    private static double mebibytes(LabHost host) {
+        return HostUsage.of(List.of(host)).residentBytes() / 0x1p20;
     }
 
     /** A client asks for one user after another. */
@@ -77,18 +88,10 @@ final class SubscriptionBench {
         """.formatted("\"" + String.join("\", \"", paths) + "\"");
     }
 
-    private static String wrk(String server, Path script, int seconds) throws IOException {
-        Process wrk = new ProcessBuilder(
-                        WRK.toString(),
-                        "--threads=1",
-                        "--connections=32",
-                        "--duration=" + seconds + "s",
-                        "--latency",
-                        "--script=" + script,
-                        server)
-                .redirectErrorStream(true)
-                .start();
-        String printed = new String(wrk.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    private static String wrk(LabHost master, int seconds) {
+        String printed = master.run(
+                "%s --threads=1 --connections=32 --duration=%ds --latency --script=/root/wrk.lua https://%s:8443"
+                        .formatted(WRK, seconds, master.address()));
         if (printed.contains("failed") || printed.contains("Non-2xx")) {
             throw new IllegalStateException("Some requests failed: " + printed);
         }

@@ -20,8 +20,7 @@ final class ThreeMasters implements AutoCloseable {
     private static final String SELF = "/v1/clusters/self";
 
     final Path directory = TempDirectories.make();
-    private final BenchInstallation installation =
-            BenchInstallation.copy(directory).warmed();
+    private final BenchInstallation installation = BenchInstallation.installed(directory);
     private final List<BenchInstallation.Node> nodes = new ArrayList<>();
     private final List<BenchInstallation.Home> homes = new ArrayList<>();
     private final String token;
