@@ -57,23 +57,32 @@ run_job() {
     return $status
 }
 
-# run_tests JOB FOLDER COMMAND...: a job that writes JUnit reports. CI runs a job with failed tests
-# once more, so that nobody's work waits for somebody else's bug; the summary calls them flaky.
+# run_tests JOB FOLDER COMMAND... [--select-class=CLASS...]: a job that writes JUnit reports. CI
+# runs the classes with failed tests once more, so that nobody's work waits for somebody else's bug;
+# the summary calls them flaky. A command that selects no classes gets their files as arguments.
 run_tests() {
-    local out=$results/$1 failures
+    local out=$results/$1 failures again others='' status=0
     if ! run_job "$@"; then
         failures=$(read_reports "$out" | sed -n 's/^failed\t/flaky: /p')
         [ "${CI:-}" = true ] && [ -n "$failures" ] || return 1
+        mapfile -t again < <(read_reports "$out" | sed -n 's/^repeat\t//p')
+        others=$(read_reports "$out" "${again[*]}")
         mv "$out/log" "$out/first.log" && rm "$out"/*.xml
-        run_job "$@" && echo "$failures" >"$out/flaky" || return 1
+        [[ ${!#} != --select-class=* ]] || again=("${again[@]/#/--select-class=}")
+        while [[ ${!#} == --select-class=* ]]; do set -- "${@:1:$#-1}"; done
+        run_job "$@" "${again[@]}" && echo "$failures" >"$out/flaky" || status=1
     fi
-    [ -n "$(read_reports "$out")" ] || fail_job "$1" "$1 ran no test."
+    [ $status != 0 ] || [ -n "$(read_reports "$out")" ] || fail_job "$1" "$1 ran no test."
+    [ -z "$others" ] || echo "$others" >"$out/not-repeated"
+    return $status
 }
 
-# read_reports FOLDER: what the JUnit reports below the folder say, as reports.awk prints it.
+# read_reports FOLDER [LEFT_OUT]: what the JUnit reports below the folder say, as reports.awk prints
+# it, and what a first run said of the classes that were not repeated.
 read_reports() {
     find "$1" -name '*.xml' -print0 | LC_ALL=C sort -z |
-        xargs -0 -r awk -f "${BASH_SOURCE[0]%/*}/reports.awk"
+        xargs -0 -r awk -v left_out=" ${2:-} " -f "${BASH_SOURCE[0]%/*}/reports.awk"
+    find "$1" -name not-repeated -exec cat {} +
 }
 
 # fail_job JOB REASON: records the failure of something that could not run as a job.

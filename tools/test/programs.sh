@@ -6,15 +6,17 @@
 test_packages=(nftables iproute2 openssh-server openssh-client openssl curl procps iputils-ping
     wireguard-tools wireguard-go fuse3 shellcheck faketime bind9 systemd gpg gpg-agent gpgv
     vim-tiny nano rsync git inotify-tools python3-jsonschema yq socat ufw fail2ban
-    haproxy podman runc iptables netavark aardvark-dns busybox-static docker-registry
+    haproxy keepalived podman runc iptables netavark aardvark-dns busybox-static docker-registry
     qemu-system-x86 qemu-utils ovmf genisoimage dnsmasq-base xfsprogs btrfs-progs restic
-    grub-common python3-venv)
+    grub-common python3-venv
+    postgresql-15 python3-django python3-psycopg2 gunicorn)
 
 install_test_packages() {
     local package missing=() packages=("${test_packages[@]}")
     have dpkg-query || { say "not Debian or Ubuntu: tests use what is installed" && return 0; }
     # Large, and only needed to see that instances run with it as they do with Podman.
-    [[ ! $classes =~ \.(Docker|FirewallServices)Test ]] || have dockerd || packages+=(docker.io)
+    [[ ! $classes =~ \.(Docker|DockerEngine|FirewallServices)Test ]] || have dockerd ||
+        packages+=(docker.io)
     # The headless shell needs half the processor time, but not every distribution has it.
     has_package chromium-headless-shell || { is_root && apt_install chromium-headless-shell; } ||
         packages+=(chromium)

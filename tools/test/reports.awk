@@ -1,6 +1,7 @@
 # Reads reports in JUnit's XML format as JUnit, Vitest and Playwright write them. Prints lines of
 # tab-separated fields: for each test "passed", "failed" or "skipped", then its name and the reason;
-# for each class or file of tests "seconds", the sum of its tests' times, then its name.
+# for each class or file of tests "seconds", the sum of its tests' times, then its name; for each
+# one with a failed test "repeat", then its name. Ignores the classes in left_out (" a.B a.C ").
 
 function attribute(line, name,    found) {
     if (!match(line, "[ <]" name "=\"[^\"]*\"")) return ""
@@ -19,7 +20,10 @@ function why(line,    found) {
 }
 
 function finish() {
-    if (state != "") print state "\t" name (reason == "" ? "" : ": " reason)
+    if (state != "" && class in seconds) {
+        print state "\t" name (reason == "" ? "" : ": " reason)
+        if (state == "failed") failed[class]
+    }
     state = reason = ""
 }
 
@@ -33,11 +37,12 @@ in_text { in_text = !/\]\]>/ || /<!\[CDATA\[/; next }
     class = attribute($0, "classname")
     name = class "." attribute($0, "name")
     time = attribute($0, "time"); gsub(/,/, "", time)
-    seconds[class] += time
+    if (class == "" || !index(left_out, " " class " ")) seconds[class] += time
 }
 /^ *<(failure|error)[ \/>]/ { state = "failed"; reason = why($0) }
 /^ *<skipped[ \/>]/ && state == "passed" { state = "skipped"; reason = why($0) }
 END {
     finish()
     for (class in seconds) printf "seconds\t%.1f\t%s\n", seconds[class], class
+    for (class in failed) print "repeat\t" class
 }

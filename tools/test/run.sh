@@ -24,14 +24,17 @@ job_slots() {
 
 # junit_job JOB MODULE CLASS...
 junit_job() {
-    local job=$1 module=$2 share=()
+    local job=$1 module=$2 share=() crypto=() jit=$root/node/src/main/package/share/jit
     shift 2
     # Their five and more members need most of a core just to poll each other, so their sessions
     # get the weight of two and a half jobs.
     [[ $job != @(store/store|acceptance/MasterChurnTest) ]] ||
         share=(sh -c '{ echo -4 >/proc/self/autogroup; } 2>/dev/null; exec "$@"' -)
+    # These spend much of their time on handshakes, signatures and password hashes.
+    [[ $job != unit/@(cli|master|node|pki|wire) ]] ||
+        crypto=("@$jit.options" "-XX:CompilerDirectivesFile=$jit.json")
     run_tests "$job" "$module" "${share[@]}" \
-        "$JAVA_HOME/bin/java" "@$root/tools/test/jvm.options" -ea \
+        "$JAVA_HOME/bin/java" "@$root/tools/test/jvm.options" "${crypto[@]}" -ea \
         -Dcovey.root="$root" -Dcovey.etcd="$etcd" "${properties[@]}" \
         -cp "$root/$module/target/test-classes:$root/$module/target/classes:$(
             cat "$module/target/test.classpath"
@@ -62,7 +65,7 @@ build_page() {
 console_tests() {
     # shellcheck disable=SC2016
     run_tests "console/$1" console bash -c \
-        'rm -f "$2"; npm run -s "$1"; status=$?; mv "$2" "$3" && exit $status' \
+        'rm -f "$2"; npm run -s "$1" -- "${@:4}"; status=$?; mv "$2" "$3" && exit $status' \
         - "$2" "target/$1.xml" "$results/console/$1"
 }
 

@@ -62,7 +62,7 @@ affected_by_path() {
     echo static TestSelectionTest
     for file; do
         case "$file" in
-            pom.xml | .mvn/* | tools/versions.sh | tools/test/jvm.options)
+            pom.xml | .mvn/* | tools/versions.sh | tools/test/jvm.options | */package/share/jit.*)
                 echo unit conformance scenarios store acceptance console static/compiler
                 ;;
             console/e2e/real/* | console/e2e/page.ts | console/playwright.browser.ts)
@@ -70,7 +70,7 @@ affected_by_path() {
                 ;;
             go/etcd/* | tools/etcd.sh) echo store conformance OneMachineTest ;;
             go/fs/*) echo ConfigFilesTest ;;
-            tools/gates) echo static/compiler ;;
+            tools/gates | tools/GateKeys.java) echo static/compiler GateKeysTest ;;
             console/* | tools/node.sh) echo console ;;
             docs/openapi.json) echo console OpenApiGoldenTest GeneratedClientTest ;;
             tools/test/generated-client/*) echo GeneratedClientTest ;;

@@ -122,6 +122,7 @@ def simple_kinds():
         "flavor": {"memoryBytes": 64 * MEBIBYTE},
         "keypair": {"publicKey": PUBLIC_KEY},
         "network": {},
+        "secret": {"value": "hush"},
     }.items():
         kind = Kind(word)
         kind.create("Create" + word.title(), "one", **fields)
@@ -224,6 +225,9 @@ def clusters():
     assert call("get_cluster_domain", "web", cluster.id, "none", status=404).code == "not_found"
     body = request("Bulk", action="delete", filter="name=none")
     assert not call("bulk_cluster_domains", "web", cluster.id, body=body).items
+    assert not call("bulk_domains", body=body).items
+    assert not call("list_domains").items
+    assert call("get_domain", "none", status=404).code == "not_found"
     write("delete_cluster", "web", cluster.id, status=204)
 
 

@@ -5,10 +5,19 @@
 tiny_modules=(virtio_pci virtio_scsi virtio_net virtio_console sd_mod sr_mod isofs button evdev xfs
     efivarfs)
 
+# Parts of the kernel that no test uses and that are slow to set up under emulation: tracing, and
+# all that parses the kernel's type information for BPF. TCP then uses Reno.
+tiny_skipped_initcalls=(
+    init_kprobes init_kprobe_trace init_blk_tracer trace_eval_init tracer_init_tracefs
+    ftrace_check_for_weak_functions slab_sysfs_init load_system_certificate_list
+    cubictcp_register kfunc_init bpf_{rstat_kfunc,key_sig_kfuncs,prog_test_run,tcp_ca_kfunc}_init
+)
+
 tiny_kernel_arguments=(
     console=ttyS0 quiet panic=-1 scsi_mod.scan=sync
     # Each of these saves processor time under emulation.
     mitigations=off cryptomgr.notests nokaslr init_on_alloc=0 audit=0 lsm=capability nowatchdog
+    noreplace-smp edd=off "initcall_blacklist=$(IFS=, && echo "${tiny_skipped_initcalls[*]}")"
     # The check fails when a busy host delays the emulated timer.
     no_timer_check
     # Memory slots above 4 GiB make the kernel reserve 64 MiB of bounce buffers; virtio needs none.

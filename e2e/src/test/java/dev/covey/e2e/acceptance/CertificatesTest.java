@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -54,6 +56,7 @@ final class CertificatesTest {
             cluster.join(four, "worker");
             until("all have shown theirs", () -> keys().size() == 4 && state("console") == 3);
 
+            awaitExpiryOfIdleConnections();
             Set<String> lines = lines();
             Map<String, String> before = keys();
             machines.covey(one, "cert rotate --all");
@@ -154,6 +157,21 @@ final class CertificatesTest {
 
         private JsonNode json(String command) {
             return Json.readTree(Json.utf8(machines.covey(one, command + " -o json")));
+        }
+
+        /** Masters close their idle connections to each other within a minute, with or without a rotation. */
+        private void awaitExpiryOfIdleConnections() {
+            long began = System.nanoTime();
+            long pastExpiryMillis = 75_000;
+            String list = "ss -Htni state established '( sport = :8444 or sport = :8445 )'";
+            Pattern silence = Pattern.compile(" lastrcv:(\\d+)");
+            until("each connection has expired, been used or outlived the expiry", () -> {
+                long waitedMillis = (System.nanoTime() - began) / 1_000_000;
+                return Stream.of(one, two, three)
+                        .flatMap(master -> silence.matcher(master.run(list)).results())
+                        .mapToLong(found -> Long.parseLong(found.group(1)))
+                        .allMatch(silentMillis -> silentMillis < waitedMillis || silentMillis > pastExpiryMillis);
+            });
         }
 
         /** Agents' sessions and Raft's connections, by their ends. */

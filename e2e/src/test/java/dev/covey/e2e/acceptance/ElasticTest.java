@@ -8,6 +8,7 @@ import dev.covey.e2e.lab.RunningProcess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -71,21 +72,33 @@ final class ElasticTest {
                                     + " --max 4 --port 8000 --instance-port 80"
                                     + " --health-path /version --drain 10 --network back"
                                     + " --keypair ops --bastion --bastion-image jump"
-                                    + " -- httpd -f -p 80 -h /www"))
+                                    + " -- httpd -f -v -p 80 -h /www"))
                     .contains("2 instances are healthy");
             assertThat(asked(one, "version")).isEqualTo("first");
             assertThat(asked(two, "version")).isEqualTo("first");
 
             itsNetworkIsReachedThroughTheBastion();
+            onlyBalancersReachItsMembers();
+            aClientUsesItsName();
             aGuestLeavesTheWorkerWhereItsPortIsTaken();
             load();
             itIsReachedByTlsWhileItServes();
+            aSecondSiteAndAnInboundShareItsPorts();
             until("it has grown", () -> web().path("healthy").asInt(0) > 2);
             assertThat(web().path("decisions").path(0).path("why").asString("")).contains("busy, more than 70 %");
-            assertThat(machines.covey(master, "cluster rollout web --image second"))
-                    .contains("instances are updated");
+            theReleaseCommandDecidesTheRollout();
             assertThat(asked(one, "version")).isEqualTo("second");
-            one.run("podman kill $(podman ps -q | head -n 1)");
+            assertThat(machines.covey(master, "instance exec client cat /www/answers"))
+                    .as("by the address that it resolved before the roll-out")
+                    .contains("first")
+                    .doesNotContain("failed");
+            until(
+                    "the client gets the new version",
+                    () -> machines.covey(master, "instance exec client cat /www/answers")
+                            .contains("second"));
+            machines.covey(master, "instance delete client --yes");
+            membersAreDrainedBeforeTheyEnd();
+            one.run("podman kill $(podman ps -q --filter name=covey-%s)".formatted(memberOn(one)));
             until(
                     "its instances are back",
                     () -> web().path("healthy").asInt(0) == web().path("size").asInt(1));
@@ -140,22 +153,124 @@ final class ElasticTest {
                             .contains("first"));
         }
 
+        private String memberOn(LabHost worker) {
+            return web().path("instances")
+                    .valueStream()
+                    .filter(member -> member.path("nodeName").asString("").equals(worker.name()))
+                    .filter(member -> !member.path("leaving").asBoolean(false))
+                    .map(member -> member.path("id").asString())
+                    .findFirst()
+                    .orElseThrow();
+        }
+
+        private void onlyBalancersReachItsMembers() {
+            String port = one.run("podman port covey-" + memberOn(one)).strip().replaceAll("(?s).*:", "");
+            String ask = "curl -s -m 2 http://%s:%s/version".formatted(one.address(), port);
+            assertThat(two.run(ask)).contains("first");
+            assertThat(master.exitOf(SHORT, ask)).as("a stranger").isNotZero();
+            assertThat(two.exitOf(SHORT, inside(two) + ask))
+                    .as("a guest on a balancer's worker")
+                    .isNotZero();
+        }
+
+        /** Returns the prefix for a command in the network namespace of a member on this worker. */
+        private String inside(LabHost worker) {
+            return "nsenter -n -t $(podman inspect -f '{{.State.Pid}}' covey-%s) ".formatted(memberOn(worker));
+        }
+
+        /** The client resolves the name once, as nginx does. Its slow requests outlast a balancer's drain. */
+        private void aClientUsesItsName() {
+            assertThat(machines.covey(master, "cluster show web")).contains("web.cluster.internal");
+            machines.covey(
+                    master,
+                    "instance create client --image first --flavor small --network back -- sh -c '"
+                            + "a=$(busybox grep -w web$ /etc/hosts | busybox cut -d\" \" -f1);"
+                            + " while sleep 0.1; do busybox wget -q -O - $a/cgi-bin/slow || echo failed;"
+                            + " done >/www/answers'");
+            assertThat(machines.covey(master, "instance exec client -- busybox wget -q -O - web/version"))
+                    .isEqualTo("first\n");
+            String address = machines.covey(master, "instance exec client -- busybox grep -w web$ /etc/hosts")
+                    .replaceAll("(?s) .*", "");
+            assertThat(one.run(inside(one) + "curl -fsS -m 15 'http://%s/version?[1-20]'".formatted(address)))
+                    .as("from a member, which also reaches itself")
+                    .contains("first\n".repeat(20));
+        }
+
         private void itIsReachedByTlsWhileItServes() {
             master.run("openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2"
                     + " -subj /CN=www.example.org -addext subjectAltName=DNS:www.example.org"
                     + " -keyout /root/www.key -out /root/www.crt 2>/dev/null");
             String add = "cluster domain add web www.example.org ";
-            assertThat(machines.tried(master, add)).contains("agree");
+            assertThat(machines.tried(master, add + "--cert /root/www.crt")).contains("together");
             machines.covey(master, add + "--cert /root/www.crt --key /root/www.key");
             for (LabHost worker : List.of(one, two)) {
-                until(
-                        worker.name() + " serves it by TLS",
-                        () -> master.tried(
-                                        SHORT,
-                                        "curl -sS -m 5 --cacert /root/www.crt --resolve www.example.org:443:%s https://www.example.org/version"
-                                                .formatted(worker.address()))
-                                .contains("first"));
+                until(worker.name() + " serves it by TLS", () -> visit(worker).contains("first"));
             }
+        }
+
+        private void theReleaseCommandDecidesTheRollout() {
+            RunningProcess logs = machines.start(master, "logs", "cluster logs web -f");
+            String rollout = "cluster rollout web --image second --min-ready 3 --release-command ";
+            assertThat(machines.tried(master, rollout + "'echo no such table; exit 3'"))
+                    .contains("| no such table", "exit code 3", "keeps image 'first'");
+            assertThat(machines.covey(master, rollout + "'cat /www/version'"))
+                    .contains("| second", "The release command succeeded", "instances are updated");
+            assertThat(web().at("/rollout/mode").asString()).isEqualTo("lazy");
+            String prefix = currentMember() + " | ";
+            until("the log of a new instance is followed", () -> logs.output().contains(prefix));
+            logs.signal("TERM");
+            assertThat(machines.covey(master, "cluster logs web --lines 1")).contains(prefix);
+        }
+
+        private void membersAreDrainedBeforeTheyEnd() {
+            String member = currentMember();
+            assertThat(machines.covey(master, "instance stop " + member)).contains("is stopped");
+            assertThat(machines.covey(master, "instance start " + member)).contains("is running");
+            assertThat(machines.covey(master, "instance delete --yes " + member))
+                    .contains("finished its requests");
+            assertThat(web().path("instances").toString()).doesNotContain('"' + member + '"');
+            until(
+                    "it is replaced",
+                    () -> web().path("healthy").asInt(0) == web().path("size").asInt(1));
+        }
+
+        private String currentMember() {
+            return web().path("instances")
+                    .valueStream()
+                    .filter(each -> each.path("current").asBoolean()
+                            && each.path("healthy").asBoolean())
+                    .map(each -> each.path("name").asString())
+                    .findFirst()
+                    .orElseThrow();
+        }
+
+        /** The second site is a single instance that serves one path of the same host. */
+        private void aSecondSiteAndAnInboundShareItsPorts() {
+            machines.covey(
+                    master,
+                    "instance create blog --image second --flavor small --port 8200:80 -- httpd -f -p 80 -h /www");
+            machines.covey(master, "instance domain add blog www.example.org/version");
+            until(
+                    "both workers serve it",
+                    () -> Stream.of(one, two).allMatch(each -> visit(each).contains("second")));
+            String plain = "curl -s -m 5 -w '%%{http_code}' -H 'Host: %s' http://" + two.address();
+            assertThat(master.run(plain.formatted("www.example.org"))).contains("308");
+            assertThat(master.run(plain.formatted("other.example.org"))).contains("404");
+
+            machines.covey(master, "inbound create vpn --node one --masquerade www.example.org --own-site");
+            until(
+                    "the inbound has port 443",
+                    () -> one.run("ss -Hltnp 'sport = :443'").contains("xray"));
+            until("the site is served through it", () -> visit(one).contains("second"));
+            machines.covey(master, "inbound delete vpn --yes");
+            machines.covey(master, "instance delete blog --yes");
+            until("the first site has its path back", () -> visit(one).contains("first"));
+        }
+
+        private String visit(LabHost worker) {
+            String resolve = "--resolve www.example.org:443:" + worker.address();
+            return master.tried(
+                    SHORT, "curl -sS -m 5 --cacert /root/www.crt " + resolve + " https://www.example.org/version");
         }
 
         private void image(String version) {

@@ -69,36 +69,48 @@ final class InstancesTest {
 
     @Test
     @Order(5)
+    void aMigrationSendsOnlyTheChangesInItsPause() {
+        CLUSTER.get().itMigratesWithOnlyItsChanges();
+    }
+
+    @Test
+    @Order(6)
     void oneWorkerPullsAnImageForAll() {
         CLUSTER.get().oneWorkerAsksARegistryForAll();
     }
 
     @Test
-    @Order(6)
+    @Order(7)
+    void aSecretReachesOnlyItsWorkerAndANewValueRestartsItsUser() {
+        CLUSTER.get().useSecrets();
+    }
+
+    @Test
+    @Order(8)
     void instancesReachEachOtherOnlyInTheirNetwork() {
         CLUSTER.get().useNetworks();
     }
 
     @Test
-    @Order(7)
+    @Order(9)
     void theInstanceThatWroteTooMuchIsStopped() {
         CLUSTER.get().itWasStopped();
     }
 
     @Test
-    @Order(8)
+    @Order(10)
     void instancesRunWithoutAgentAndMaster() {
         CLUSTER.get().loseAgentAndMaster();
     }
 
     @Test
-    @Order(9)
+    @Order(11)
     void anInstanceStopsStartsAndIsDeleted() {
         CLUSTER.get().itStopsStartsAndGoes();
     }
 
     @Test
-    @Order(10)
+    @Order(12)
     void theLogOfACrashOutlivesItsContainer() {
         CLUSTER.get().readOldLog();
     }
@@ -246,6 +258,7 @@ final class InstancesTest {
             assertThat(machines.covey(master, "instance snapshot a web-2")).contains("masters");
             machines.covey(master, "instance create from-a --image web-2 --flavor small");
             assertThat(machines.covey(master, "instance exec from-a cat /kept")).isEqualTo("kept\n");
+            assertThat(machines.covey(master, "instance exec from-a env")).doesNotContain("GREETING");
             machines.covey(master, "instance delete from-a --yes");
             machines.covey(master, "image delete web-2 --yes");
             assertThat(machines.covey(master, "instance restart a")).contains("is restarting");
@@ -256,21 +269,86 @@ final class InstancesTest {
             assertThat(asked(placeOf("a"), "since")).as("its disk").isEqualTo(since);
         }
 
+        void itMigratesWithOnlyItsChanges() {
+            machines.covey(
+                    master,
+                    "instance create mover --image web --flavor small --prefer one -- sh -c 'trap \"busybox rm /www/pid;"
+                            + " echo down >>/www/log; exit\" TERM; busybox ls /www; echo $$ >/www/pid;"
+                            + " while :; do sleep 1 & wait; done'");
+            machines.covey(master, "instance exec mover -- busybox dd if=/dev/urandom of=/www/big bs=1M count=20");
+            for (String target : List.of("two", "one")) {
+                String log = machines.covey(master, "instance migrate mover " + target);
+                System.out.println(log);
+                assertThat(log).containsPattern("Sent the last [0-9]{1,2} KiB");
+                until(
+                        "it has started with what it left at its shutdown",
+                        () -> machines.tried(master, "instance logs mover").equals("big\nlog\n"));
+            }
+            assertThat(machines.covey(master, "instance exec mover cat /www/log"))
+                    .isEqualTo("down\ndown\n");
+            machines.covey(master, "instance delete mover --yes");
+        }
+
         /** Only one of them can reach it. */
         void oneWorkerAsksARegistryForAll() {
             PodmanSetup.image(one, "/root/web.tar");
             String reference = PodmanSetup.registry(one, "/root/web.tar", "its-secret");
             String pull = "image pull pulled %s --node one".formatted(reference);
-            String login = " --user ci --password-stdin <<<";
+            String login = " --login registry";
+            machines.covey(master, "secret create registry --user ci --from-file - <<<another");
             assertThat(machines.tried(master, pull)).contains(reference, "authentication");
-            assertThat(machines.tried(master, pull + login + "another")).contains(reference, "authentication");
-            assertThat(machines.tried(
-                            master, "image pull pulled localhost:5000/none --node one" + login + "its-secret"))
+            assertThat(machines.tried(master, pull + login)).contains(reference, "authentication");
+            machines.covey(master, "secret update registry --from-file - <<<its-secret");
+            assertThat(machines.tried(master, "image pull pulled localhost:5000/none --node one" + login))
                     .contains("localhost:5000/none:latest")
                     .doesNotContain("authentication");
-            machines.covey(master, pull + login + "its-secret");
+            machines.covey(master, pull + login);
             assertThat(machines.covey(master, "image list")).containsPattern("pulled .* ready");
             assertThat(one.run("podman images")).as("nothing is left").doesNotContain("5000");
+        }
+
+        void useSecrets() {
+            machines.covey(master, "secret create word --from-file - <<<first-word");
+            machines.covey(master, "secret create key --from-file - <<<first-key");
+            machines.covey(
+                    master,
+                    "instance create vault --image web --flavor small --node one --secret WORD=word --secret"
+                            + " /run/secrets/key=key -- /bin/sh -c 'trap exit TERM; while sleep 1; do :; done'");
+            String read = "instance exec vault -- sh -c 'echo $WORD; cat /run/secrets/key /kept'";
+            machines.covey(master, "instance exec vault -- sh -c 'echo , kept >/kept'");
+            assertThat(machines.covey(master, read)).isEqualTo("first-word\nfirst-key, kept\n");
+            String container = "covey-"
+                    + TestMachines.asked(master, "instances/vault").path("id").asString("");
+            assertThat(one.run("podman exec --user 1234 %s cat /run/secrets/key".formatted(container)))
+                    .contains("first-key");
+            assertThat(machines.exit(master, "instance exec vault -- sh -c 'echo >/run/secrets/key'"))
+                    .isNotZero();
+            assertThat(filesWith(one, "first-key")).isNotBlank();
+            assertThat(filesWith(two, "first-key")).as("another worker").isBlank();
+            machines.covey(master, "instance snapshot vault vault-2");
+            assertThat(filesWith(master, "first-key\\|first-word"))
+                    .as("the store, the log and the snapshot")
+                    .isBlank();
+            machines.covey(master, "image delete vault-2 --yes");
+
+            assertThat(machines.covey(master, "secret update word --from-file - <<<second-word"))
+                    .contains("Instance 'vault' restarts");
+            machines.covey(master, "secret update key --from-file - <<<second-key");
+            until(
+                    "it has the new values",
+                    () -> machines.tried(master, read).equals("second-word\nsecond-key, kept\n"));
+            assertThat(machines.covey(master, "instance failures")).doesNotContain("vault");
+            until(
+                    "the old values are erased",
+                    () -> filesWith(one, "first-key\\|first-word").isBlank());
+
+            assertThat(machines.tried(master, "secret delete key --yes")).contains("in use by 'vault'");
+            machines.covey(master, "instance delete vault --yes");
+            machines.covey(master, "secret delete key --yes");
+        }
+
+        private static String filesWith(LabHost host, String pattern) {
+            return host.run("grep -rla -D skip '%s' /var/lib/covey || :".formatted(pattern));
         }
 
         private RunningProcess theyReachEachOtherInTheirNetworkOnly(RunningProcess agent) {
@@ -411,6 +489,7 @@ final class InstancesTest {
                     "its environment is erased",
                     () -> place.run("grep -rla -D skip GREETING /var/lib/covey || :")
                             .isBlank());
+            assertThat(filesWith(one, "second-key\\|second-word")).as("secrets").isBlank();
         }
     }
 }

@@ -3,7 +3,6 @@ package dev.covey.e2e.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.e2e.lab.LabHost;
-import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.MethodOrderer;
@@ -34,9 +33,9 @@ final class LiveMigrationTest {
 
     @Test
     @Order(1)
-    void noConnectionBreaksAndNoWriteIsLost() throws IOException {
+    void noConnectionBreaksAndNoWriteIsLost() {
         GuestLab lab = CLUSTER.get();
-        System.out.println(MigrationComparison.run(lab, workers, ROUND_TRIPS));
+        System.out.println(MigrationComparison.withCovey(lab, workers, ROUND_TRIPS));
         assertThat(Integer.parseInt(lab.exec("vm", LINES_ON_DISK))).isGreaterThan(ROUND_TRIPS);
     }
 

@@ -8,15 +8,22 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Moves a guest with its local disk there and back, with Covey and then with QEMU alone, while clients ask it 50 times
+ * Moves a guest with its local disk there and back, with QEMU alone and then with Covey, while clients ask it 50 times
  * a second. Fails if a connection breaks. All figures are the longest of all migrations, in milliseconds.
  *
- * @param pause as the operation reports it
- * @param bridgedWait what a client on the same bridge waited for an answer
- * @param routedWait the same in a private network
- * @param plainWait the same on the bridge, with QEMU alone
+ * @param covey the figures of Covey's migrations
+ * @param plainWait what a client on the same bridge waited for an answer, with QEMU alone
  */
-public record MigrationComparison(long pause, long bridgedWait, long routedWait, long plainWait) {
+public record MigrationComparison(Waits covey, long plainWait) {
+
+    /**
+     * How long Covey's migrations held the guest up.
+     *
+     * @param pause as the operation reports it
+     * @param bridged what a client on the same bridge waited for an answer
+     * @param routed the same in a private network
+     */
+    public record Waits(long pause, long bridged, long routed) {}
 
     /** Appends numbered lines, each synced to the disk, so that a lost write leaves a gap. */
     private static final String WRITER =
@@ -29,14 +36,15 @@ public record MigrationComparison(long pause, long bridgedWait, long routedWait,
         List<MigrationComparison> result = new ArrayList<>();
         TestMachines.play(machines -> {
             GuestLab lab = new GuestLab(machines, true);
-            result.add(run(lab, lab.workers("one", "two"), roundTrips));
+            List<LabHost> workers = lab.workers("one", "two");
+            long plainWait = withQemuAlone(lab, workers, roundTrips);
+            result.add(new MigrationComparison(withCovey(lab, workers, roundTrips), plainWait));
         });
         return result.getFirst();
     }
 
     /** Leaves the virtual machine "vm" running on the first worker, at 10.77.0.100. */
-    static MigrationComparison run(GuestLab lab, List<LabHost> workers, int roundTrips) throws IOException {
-        long plainWait = withQemuAlone(lab, workers, roundTrips);
+    static Waits withCovey(GuestLab lab, List<LabHost> workers, int roundTrips) {
         String address = prepare(lab);
         try (EchoConnection bridged = EchoConnection.open(lab.machines, lab.master, "", "10.77.0.100");
                 EchoConnection routed = EchoConnection.open(lab.machines, lab.master, IN_CONTAINER, address)) {
@@ -50,7 +58,7 @@ public record MigrationComparison(long pause, long bridgedWait, long routedWait,
                 bridged.awaitAnswers();
                 routed.awaitAnswers();
             }
-            return new MigrationComparison(pause, bridged.longestWaitMillis(), routed.longestWaitMillis(), plainWait);
+            return new Waits(pause, bridged.longestWaitMillis(), routed.longestWaitMillis());
         }
     }
 

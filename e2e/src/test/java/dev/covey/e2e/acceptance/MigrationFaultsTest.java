@@ -190,6 +190,12 @@ final class MigrationFaultsTest {
                             .at("/guest/migration")
                             .asString()
                             .isEmpty());
+            if (stage == MigrationStage.PREPARE) {
+                // A source that is killed before it has begun would carry out the request after its restart.
+                VpnTestCluster.until(
+                        "the source dials the target",
+                        () -> target.run("nft list table inet hold").matches("(?s).*packets [1-9].*"));
+            }
             if (stage == MigrationStage.SWITCH) {
                 hold(target, "sport 8444"); // so that it does not learn that it owns the guest
                 awaitStage(operation, stage.index);
@@ -201,7 +207,7 @@ final class MigrationFaultsTest {
 
         /** Drops the incoming TCP packets that match. */
         private static void hold(LabHost host, String match) {
-            host.run("nft 'table inet hold { chain held { type filter hook input priority 0; tcp %s drop; }; }'"
+            host.run("nft 'table inet hold { chain held { type filter hook input priority 0; tcp %s counter drop; }; }'"
                     .formatted(match));
         }
 

@@ -8,6 +8,11 @@ public final class PodmanSetup {
 
     private static final String SETTINGS = """
             mkdir -p /etc/containers
+            # A host sees the machine's files, and a network of the machine's Podman may have the same subnet.
+            if [ ! -e /etc/containers/own-networks ]; then
+                rm -rf /etc/containers/networks && mkdir -m 700 /etc/containers/networks
+                touch /etc/containers/own-networks
+            fi
             cat >/etc/containers/containers.conf <<'END'
             [containers]
             default_ulimits = ["nofile=4096:4096", "nproc=4096:4096"]
@@ -138,7 +143,8 @@ public final class PodmanSetup {
                 i=0; while [ $i -lt 5000 ]; do i=$((i+1)); done
                 echo; echo done
                 END
-                chmod +x www/cgi-bin/work
+                printf '#!/bin/sh\\nsleep 3; echo; cat /www/version\\n' >www/cgi-bin/slow
+                chmod +x www/cgi-bin/work www/cgi-bin/slow
                 tar -cf /root/%1$s.tar .
                 """.formatted(version));
     }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.e2e.lab.LabHost;
 import dev.covey.e2e.lab.RunningProcess;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -17,20 +16,16 @@ import org.junit.jupiter.api.Test;
 final class PublicCertificateTest {
 
     private static final Duration SHORT = Duration.ofSeconds(20);
-    private static final String SERVICE = "--directory acme://pebble/pebble:14000";
+    private static final String SERVICE = "--directory " + PebbleServer.DIRECTORY;
 
     @Test
     void mastersServeTheCertificateThatAnAcmeServiceIssues() {
-        String pebble = TestMachines.program("pebble", "COVEY_PEBBLE");
-        TestMachines.play(machines -> {
-            new Scenario(machines).run(pebble);
-        });
+        TestMachines.play(machines -> new Scenario(machines).run());
     }
 
     @Test
     void aFormerMasterOrdersACertificateForItsOwnName() {
-        String pebble = TestMachines.program("pebble", "COVEY_PEBBLE");
-        TestMachines.play(machines -> new Scenario(machines).swapKeepsLinkTrusted(pebble));
+        TestMachines.play(machines -> new Scenario(machines).swapKeepsLinkTrusted());
     }
 
     private static final class Scenario {
@@ -56,8 +51,8 @@ final class PublicCertificateTest {
             }
         }
 
-        void run(String pebble) {
-            start(pebble);
+        void run() {
+            PebbleServer.start(service);
             TestMachines.ready(one, machines.start(one, "first", "create lab --no-worker"));
             assertThat(machines.tried(one, "cert acme --agree " + SERVICE))
                     .contains("No master has a DNS name as its public address");
@@ -78,10 +73,8 @@ final class PublicCertificateTest {
             theShopHasAName();
         }
 
-        void swapKeepsLinkTrusted(String pebble) {
-            start(pebble);
-            service.run(
-                    "curl -fsk --retry 5 --retry-connrefused -o /root/root.pem" + " https://127.0.0.1:15000/roots/0");
+        void swapKeepsLinkTrusted() {
+            PebbleServer.start(service);
             TestMachines.ready(one, machines.start(one, "first", "create lab --public-address one.example.org"));
             machines.covey(one, "cert acme --agree " + SERVICE);
             String string = machines.value(one, "join-info --role worker");
@@ -114,9 +107,9 @@ final class PublicCertificateTest {
                     "somebody leads to it",
                     () -> machines.covey(one, "loadbalancer list").contains("front"));
             String add = "cluster domain add shop ";
-            assertThat(machines.tried(one, add + "a.example.org")).contains("agree");
+            assertThat(machines.tried(one, add + "a.example.org --passthrough")).contains("protocol tcp");
             machines.covey(one, add + "nowhere.example.org --agree " + SERVICE);
-            machines.covey(one, add + "shop.example.org --agree " + SERVICE);
+            machines.covey(one, add + "shop.example.org " + SERVICE);
             until(
                     "the shop shows its certificate",
                     () -> service.tried(
@@ -146,21 +139,6 @@ final class PublicCertificateTest {
                     () -> BindServer.addresses(service, name).equals(List.of(front.address())));
             machines.covey(one, "cluster delete shop --yes");
             until("its name is gone", () -> BindServer.addresses(service, name).isEmpty());
-        }
-
-        /** Its names are those in its hosts file; it tests them at once, without a pause. */
-        private void start(String pebble) {
-            Path certificates = Path.of(pebble).resolveSibling("certs");
-            service.run("""
-                    cat >/root/pebble.json <<'END'
-                    {"pebble": {"listenAddress": "0.0.0.0:14000", "httpPort": 80, "tlsPort": 443,
-                      "managementListenAddress": "127.0.0.1:15000",
-                      "certificate": "%1$s/cert.pem", "privateKey": "%1$s/key.pem",
-                      "profiles": {"default": {"description": "", "validityPeriod": 7776000}}}}
-                    END
-                    """.formatted(certificates));
-            service.start("pebble", "env PEBBLE_VA_NOSLEEP=1 " + pebble + " -config /root/pebble.json");
-            until("the service listens", () -> service.exitOf(SHORT, "echo >/dev/tcp/127.0.0.1/14000") == 0);
         }
 
         private void join() {

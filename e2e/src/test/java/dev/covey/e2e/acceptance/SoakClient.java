@@ -24,7 +24,7 @@ import jdk.net.ExtendedSocketOptions;
  * exists.
  */
 public final class SoakClient {
-    /** The addresses of the load balancers that the cluster offers, as DNS would give them. */
+    /** The addresses at which the cluster is reached, as DNS would give them. */
     static final String BALANCERS = "/root/balancers";
 
     static final String WEB_SERVER = "11.77.0.21";

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.e2e.lab.LabHost;
 import dev.covey.e2e.lab.RunningProcess;
+import dev.covey.pki.secretfile.SecretFile;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
@@ -56,11 +58,16 @@ final class SoakCluster {
         List<RunningProcess> joins = workers.stream().map(this::join).toList();
         joins.forEach(join ->
                 assertThat(join.await(Duration.ofMinutes(3))).as(join::output).isZero());
-        deploy();
+        deployServices();
     }
 
     /** Starts the VPN, its clients and the elastic cluster on nodes that have joined. */
     void deploy() {
+        deployServices();
+        startApps(workers);
+    }
+
+    private void deployServices() {
         internet.address(SoakClient.WEB_SERVER + "/24");
         machines.startSite(internet, 443);
         machines.startWeb(internet);
@@ -79,9 +86,13 @@ final class SoakCluster {
                 + " --instance-port 80 --health-path /version --drain 10 -- httpd -f -p 80 -h"
                 + " /www");
         covey("cluster update web --min-ready 2 --max-client-connections 100");
+    }
+
+    /** Connects the VPN clients to the first two of these workers. */
+    void startApps(List<LabHost> servers) {
         // The latency test of sing-box would add bytes that the web server never sees.
-        startApp("sing-box", "COVEY_SING_BOX", "one", "s/urltest/selector/", 2080);
-        startApp("xray", "COVEY_XRAY", "two", "s/^\\[//; s/]$//", 10808);
+        startApp("sing-box", "COVEY_SING_BOX", servers.get(0).name(), "s/urltest/selector/", 2080);
+        startApp("xray", "COVEY_XRAY", servers.get(1).name(), "s/^\\[//; s/]$//", 10808);
     }
 
     static void prepare(LabHost worker) {
@@ -111,6 +122,17 @@ final class SoakCluster {
                                 "curl -fs -o /dev/null --socks5 127.0.0.1:%d http://%s/1"
                                         .formatted(socks, SoakClient.WEB_SERVER))
                         == 0);
+    }
+
+    /** Gives the elastic cluster a floating address, and makes the clients use it alone. */
+    String useFloatingAddress() {
+        String address = master.address().replaceFirst("[0-9]+$", "160");
+        covey("cluster update web --floating-address " + address);
+        until("both load balancers serve", () -> offeredBalancers().size() == 2);
+        String holder = holder().name();
+        assertThat(machines.tried(master, "cluster show web")).contains(address + ", held by " + holder);
+        SecretFile.write(client.path(SoakClient.BALANCERS), address);
+        return address;
     }
 
     void covey(String arguments) {
@@ -163,6 +185,20 @@ final class SoakCluster {
                 .map(each -> each.path("address").asString())
                 .sorted()
                 .toList();
+    }
+
+    /** Waits until exactly one worker holds the floating address, and returns it. */
+    LabHost holder() {
+        List<String> names = new ArrayList<>();
+        until("one worker holds the floating address", () -> {
+            names.clear();
+            web().at("/floating/heldBy").forEach(name -> names.add(name.asString()));
+            return names.size() == 1;
+        });
+        return workers.stream()
+                .filter(worker -> names.contains(worker.name()))
+                .findFirst()
+                .orElseThrow();
     }
 
     long bytesServed() {

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.e2e.lab.LabHost;
 import dev.covey.e2e.lab.RunningProcess;
-import dev.covey.pki.secretfile.SecretFile;
-import dev.covey.runtime.task.TaskRunner;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,11 +29,15 @@ final class SoakTest {
         TestMachines.needPodman();
         TestMachines.play(machines -> {
             SoakCluster cluster = new SoakCluster(machines);
-            try (TaskRunner tasks = new TaskRunner("soak")) {
+            try {
                 cluster.start();
-                publishBalancers(cluster);
-                var _ = tasks.every(Duration.ofSeconds(1), () -> publishBalancers(cluster));
-                new Run(cluster, machines.startClass(cluster.client, SoakClient.class, "")).play(rounds);
+                String address = cluster.useFloatingAddress();
+                LabHost victim = chooseVictim(cluster);
+                cluster.startApps(cluster.workers.stream()
+                        .filter(worker -> !worker.equals(victim))
+                        .toList());
+                RunningProcess traffic = machines.startClass(cluster.client, SoakClient.class, "");
+                new Run(cluster, traffic, address, victim).play(rounds);
             } catch (RuntimeException | AssertionError e) {
                 System.out.println(cluster.logs());
                 throw e;
@@ -43,26 +45,42 @@ final class SoakTest {
         });
     }
 
-    private static void publishBalancers(SoakCluster cluster) {
-        SecretFile.write(cluster.client.path(SoakClient.BALANCERS), String.join("\n", cluster.offeredBalancers()));
+    /** A worker with a load balancer and without systemd; if possible, the one that gets the address in a drain. */
+    private static LabHost chooseVictim(SoakCluster cluster) {
+        List<String> offered = cluster.offeredBalancers();
+        LabHost holder = cluster.holder();
+        return cluster.workers.stream()
+                .skip(1)
+                .filter(worker -> offered.contains(worker.address()) && !worker.equals(holder))
+                .findFirst()
+                .orElse(holder);
     }
 
     private static final class Run {
-        private static final String ROW = "%-34s %7s %9s %7s %12s %9s %4s%n";
+        private static final String ROW = "%-34s %7s %9s %7s %9s %4s%n";
+
+        /** Each HTTP client has one connection, which ends with the worker that it goes through. */
+        private static final int HTTP_CLIENTS = 12;
+
+        private static final Duration FAILOVER = Duration.ofSeconds(3);
+        private static final int MAX_DRAINS = 6;
 
         private final SoakCluster cluster;
         private final RunningProcess traffic;
+        private final String address;
         private final LabHost victim;
-        private final StringBuilder table = new StringBuilder(
-                ROW.formatted("step", "seconds", "requests", "failed", "lost power", "VPN conns", "cut"));
+        private final StringBuilder table =
+                new StringBuilder(ROW.formatted("step", "seconds", "requests", "failed", "VPN conns", "cut"));
         private final List<String> failures = new ArrayList<>();
         private int reported;
-        private long powerBackNanos = Long.MIN_VALUE;
+        private long failedOverNanos = Long.MIN_VALUE;
+        private long lostWithPower;
 
-        Run(SoakCluster cluster, RunningProcess traffic) {
+        Run(SoakCluster cluster, RunningProcess traffic, String address, LabHost victim) {
             this.cluster = cluster;
             this.traffic = traffic;
-            this.victim = cluster.workers.getLast();
+            this.address = address;
+            this.victim = victim;
         }
 
         void play(int rounds) {
@@ -96,21 +114,29 @@ final class SoakTest {
             step("grow to 6", () -> resize(6));
             step("shrink to 3", () -> resize(3));
             step("new image", () -> cluster.covey("cluster rollout web --image " + image));
-            step("worker loses power", this::powerOff);
+            step("address moves to the victim", this::moveAddressToVictim);
+            step("its worker loses power", this::powerOff);
         }
 
         private void drainAndResume() {
             List<String> before = cluster.offeredBalancers();
-            LabHost worker = cluster.workers.stream()
-                    .filter(each -> before.contains(each.address()))
-                    .findFirst()
-                    .orElseThrow();
+            LabHost worker = cluster.holder();
             cluster.covey("node drain " + worker.name());
             until(
                     "it is drained",
                     () -> worker.exitOf(Duration.ofSeconds(20), "pgrep -x haproxy") == 1 && !hasInstance(worker));
             cluster.covey("node resume " + worker.name());
             until("its balancer is back", () -> cluster.offeredBalancers().equals(before));
+            until(
+                    "no stand-in holds the address",
+                    () -> before.contains(cluster.holder().address()));
+        }
+
+        private void moveAddressToVictim() {
+            for (int i = 0; i < MAX_DRAINS && !cluster.holder().equals(victim); i++) {
+                drainAndResume();
+            }
+            assertThat(cluster.holder()).isEqualTo(victim);
         }
 
         private void resize(int size) {
@@ -120,16 +146,17 @@ final class SoakTest {
 
         private void powerOff() {
             until("it has an instance", () -> hasInstance(victim));
-            powerBackNanos = Long.MAX_VALUE;
+            lostWithPower = 0;
+            RunningProcess probe = cluster.client.start("probe", outageProbe(address));
+            until("the probe connects", () -> probe.output().contains("connected"));
+            failedOverNanos = System.nanoTime() + FAILOVER.toNanos();
             victim.powerOff();
+            assertThat(probe.await(Duration.ofMinutes(1))).isZero();
+            System.out.print(probe.output());
             until("its instances are replaced", () -> !hasInstance(victim) && hasSize(3));
         }
 
         private void powerOn() {
-            until(
-                    "its balancer is withdrawn",
-                    () -> !cluster.client.run("cat " + SoakClient.BALANCERS).contains(victim.address()));
-            powerBackNanos = System.nanoTime();
             cluster.powerOn(victim);
             until("instances are spread again", () -> hasInstance(victim) && hasSize(3));
         }
@@ -159,29 +186,40 @@ final class SoakTest {
             reported = end;
             List<String> failed =
                     lines.stream().filter(line -> !line.endsWith(" ok")).toList();
-            List<String> unexcused =
-                    failed.stream().filter(line -> !wasOnDeadWorker(line)).toList();
-            unexcused.forEach(line -> failures.add(title + ": " + line));
+            failed.stream()
+                    .filter(line -> !beganBeforeFailover(line))
+                    .forEach(line -> failures.add(title + ": " + line));
+            lostWithPower += failed.stream().filter(this::beganBeforeFailover).count();
+            assertThat(lostWithPower).as("%s", failed).isLessThanOrEqualTo(HTTP_CLIENTS);
             table.append(ROW.formatted(
                     title,
                     Duration.ofNanos(System.nanoTime() - begun).toSeconds(),
                     lines.size() - vpn(lines),
-                    unexcused.size() - vpn(unexcused),
-                    failed.size() - unexcused.size(),
+                    failed.size() - vpn(failed),
                     vpn(lines),
-                    vpn(unexcused)));
+                    vpn(failed)));
         }
 
         /** The client's monotonic clock is the same as this one. */
-        private boolean wasOnDeadWorker(String failure) {
-            return failure.contains("<" + victim.address() + ">")
-                    && Long.parseLong(failure.split(" ")[1]) < powerBackNanos;
+        private boolean beganBeforeFailover(String failure) {
+            return failure.contains("<" + address + ">") && Long.parseLong(failure.split(" ")[1]) < failedOverNanos;
         }
 
         private static long vpn(List<String> lines) {
             return lines.stream()
                     .filter(line -> line.startsWith("xray") || line.startsWith("sing-box"))
                     .count();
+        }
+
+        /** Prints the time from the last connection before an outage to the first one after it. */
+        private static String outageProbe(String address) {
+            return """
+                bash -c 'try() { timeout 0.3 bash -c ": </dev/tcp/%s/8000"; }
+                try && echo connected
+                while try; do last=$(date +%%s%%3N); sleep 0.1; done
+                until try; do :; done
+                echo "a new connection succeeded after $(($(date +%%s%%3N) - last)) ms"'
+                """.formatted(address);
         }
     }
 }

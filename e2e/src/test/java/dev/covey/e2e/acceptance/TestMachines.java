@@ -172,12 +172,9 @@ final class TestMachines {
         return begin(host, label, "env " + command(BuiltProgram.nodeEnvironment(), arguments));
     }
 
-    /** Starts a node with the optimizing compiler, without which TLS and SHA-256 are slow. */
+    /** Starts a node with optimized cryptography, for sending guests or the program to other machines. */
     RunningProcess startOptimized(LabHost host, String label, String arguments) {
-        return begin(
-                host,
-                label,
-                "env " + command(BuiltProgram.nodeEnvironment().replace("-XX:TieredStopAtLevel=1", ""), arguments));
+        return begin(host, label, "env " + command(BuiltProgram.bulkNodeEnvironment(), arguments));
     }
 
     private RunningProcess begin(LabHost host, String label, String command) {

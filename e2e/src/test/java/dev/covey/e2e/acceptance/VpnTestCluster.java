@@ -80,9 +80,13 @@ final class VpnTestCluster {
 
     /** Waits for something that will be so, and says how long that took. */
     static void until(String what, Callable<Boolean> condition) {
+        until(what, SOON, condition);
+    }
+
+    static void until(String what, Duration bound, Callable<Boolean> condition) {
         long began = System.nanoTime();
         Awaitility.await(what)
-                .atMost(SOON)
+                .atMost(bound)
                 .pollInterval(POLL_INTERVALS)
                 .ignoreExceptions()
                 .until(condition);
@@ -91,7 +95,7 @@ final class VpnTestCluster {
 
     /** Makes it, on its first master. */
     void up() {
-        RunningProcess up = machines.start(one, "up", "up --masquerade " + SITE);
+        RunningProcess up = machines.startOptimized(one, "up", "up --masquerade " + SITE);
         masters.put(one, up);
         until("the cluster is up", () -> {
             assertThat(up.alive()).as(up::output).isTrue();

@@ -42,6 +42,13 @@ final class LauncherTest {
     }
 
     @Test
+    void onlyAMasterWithMoreThanTwoCoresOptimizesAllItsCode() throws IOException {
+        assertThat(startWithCores(2, "server")).contains("/share/jit.options", "/share/jit.json");
+        assertThat(startWithCores(3, "server")).doesNotContain("/share/jit");
+        assertThat(startWithCores(64, "join s")).contains("/share/jit.options", "/share/jit.json");
+    }
+
+    @Test
     void theHeapFollowsTheMachinesMemory() {
         assertThat(start("server")).containsPattern("-Xmx(19[2-9]|[2-9]\\d\\d|1\\d{3}|20[0-4]\\d)m");
     }
@@ -136,6 +143,12 @@ final class LauncherTest {
         assertThat(start("server --data-dir " + data)).contains("/worker.aot");
         assertThat(start("--data-dir=" + data + " server")).contains("/worker.aot");
         assertThat(start("server")).contains("/server.aot");
+    }
+
+    private String startWithCores(int cores, String line) throws IOException {
+        BashRunner.program(home.resolve("path/nproc"), "#!/bin/sh\necho " + cores + "\n");
+        String command = "PATH='%s':$PATH exec '%s' %s".formatted(home.resolve("path"), launcher, line);
+        return BashRunner.run(Map.of(), "bash", "-c", command).out();
     }
 
     private String start(String line) {

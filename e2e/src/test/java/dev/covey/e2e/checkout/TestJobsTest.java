@@ -10,6 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How ./dev test runs jobs and what it ends with. */
@@ -133,6 +134,22 @@ final class TestJobsTest {
 
         assertThat(result.out()).contains("flaky: a.B.breaks: 1 < 2");
         assertThat(result.exit()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--select-class=a.C --select-class=a.test.ts, --select-class=a.C", "'', a.C"})
+    void theRetryRepeatsOnlyTheClassesThatFailedAndCountsTheOthers(String selected, String repeated)
+            throws IOException {
+        Files.writeString(root.resolve("one.xml"), "<testcase classname=\"a.C\" name=\"y\">\n<failure/>\n");
+        BashRunner.Result result = run("""
+                CI=true
+                run_tests unit/a . sh -c '[ ! -e tried ] && { touch tried; cp green.xml one.xml $0; exit 1; }
+                    echo "$@" >tried; grep -v failure one.xml >$0/one.xml' $results/unit/a %s
+                summary 1
+                """.formatted(selected));
+
+        assertThat(root.resolve("tried")).hasContent(repeated);
+        assertThat(result.out()).endsWith("flaky: a.C.y\n2 passed, 0 failed, 0 skipped\n");
     }
 
     @Test

@@ -69,10 +69,12 @@ final class TestSelectionTest {
                         + " tools/test/Affected.java ."
                         + " cli/src/main/java/dev/covey/cli/output/TextTable.java"))
                 .contains("dev.covey.cli.output.TextTableTest", "dev.covey.cli.AnswersTest")
-                // Of the master's tests, only these two run the command line.
+                // Of the master's tests, only these run the command line.
                 .filteredOn(test -> test.startsWith("dev.covey.master."))
                 .containsExactlyInAnyOrder(
-                        "dev.covey.master.wiring.ApplyCommandTest", "dev.covey.master.wiring.DerivedCommandsTest");
+                        "dev.covey.master.wiring.ApplyCommandTest",
+                        "dev.covey.master.wiring.DerivedCommandsTest",
+                        "dev.covey.master.wiring.SecretCommandsTest");
     }
 
     @Test

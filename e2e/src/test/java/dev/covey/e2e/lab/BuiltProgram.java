@@ -30,8 +30,7 @@ public final class BuiltProgram {
 
     /** JVM options for nodes that live for a minute on a busy machine. They leave out the work that pays off later. */
     public static String flags() {
-        return "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0"
-                + " -XX:-AOTRecordTraining -XX:-AOTReplayTraining"
+        return "-XX:TieredStopAtLevel=1"
                 // As with both compilers. A smaller code cache causes full collections that no user has.
                 + " -XX:ReservedCodeCacheSize=240m";
     }
@@ -43,7 +42,21 @@ public final class BuiltProgram {
 
     /** The same for a node, which says what it does, for the report of a failure. */
     public static String nodeEnvironment() {
-        return environment(flags() + " -Dcovey.log=INFO");
+        return environment(nodeFlags());
+    }
+
+    /** The same for a node that encrypts or hashes many megabytes; {@code share/jit.options} says why. */
+    public static String bulkNodeEnvironment() {
+        return environment(nodeFlags() + " -XX:TieredStopAtLevel=4");
+    }
+
+    /** Huge pages save page faults, which are slow in a virtual machine. */
+    private static String nodeFlags() {
+        return flags() + " -XX:+UseTransparentHugePages -Dcovey.log=INFO";
+    }
+
+    private static Path root() {
+        return Path.of(System.getProperty("covey.root", "..")).toAbsolutePath();
     }
 
     private static String environment(String flags) {
@@ -79,10 +92,7 @@ public final class BuiltProgram {
                     $JAVA_HOME/bin/java -XX:TieredStopAtLevel=1 '%s/tools/Lift.java' \
                         lib/picocli-*.jar lib/bc*-jdk18on-*.jar &&
                     bin/covey-warm server && ln -s server.aot cache/worker.aot
-                    """.formatted(
-                            environment(),
-                            home,
-                            Path.of(System.getProperty("covey.root", "..")).toAbsolutePath());
+                    """.formatted(environment(), home, root());
             List<String> command = List.of("sh", "-c", script);
             ShellRunner.run(BOUND, command).orThrow(command);
         }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
@@ -288,6 +289,19 @@ public final class LabHost {
         if (oneWay.isPositive()) {
             link.lengthen(oneWay);
         }
+    }
+
+    /** Returns the processes in the host's network. */
+    public List<ProcessHandle> processes() {
+        return ShellRunner.must("ip", "netns", "pids", link.net())
+                .lines()
+                .flatMap(pid -> ProcessHandle.of(Long.parseLong(pid)).stream())
+                .toList();
+    }
+
+    /** Returns a factory of threads whose sockets belong to this host. */
+    public ThreadFactory threads() {
+        return new NetworkThreads(link.net());
     }
 
     private List<String> entering(String command) {

@@ -27,10 +27,11 @@ final class FileWritesTest {
                     """,
             "scratch files, which nothing reads after a restart",
             """
-                    ArchiveProgram ArchiveTasks ArchiveWorkspace ArchivedFiles ImageExporter
-                    ContainerMigration ContainerRoots CloudInitSeed RootDiskExporter VolumeMounts
+                    ArchiveProgram ArchiveTasks ArchiveWorkspace ImageExporter
+                    ArrivingContainer ContainerFiles ContainerSnapshot RootSender
+                    ContainerRoots CloudInitSeed RootDiskExporter VolumeMounts
                     ConfigFileTools ConfigWriter FetchedBackup ReleaseKeyring StoreDirectory
-                    HostMonitor
+                    HostMonitor ConfinedDisk IdentityEraser
                     DiskWatchdog
                     """,
             "sockets, locks, logs and other files that end with a process",
@@ -43,7 +44,7 @@ final class FileWritesTest {
             "deletes copies that nothing uses",
             "QemuEngine",
             "the kernel's settings in /proc and /sys",
-            "ControlGroups WireGuardDriver");
+            "ConnectionHandover ControlGroups WireGuardDriver ServiceReconciler");
 
     /** Patterns of the members that change files, by their class. */
     private static final Map<String, String> WRITES = Map.of(
