@@ -54,7 +54,7 @@ record PlainHaproxy(Process process, Path directory, List<Integer> ports) implem
         String backends = hosts.stream()
                 .map(host -> """
                         backend %s
-                            balance leastconn
+                            balance roundrobin
                             %s
                             option httpchk GET /
                             default-server check inter %ds

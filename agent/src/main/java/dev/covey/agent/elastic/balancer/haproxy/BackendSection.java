@@ -28,7 +28,8 @@ final class BackendSection {
      */
     List<String> lines(String name, List<HaproxyRuntimeApi.Server> members) {
         List<String> rules = new ArrayList<>();
-        rules.add("balance leastconn");
+        // Not leastconn: members that refuse connections have the fewest, so all retries would go to them.
+        rules.add("balance roundrobin");
         rules.add("timeout check " + policy.healthTimeoutSeconds() + "s");
         rules.addAll(balancer.getHttp() ? http(name) : tcp());
         rules.add("default-server " + serverOptions());

@@ -18,6 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -39,6 +41,9 @@ final class HaproxyBackendTest {
     /** How many of the next requests for /page get no answer. */
     private final AtomicInteger losses = new AtomicInteger();
 
+    /** Requests for /slow wait for this. */
+    private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+
     private HaproxyDriver haproxy;
 
     @BeforeEach
@@ -54,6 +59,7 @@ final class HaproxyBackendTest {
 
     @AfterEach
     void end() throws IOException {
+        ended.complete(true);
         haproxy.keepOnly(Set.of());
         for (ScriptedMember member : members) {
             member.close();
@@ -63,6 +69,9 @@ final class HaproxyBackendTest {
     private String application(String head) {
         if (head.startsWith("GET /health ")) {
             return head.contains("host: shop.example.org\n") ? "401 Unauthorized" : "400 Bad, \"unknown\" host";
+        }
+        if (head.startsWith("GET /slow ")) {
+            ended.join();
         }
         boolean lost = head.contains(" /crash") || (head.contains(" /page ") && losses.getAndDecrement() > 0);
         return lost ? "" : "200 OK";
@@ -135,9 +144,12 @@ final class HaproxyBackendTest {
 
     @Test
     void aRequestPassesSeveralMembersThatRefuseToConnect() throws IOException {
-        balancer.getBackendBuilder().setHealthIntervalSeconds(300);
+        balancer.getBackendBuilder().setHealthIntervalSeconds(300).setStickyCookie("covey-b");
         awaitMembers();
         assertThat(request("GET /", "")).startsWith(OK);
+        // The dead members then have fewer connections than the one that serves.
+        var _ = CompletableFuture.runAsync(new FutureTask<>(() -> request("GET /slow", "Cookie: covey-b=three\r\n")));
+        until(() -> received("/slow") == 1);
         members.get(0).close();
         members.get(1).close();
         for (String line : List.of("GET /", "GET /", "GET /", "POST /", "POST /", "POST /")) {
