@@ -14,6 +14,7 @@ import dev.covey.model.VirtualIp;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.NodeAddress;
 import dev.covey.wire.v1.Register;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,13 +26,26 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the cluster's own addresses for workers, which keep VPN users away from them. For one thread. */
+/**
+ * Lists the cluster's own addresses for workers, which keep VPN users away from them. Each new list makes every worker
+ * replace its filter, so in a large cluster the changes that follow one closely are sent together. For one thread.
+ */
 public final class NodeAddresses implements DispatchFeature {
+
+    /** Up to this many addresses, every change is sent at once. */
+    private static final int FEW = 10;
+
+    private static final Duration PAUSE_PER_ADDRESS = Duration.ofMillis(500);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
+
     private final DispatchContext context;
     private final List<Kind> dependents;
 
     /** Null while no assignment has asked for the list since it changed. */
     private @Nullable List<NodeAddress> current;
+
+    private boolean outdated;
+    private long notBefore = Long.MIN_VALUE;
 
     /**
      * Creates the list. It adds no watch, because the kinds that it reads are watched for their own sake.
@@ -69,13 +83,27 @@ public final class NodeAddresses implements DispatchFeature {
         context.reports().then("addresses", this::refresh);
     }
 
+    @Override
+    public void everySecond() {
+        if (outdated) {
+            refresh();
+        }
+    }
+
     private void refresh() {
+        long now = context.now().getAsLong();
+        outdated = now < notBefore;
+        if (outdated) {
+            return;
+        }
         Resources resources = context.resources();
         List<NodeAddress> before = current;
         current = null;
         // Reading all nodes after each join would make joins quadratic, also where nothing needs the list.
         if (before != null && !before.equals(current())) {
             dependents.forEach(kind -> context.assignments().reloadAll(resources, kind));
+            long pause = PAUSE_PER_ADDRESS.toNanos() * (current().size() - FEW);
+            notBefore = now + Math.clamp(pause, 0, MAX_PAUSE.toNanos());
         }
     }
 

@@ -1,5 +1,8 @@
 package dev.covey.master.platform.dispatch;
 
+import java.time.Duration;
+import dev.covey.model.NodeRole;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.model.InboundSpec;
@@ -94,6 +97,21 @@ class DispatchFeedTest {
         assertThat(agent.inbound("i1").getGeneration()).isEqualTo(2);
         assertThat(agent.gaps).isZero();
         assertThat(agent.count(MessageCase.ASSIGNMENTS)).isEqualTo(2);
+    }
+
+    @Test
+    void nodesThatJoinInQuickSuccessionChangeAWorkersFilterOnlyAFewTimes() {
+        bench.seed.inbound("i1", "w1", "");
+        FakeAgent agent = registered("w1");
+        for (int n = 3; n <= 100; n++) {
+            bench.seed.node("w" + n, NodeRole.WORKER);
+            bench.settle();
+        }
+        assertThat(agent.count(MessageCase.ASSIGNMENTS)).isLessThan(12);
+
+        bench.pass(Duration.ofSeconds(2));
+        assertThat(agent.inbound("i1").getEgress().getNodesList()).hasSize(101);
+        assertThat(agent.gaps).isZero();
     }
 
     @Test
