@@ -8,6 +8,7 @@ import dev.covey.model.ProblemException;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.NodeFile;
 import dev.covey.node.directory.RetirementReason;
+import dev.covey.node.program.HeapTrimmer;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.store.LeadershipState;
@@ -92,8 +93,10 @@ final class NodeProcess implements RunningNode {
     public void serve(Runnable whenReady, CountDownLatch end) {
         long asked = context.clock().nanos();
         boolean announced = false;
+        HeapTrimmer heap = new HeapTrimmer();
         while (end.getCount() > 0 && !retired.get()) {
             poll();
+            heap.trim();
             if (!announced && ready()) {
                 announced = true;
                 SecretFile.write(
