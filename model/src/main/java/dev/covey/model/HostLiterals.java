@@ -52,7 +52,8 @@ public final class HostLiterals {
 
     /** Returns whether two hosts are the same name, or the same address in any notation. */
     public static boolean same(String a, String b) {
-        return a.equalsIgnoreCase(b) || (parse(a).isPresent() && parse(a).equals(parse(b)));
+        return a.equalsIgnoreCase(b)
+                || parse(a).flatMap(address -> parse(b).filter(address::equals)).isPresent();
     }
 
     /** Returns whether a host is an IPv6 address. */

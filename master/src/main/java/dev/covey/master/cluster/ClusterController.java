@@ -69,16 +69,16 @@ public final class ClusterController implements Controller {
     }
 
     @Override
-    public Collection<String> keys(StoreView view) {
+    public Collection<String> keys(Resources resources) {
         return List.of(SELF);
     }
 
     @Override
-    public Collection<String> touched(RowChange change, StoreView view) {
+    public Collection<String> touched(RowChange change, Resources resources) {
         // Of all the reports, only the first heap size is urgent: there is no limit without it.
         boolean urgent = !change.key().startsWith(ObservedNode.PREFIX)
-                || (view.get(StoreCapacity.ROW).isEmpty()
-                        && ObservedNode.of(view, change.id())
+                || (resources.view().get(StoreCapacity.ROW).isEmpty()
+                        && ObservedNode.of(resources.view(), change.id())
                                 .capacity()
                                 .flatMap(ObservedNode.Capacity::heapBytes)
                                 .isPresent());

@@ -21,7 +21,6 @@ import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.StoreRow;
-import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -88,12 +87,12 @@ public final class PruningController implements Controller {
     }
 
     @Override
-    public Collection<String> keys(StoreView view) {
+    public Collection<String> keys(Resources resources) {
         return PRUNED.stream().map(Kind::name).sorted().toList();
     }
 
     @Override
-    public Collection<String> touched(RowChange change, StoreView view) {
+    public Collection<String> touched(RowChange change, Resources resources) {
         boolean due = change.row().isPresent() && ++audited % MAX_HISTORY_AT_ONCE == 0;
         return due ? List.of(Kind.AUDIT.name()) : List.of();
     }
@@ -187,7 +186,7 @@ public final class PruningController implements Controller {
 
     private static <S extends ResourceSpec, T extends ResourceStatus> List<Resource<S, T>> list(
             ReconcileContext context, Type<S, T> type) {
-        return new Resources(context.untrackedView()).list(type);
+        return context.untrackedResources().list(type);
     }
 
     private static long operations(TransactionBuilder builder, ReconcileContext context) {

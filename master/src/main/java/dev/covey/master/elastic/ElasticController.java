@@ -23,7 +23,6 @@ import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.StoreRow;
-import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -87,14 +86,13 @@ public final class ElasticController implements Controller {
     }
 
     @Override
-    public Collection<String> keys(StoreView view) {
+    public Collection<String> keys(Resources resources) {
         Set<String> keys = new TreeSet<>();
-        view.list(ElasticState.PREFIX).stream().map(StoreRow::id).forEach(keys::add);
-        new Resources(view)
-                .list(Type.CLUSTER).stream()
-                        .filter(c -> c.spec().elastic().isPresent())
-                        .forEach(c -> keys.add(c.id()));
-        SiteDirectory sites = new SiteDirectory(new Resources(view));
+        resources.view().list(ElasticState.PREFIX).stream().map(StoreRow::id).forEach(keys::add);
+        resources.list(Type.CLUSTER).stream()
+                .filter(c -> c.spec().elastic().isPresent())
+                .forEach(c -> keys.add(c.id()));
+        SiteDirectory sites = new SiteDirectory(resources);
         keys.addAll(sites.owners());
         sites.balancers().forEach(balancer -> keys.add(balancer.spec().cluster()));
         return keys;
@@ -102,15 +100,15 @@ public final class ElasticController implements Controller {
 
     /** Elastic clusters compete for workers and ports, so most changes requeue all of them. */
     @Override
-    public Collection<String> touched(RowChange change, StoreView view) {
+    public Collection<String> touched(RowChange change, Resources resources) {
         if (change.key().startsWith(Key.specPrefix(Kind.CLUSTER))) {
             return List.of(change.id());
         }
         if (change.key().startsWith(Key.specPrefix(Kind.DOMAIN))) {
-            return keys(view);
+            return List.of(EVERY_KEY);
         }
-        Set<String> keys = new TreeSet<>(new SiteDirectory(new Resources(view)).owners());
-        view.list(ElasticState.PREFIX).stream().map(StoreRow::id).forEach(keys::add);
+        Set<String> keys = new TreeSet<>(new SiteDirectory(resources).owners());
+        resources.view().list(ElasticState.PREFIX).stream().map(StoreRow::id).forEach(keys::add);
         return keys;
     }
 

@@ -19,8 +19,6 @@ import dev.covey.runtime.control.ControllerOutput;
 import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.RowChange;
-import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -56,8 +54,7 @@ public final class ElasticWorkerController implements Controller {
     }
 
     @Override
-    public Collection<String> keys(StoreView view) {
-        Resources resources = new Resources(view);
+    public Collection<String> keys(Resources resources) {
         Set<String> keys = new TreeSet<>();
         Set<String> clusters = resources.list(Type.CLUSTER).stream()
                 .filter(c -> c.spec().elastic().flatMap(ElasticSpec::vpn).isPresent())
@@ -78,12 +75,6 @@ public final class ElasticWorkerController implements Controller {
         return instance.owner()
                 .filter(owner -> clusters.contains(owner.cluster()) && owner.isMember())
                 .isPresent();
-    }
-
-    /** Requeues all elastic workers; most clusters have none. */
-    @Override
-    public Collection<String> touched(RowChange change, StoreView view) {
-        return keys(view);
     }
 
     @Override

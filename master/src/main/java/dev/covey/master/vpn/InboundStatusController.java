@@ -20,7 +20,6 @@ import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowChange;
-import dev.covey.runtime.store.StoreView;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -49,24 +48,23 @@ public final class InboundStatusController implements Controller {
     }
 
     @Override
-    public Collection<String> keys(StoreView view) {
-        return view.ids(Kind.INBOUND);
+    public Collection<String> keys(Resources resources) {
+        return resources.view().ids(Kind.INBOUND);
     }
 
     @Override
-    public Collection<String> touched(RowChange change, StoreView view) {
+    public Collection<String> touched(RowChange change, Resources resources) {
         String id = change.id();
         boolean ofNode = change.key().startsWith(Key.statusPrefix(Kind.NODE))
                 || change.key().startsWith(Key.specPrefix(Kind.NODE));
-        return ofNode ? on(id, view) : List.of(id);
+        return ofNode ? on(id, resources) : List.of(id);
     }
 
-    private static List<String> on(String node, StoreView view) {
-        return new Resources(view)
-                .list(Type.INBOUND).stream()
-                        .filter(i -> i.spec().node().equals(node))
-                        .map(Resource::id)
-                        .toList();
+    private static List<String> on(String node, Resources resources) {
+        return resources.list(Type.INBOUND).stream()
+                .filter(i -> i.spec().node().equals(node))
+                .map(Resource::id)
+                .toList();
     }
 
     @Override

@@ -15,7 +15,6 @@ import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowChange;
-import dev.covey.runtime.store.StoreView;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -43,24 +42,24 @@ public final class RoutesController implements Controller {
     }
 
     @Override
-    public Collection<String> keys(StoreView view) {
-        return view.ids(Kind.ROUTE);
+    public Collection<String> keys(Resources resources) {
+        return resources.view().ids(Kind.ROUTE);
     }
 
     @Override
-    public Collection<String> touched(RowChange change, StoreView view) {
+    public Collection<String> touched(RowChange change, Resources resources) {
         if (change.key().startsWith(ROUTE)) {
             return List.of(change.id());
         }
         if (change.key().startsWith(INBOUND_STATUS)) {
-            return new Resources(view)
+            return resources
                     .get(Type.INBOUND, change.id())
                     .map(i -> List.of(i.spec().route()))
                     .orElse(List.of());
         }
         // A changed inbound or node may affect any route. Such changes are rare and routes are
         // few, so requeue all.
-        return keys(view);
+        return List.of(EVERY_KEY);
     }
 
     @Override

@@ -75,7 +75,7 @@ public final class ControlPlane implements AgentStreamAcceptor, AutoCloseable {
     }
 
     private boolean hasOtherMasters() {
-        return new Resources(store().view())
+        return new Resources(store().view(), context.store().cache())
                 .list(Type.NODE).stream()
                         .filter(n -> !n.id().equals(context.self()))
                         .anyMatch(n -> !n.spec().roles().equals(Set.of(NodeRole.WORKER)));
@@ -128,7 +128,8 @@ public final class ControlPlane implements AgentStreamAcceptor, AutoCloseable {
         // If the leader is unknown, let the agent keep its own list.
         if (active.isPresent() && !active.equals(Optional.of(context.self()))) {
 
-            Masters list = MasterListBuilder.of(new Resources(store().view()), active);
+            Masters list = MasterListBuilder.of(
+                    new Resources(store().view(), context.store().cache()), active);
             refused.setMasters(MasterListBuilder.signed(list, context.secrets().signer()));
         }
         stream.send(FromMaster.newBuilder().setRefused(refused).build());

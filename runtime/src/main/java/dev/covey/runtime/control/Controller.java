@@ -1,8 +1,9 @@
 package dev.covey.runtime.control;
 
+import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.RowChange;
-import dev.covey.runtime.store.StoreView;
 import java.util.Collection;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -10,6 +11,9 @@ import java.util.Set;
  * thread at a time; decisions must not depend on state kept between calls.
  */
 public interface Controller {
+    /** Stands for all of {@link #keys}, which the engine then lists once for all the changes that are waiting. */
+    String EVERY_KEY = "*";
+
     /** Returns a short, unique name for logs. */
     String name();
 
@@ -20,14 +24,17 @@ public interface Controller {
     Set<ControllerOutput> outputs();
 
     /** Returns all keys to reconcile at the start of a leader term and on each periodic resync. */
-    Collection<String> keys(StoreView view);
+    Collection<String> keys(Resources resources);
 
     /**
-     * Returns the keys to reconcile after a watched row changes. Extra keys are harmless.
+     * Returns the keys to reconcile after a watched row changes; by default all. Extra keys are harmless. It is called
+     * for each row, so return {@link #EVERY_KEY} instead of listing a kind that can be large.
      *
-     * @param view at or after the change, for finding dependents
+     * @param resources at or after the change, for finding dependents
      */
-    Collection<String> touched(RowChange change, StoreView view);
+    default Collection<String> touched(RowChange change, Resources resources) {
+        return List.of(EVERY_KEY);
+    }
 
     /**
      * Reconciles one key. Must be deterministic, and return an empty plan if nothing needs to change. Exceptions are

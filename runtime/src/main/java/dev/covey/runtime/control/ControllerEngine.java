@@ -20,8 +20,10 @@ import dev.covey.runtime.task.StepLoop;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -59,6 +61,7 @@ public final class ControllerEngine implements StepLoop.Step {
     private final Consumer<CommittedPlan> journal;
     private final EngineInbox inbox;
     private final WorkQueue queue = new WorkQueue();
+    private final Set<Controller> allTouched = new LinkedHashSet<>();
     private final RunningEffects effects;
     private @Nullable StoreWatch watch;
     private long sweepAt = Long.MIN_VALUE;
@@ -126,6 +129,7 @@ public final class ControllerEngine implements StepLoop.Step {
             end();
             return IDLE;
         }
+        queueAllTouched();
         if (inbox.overflowed()) {
             end();
             watchFrom(dependencies.store().view());
@@ -146,10 +150,14 @@ public final class ControllerEngine implements StepLoop.Step {
 
     private void sweep(long nanos) {
         sweepAt = nanos + SWEEP.toNanos();
-        StoreView view = dependencies.store().view();
+        Resources resources = resources();
         for (Controller controller : registry.controllers()) {
-            controller.keys(view).forEach(key -> queue.sweep(queue.work(controller, key)));
+            controller.keys(resources).forEach(key -> queue.sweep(queue.work(controller, key)));
         }
+    }
+
+    private Resources resources() {
+        return new Resources(dependencies.store().view(), dependencies.cache());
     }
 
     private void take(EngineMessage message, long nanos) {
@@ -170,8 +178,8 @@ public final class ControllerEngine implements StepLoop.Step {
         switch (batch) {
             case WatchBatch.Changes changes -> {
                 seen = Math.max(seen, changes.revision());
-                StoreView view = dependencies.store().view();
-                changes.rows().forEach(row -> changed(row, view));
+                Resources resources = resources();
+                changes.rows().forEach(row -> changed(row, resources));
             }
             case WatchBatch.Bookmark _ -> {}
             case WatchBatch.CutOff _, WatchBatch.Compacted _ ->
@@ -179,12 +187,27 @@ public final class ControllerEngine implements StepLoop.Step {
         }
     }
 
-    private void changed(RowChange change, StoreView view) {
+    private void changed(RowChange change, Resources resources) {
         for (Controller controller : registry.controllers()) {
             if (controller.inputs().stream().anyMatch(change.key()::startsWith)) {
-                controller.touched(change, view).forEach(key -> queue.add(queue.work(controller, key)));
+                controller.touched(change, resources).forEach(key -> touch(controller, key));
             }
         }
+    }
+
+    private void touch(Controller controller, String key) {
+        if (key.equals(Controller.EVERY_KEY)) {
+            allTouched.add(controller);
+        } else {
+            queue.add(queue.work(controller, key));
+        }
+    }
+
+    private void queueAllTouched() {
+        for (Controller controller : allTouched) {
+            controller.keys(resources()).forEach(key -> queue.add(queue.work(controller, key)));
+        }
+        allTouched.clear();
     }
 
     private Duration plan(long nanos) {

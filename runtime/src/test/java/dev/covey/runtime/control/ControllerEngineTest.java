@@ -11,6 +11,7 @@ import dev.covey.runtime.control.ScriptedStore.ScriptedOutcome;
 import dev.covey.runtime.ids.SeededIdGenerator;
 import dev.covey.runtime.keyspace.Bytes;
 import dev.covey.runtime.resource.ResourceCache;
+import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.StoreView;
 import dev.covey.runtime.store.WatchBatch;
@@ -21,6 +22,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 
@@ -50,12 +52,14 @@ class ControllerEngineTest {
         }
 
         @Override
-        public Collection<String> keys(StoreView view) {
-            return view.list("in/").stream().map(r -> r.key().substring(3)).toList();
+        public Collection<String> keys(Resources resources) {
+            return resources.view().list("in/").stream()
+                    .map(r -> r.key().substring(3))
+                    .toList();
         }
 
         @Override
-        public Collection<String> touched(RowChange change, StoreView view) {
+        public Collection<String> touched(RowChange change, Resources resources) {
             return List.of(change.key().substring(3));
         }
 
@@ -79,6 +83,10 @@ class ControllerEngineTest {
     }
 
     private ControllerEngine engine(BiFunction<String, ReconcileContext, ReconcilePlan> check) {
+        return start(new Copier("copier", check));
+    }
+
+    private ControllerEngine start(Controller controller) {
         EffectExecutor executor = (effect, scope) -> {
             CompletableFuture<String> end = new CompletableFuture<>();
             started.add(new Started(effect, scope, end));
@@ -86,7 +94,7 @@ class ControllerEngineTest {
         };
         ControllerEngine.Dependencies dependencies = new ControllerEngine.Dependencies(
                 store, new ResourceCache(), new ClusterTime(clock), new SeededIdGenerator(1), executor);
-        ControllerRegistry registry = new ControllerRegistry(List.of(new Copier("copier", check)));
+        ControllerRegistry registry = new ControllerRegistry(List.of(controller));
         return new ControllerEngine(EPOCH, registry, dependencies, () -> {}, journal::add).start();
     }
 
@@ -121,6 +129,48 @@ class ControllerEngineTest {
 
         assertThat(store.text("out/a")).isEqualTo("2");
         assertThat(store.transactions).hasSize(2);
+    }
+
+    @Test
+    void aControllerThatNeedsEveryKeyListsThemOnceForAllWaitingChanges() {
+        AtomicInteger listings = new AtomicInteger();
+        Copier copier = new Copier("copier", ControllerEngineTest::copy);
+        ControllerEngine engine = start(new Controller() {
+            @Override
+            public String name() {
+                return copier.name();
+            }
+
+            @Override
+            public Set<String> inputs() {
+                return copier.inputs();
+            }
+
+            @Override
+            public Set<ControllerOutput> outputs() {
+                return copier.outputs();
+            }
+
+            @Override
+            public Collection<String> keys(Resources resources) {
+                listings.incrementAndGet();
+                return copier.keys(resources);
+            }
+
+            @Override
+            public ReconcilePlan reconcile(String key, ReconcileContext context) {
+                return copier.reconcile(key, context);
+            }
+        });
+        settle(engine);
+        listings.set(0);
+        for (int i = 0; i < 20; i++) {
+            store.put("in/" + i, "1");
+        }
+        settle(engine);
+
+        assertThat(store.view().list("out/")).hasSize(20);
+        assertThat(listings).hasValue(1);
     }
 
     @Test

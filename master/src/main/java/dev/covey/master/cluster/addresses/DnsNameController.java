@@ -21,9 +21,7 @@ import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
-import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.StoreRow;
-import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -66,20 +64,13 @@ public final class DnsNameController implements Controller {
     }
 
     @Override
-    public Collection<String> keys(StoreView view) {
+    public Collection<String> keys(Resources resources) {
         Set<String> keys = new TreeSet<>(Set.of(PublishedName.ROW));
-        view.list(PublishedName.ROW).stream().map(StoreRow::key).forEach(keys::add);
-        new Resources(view)
-                .list(Type.CLUSTER).stream()
-                        .filter(c ->
-                                c.spec().elastic().filter(e -> !e.runsInCloud()).isPresent())
-                        .forEach(c -> keys.add(PublishedName.ROW + "/" + c.id()));
+        resources.view().list(PublishedName.ROW).stream().map(StoreRow::key).forEach(keys::add);
+        resources.list(Type.CLUSTER).stream()
+                .filter(c -> c.spec().elastic().filter(e -> !e.runsInCloud()).isPresent())
+                .forEach(c -> keys.add(PublishedName.ROW + "/" + c.id()));
         return keys;
-    }
-
-    @Override
-    public Collection<String> touched(RowChange change, StoreView view) {
-        return keys(view);
     }
 
     @Override

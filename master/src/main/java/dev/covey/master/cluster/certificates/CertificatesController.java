@@ -10,6 +10,7 @@ import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
 import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.StoreView;
@@ -44,14 +45,14 @@ public final class CertificatesController implements Controller {
     }
 
     @Override
-    public Collection<String> keys(StoreView view) {
-        return view.list(ObservedCertificates.PREFIX).stream()
+    public Collection<String> keys(Resources resources) {
+        return resources.view().list(ObservedCertificates.PREFIX).stream()
                 .map(row -> row.id())
                 .toList();
     }
 
     @Override
-    public Collection<String> touched(RowChange change, StoreView view) {
+    public Collection<String> touched(RowChange change, Resources resources) {
         return List.of(change.id());
     }
 

@@ -6,9 +6,8 @@ import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
 import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.control.ReconcilePlan;
-import dev.covey.runtime.store.RowChange;
+import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.StoreRow;
-import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Set;
@@ -31,13 +30,9 @@ public final class FirewallExpiryController implements Controller {
     }
 
     @Override
-    public Collection<String> keys(StoreView view) {
-        return view.get(StoredFirewall.ROW).map(StoreRow::id).stream().toList();
-    }
-
-    @Override
-    public Collection<String> touched(RowChange change, StoreView view) {
-        return keys(view);
+    public Collection<String> keys(Resources resources) {
+        return resources.view().get(StoredFirewall.ROW).map(StoreRow::id).stream()
+                .toList();
     }
 
     @Override

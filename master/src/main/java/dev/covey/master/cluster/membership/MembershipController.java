@@ -21,7 +21,6 @@ import dev.covey.runtime.quorum.QuorumView;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowChange;
-import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -84,12 +83,12 @@ public final class MembershipController implements Controller {
     }
 
     @Override
-    public Collection<String> keys(StoreView view) {
-        return view.ids(Kind.NODE);
+    public Collection<String> keys(Resources resources) {
+        return resources.view().ids(Kind.NODE);
     }
 
     @Override
-    public Collection<String> touched(RowChange change, StoreView view) {
+    public Collection<String> touched(RowChange change, Resources resources) {
         return List.of(change.id());
     }
 

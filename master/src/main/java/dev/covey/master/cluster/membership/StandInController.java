@@ -9,9 +9,8 @@ import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
 import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
-import dev.covey.runtime.store.RowChange;
-import dev.covey.runtime.store.StoreView;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collection;
@@ -45,12 +44,7 @@ public final class StandInController implements Controller {
     }
 
     @Override
-    public Collection<String> keys(StoreView view) {
-        return List.of(MASTERS);
-    }
-
-    @Override
-    public Collection<String> touched(RowChange change, StoreView view) {
+    public Collection<String> keys(Resources resources) {
         return List.of(MASTERS);
     }
 

@@ -16,9 +16,7 @@ import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
-import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.StoreRow;
-import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -75,12 +73,7 @@ public final class NotificationController implements Controller {
     }
 
     @Override
-    public Collection<String> keys(StoreView view) {
-        return List.of(row);
-    }
-
-    @Override
-    public Collection<String> touched(RowChange change, StoreView view) {
+    public Collection<String> keys(Resources resources) {
         return List.of(row);
     }
 
@@ -107,7 +100,7 @@ public final class NotificationController implements Controller {
     /** Returns undelivered events, oldest first; while a message is being sent, only those in it. */
     private List<Resource<EventSpec, NoStatus>> undelivered(
             NotificationCursor cursor, Severity minSeverity, ReconcileContext context) {
-        Resources resources = new Resources(context.untrackedView());
+        Resources resources = context.untrackedResources();
         return context.untrackedView().list(EVENTS, cursor.delivered(), MAX_EVENTS).stream()
                 .filter(event -> !cursor.isSending() || event.key().compareTo(cursor.sending()) <= 0)
                 .flatMap(event -> resources.get(Type.EVENT, event.id()).stream())

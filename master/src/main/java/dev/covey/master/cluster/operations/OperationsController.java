@@ -22,10 +22,10 @@ import dev.covey.runtime.control.EffectScope;
 import dev.covey.runtime.control.EffectUpdate;
 import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.StoreRow;
-import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -61,12 +61,12 @@ public final class OperationsController implements Controller {
     }
 
     @Override
-    public Collection<String> keys(StoreView view) {
-        return view.ids(Kind.OPERATION);
+    public Collection<String> keys(Resources resources) {
+        return resources.view().ids(Kind.OPERATION);
     }
 
     @Override
-    public Collection<String> touched(RowChange change, StoreView view) {
+    public Collection<String> touched(RowChange change, Resources resources) {
         return List.of(change.id());
     }
 

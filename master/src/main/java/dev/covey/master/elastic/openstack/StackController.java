@@ -19,7 +19,6 @@ import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
-import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
@@ -52,20 +51,13 @@ public final class StackController implements Controller {
     }
 
     @Override
-    public Collection<String> keys(StoreView view) {
+    public Collection<String> keys(Resources resources) {
         Set<String> keys = new TreeSet<>();
-        view.list(HeldStack.PREFIX).stream().map(StoreRow::id).forEach(keys::add);
-        new Resources(view)
-                .list(Type.CLUSTER).stream()
-                        .filter(cluster -> place(cluster).isPresent())
-                        .forEach(cluster -> keys.add(cluster.id()));
+        resources.view().list(HeldStack.PREFIX).stream().map(StoreRow::id).forEach(keys::add);
+        resources.list(Type.CLUSTER).stream()
+                .filter(cluster -> place(cluster).isPresent())
+                .forEach(cluster -> keys.add(cluster.id()));
         return keys;
-    }
-
-    /** Requeues all stacks, since there are few and checking one is cheap. */
-    @Override
-    public Collection<String> touched(RowChange change, StoreView view) {
-        return keys(view);
     }
 
     private static Optional<LaunchSettings> place(Resource<ClusterSpec, ClusterStatus> cluster) {

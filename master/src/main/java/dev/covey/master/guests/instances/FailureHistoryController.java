@@ -16,7 +16,6 @@ import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
-import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
@@ -65,13 +64,8 @@ public final class FailureHistoryController implements Controller {
     }
 
     @Override
-    public Collection<String> keys(StoreView view) {
+    public Collection<String> keys(Resources resources) {
         return List.of("all");
-    }
-
-    @Override
-    public Collection<String> touched(RowChange change, StoreView view) {
-        return keys(view);
     }
 
     @Override
@@ -79,7 +73,8 @@ public final class FailureHistoryController implements Controller {
         StoreView view = context.untrackedView();
         Map<String, InstanceFailure> before = new TreeMap<>();
         InstanceFailure.list(view).forEach(failure -> before.put(failure.id(), failure));
-        Map<String, InstanceFailure> after = updated(before, current(view, context.time()), context.time());
+        Map<String, InstanceFailure> after =
+                updated(before, current(context.untrackedResources(), context.time()), context.time());
         // Deletions come first, so that the bound also holds between two batches.
         List<String> changed = Stream.concat(before.keySet().stream(), after.keySet().stream())
                 .distinct()
@@ -119,9 +114,8 @@ public final class FailureHistoryController implements Controller {
         return same && old.at().plus(REFRESH_INTERVAL).isAfter(now.at()) ? old : now;
     }
 
-    private static List<InstanceFailure> current(StoreView view, Instant now) {
-        Resources resources = new Resources(view);
-        Set<String> unhealthy = unhealthy(view, now);
+    private static List<InstanceFailure> current(Resources resources, Instant now) {
+        Set<String> unhealthy = unhealthy(resources, now);
         Stream<InstanceFailure> instances = resources.list(Type.INSTANCE).stream()
                 .filter(instance -> !instance.spec().runsInCloud())
                 .filter(instance -> isIn(instance, InstanceStatus.State.FAILED)
@@ -153,14 +147,13 @@ public final class FailureHistoryController implements Controller {
         return instance.status().filter(status -> status.state() == state).isPresent();
     }
 
-    private static Set<String> unhealthy(StoreView view, Instant now) {
-        return new Resources(view)
-                .list(Type.CLUSTER).stream()
-                        .filter(cluster -> cluster.spec().elastic().isPresent())
-                        .flatMap(cluster -> ElasticState.of(view, cluster.id()).stream()
-                                .flatMap(state -> unhealthy(
-                                        cluster.spec().elastic().orElseThrow().lifecycle(), state, now)))
-                        .collect(Collectors.toSet());
+    private static Set<String> unhealthy(Resources resources, Instant now) {
+        return resources.list(Type.CLUSTER).stream()
+                .filter(cluster -> cluster.spec().elastic().isPresent())
+                .flatMap(cluster -> ElasticState.of(resources.view(), cluster.id()).stream()
+                        .flatMap(state ->
+                                unhealthy(cluster.spec().elastic().orElseThrow().lifecycle(), state, now)))
+                .collect(Collectors.toSet());
     }
 
     private static Stream<String> unhealthy(LifecyclePolicy lifecycle, ElasticState state, Instant now) {

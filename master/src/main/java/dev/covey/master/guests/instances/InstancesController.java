@@ -27,8 +27,6 @@ import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
-import dev.covey.runtime.store.RowChange;
-import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -105,12 +103,7 @@ public final class InstancesController implements Controller {
     }
 
     @Override
-    public Collection<String> keys(StoreView view) {
-        return List.of(ALL);
-    }
-
-    @Override
-    public Collection<String> touched(RowChange change, StoreView view) {
+    public Collection<String> keys(Resources resources) {
         return List.of(ALL);
     }
 

@@ -24,8 +24,6 @@ import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
-import dev.covey.runtime.store.RowChange;
-import dev.covey.runtime.store.StoreView;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -65,16 +63,10 @@ public final class NetworkController implements Controller {
     }
 
     @Override
-    public Collection<String> keys(StoreView view) {
-        Set<String> keys = new TreeSet<>(view.ids(Kind.NETWORK));
-        new Resources(view).list(Type.SEGMENT).forEach(s -> keys.add(s.spec().network()));
+    public Collection<String> keys(Resources resources) {
+        Set<String> keys = new TreeSet<>(resources.view().ids(Kind.NETWORK));
+        resources.list(Type.SEGMENT).forEach(s -> keys.add(s.spec().network()));
         return keys;
-    }
-
-    /** Requeues all networks, since there are few. */
-    @Override
-    public Collection<String> touched(RowChange change, StoreView view) {
-        return keys(view);
     }
 
     @Override

@@ -19,8 +19,6 @@ import dev.covey.runtime.control.ControllerOutput;
 import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.store.RowChange;
-import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -55,17 +53,11 @@ public final class DrainMigrationController implements Controller {
     }
 
     @Override
-    public Collection<String> keys(StoreView view) {
-        return new Resources(view)
-                .list(Type.NODE).stream()
-                        .filter(DrainMigrationController::isDrained)
-                        .map(Resource::id)
-                        .toList();
-    }
-
-    @Override
-    public Collection<String> touched(RowChange change, StoreView view) {
-        return keys(view);
+    public Collection<String> keys(Resources resources) {
+        return resources.list(Type.NODE).stream()
+                .filter(DrainMigrationController::isDrained)
+                .map(Resource::id)
+                .toList();
     }
 
     private static boolean isDrained(Resource<NodeSpec, NodeStatus> node) {

@@ -33,9 +33,19 @@ final class MemberUpdater {
     void changed(List<String> rows) {
         Set<String> nodes = ChangedRows.ids(rows, Kind.NODE);
         nodes.forEach(this::node);
-        if (!nodes.isEmpty() || !ChangedRows.ids(rows, Kind.CLUSTER).isEmpty()) {
+        if (nodes.stream().anyMatch(this::isOrWasMaster)
+                || !ChangedRows.ids(rows, Kind.CLUSTER).isEmpty()) {
             listMasters();
         }
+    }
+
+    private boolean isOrWasMaster(String node) {
+        return masters.getMastersList().stream()
+                        .anyMatch(master -> master.getId().equals(node))
+                || context.resources()
+                        .get(Type.NODE, node)
+                        .filter(each -> each.spec().master())
+                        .isPresent();
     }
 
     /** Returns the signed master list sent to nodes. */

@@ -6,8 +6,7 @@ import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
 import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.control.ReconcilePlan;
-import dev.covey.runtime.store.RowChange;
-import dev.covey.runtime.store.StoreView;
+import dev.covey.runtime.resource.Resources;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Optional;
@@ -39,19 +38,13 @@ public record OperationScheduler(RecurringOperation recurring) implements Contro
     }
 
     @Override
-    public Collection<String> keys(StoreView view) {
-        return recurring.keys(view);
-    }
-
-    /** Requeues all keys, since there are few. */
-    @Override
-    public Collection<String> touched(RowChange change, StoreView view) {
-        return keys(view);
+    public Collection<String> keys(Resources resources) {
+        return recurring.keys(resources.view());
     }
 
     @Override
     public ReconcilePlan reconcile(String key, ReconcileContext context) {
-        if (!keys(context.untrackedView()).contains(key)) {
+        if (!keys(context.untrackedResources()).contains(key)) {
             return ReconcilePlan.NOTHING;
         }
         Optional<RecurringOperation.Run> next = recurring.next(key, context);

@@ -14,9 +14,9 @@ import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
 import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowChange;
-import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -48,12 +48,12 @@ public final class UserLimitController implements Controller {
     }
 
     @Override
-    public Collection<String> keys(StoreView view) {
-        return view.ids(Kind.USER);
+    public Collection<String> keys(Resources resources) {
+        return resources.view().ids(Kind.USER);
     }
 
     @Override
-    public Collection<String> touched(RowChange change, StoreView view) {
+    public Collection<String> touched(RowChange change, Resources resources) {
         return UsageCounter.number(change.key())
                 .map(number -> Optional.ofNullable(limited.get(number)).stream().toList())
                 .orElseGet(() -> List.of(change.id()));

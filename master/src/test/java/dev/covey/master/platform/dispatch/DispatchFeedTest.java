@@ -1,11 +1,9 @@
 package dev.covey.master.platform.dispatch;
 
-import java.time.Duration;
-import dev.covey.model.NodeRole;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.model.InboundSpec;
+import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.model.UserSettings;
 import dev.covey.model.UserSpec;
@@ -14,6 +12,7 @@ import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.FromMaster.MessageCase;
 import dev.covey.wire.v1.NodeAddress;
 import dev.covey.wire.v1.Register;
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;

@@ -12,8 +12,8 @@ import dev.covey.runtime.control.EffectUpdate;
 import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.quorum.QuorumMembership;
+import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
-import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.util.Collection;
@@ -68,12 +68,7 @@ public final class QuorumController implements Controller {
     }
 
     @Override
-    public Collection<String> keys(StoreView view) {
-        return List.of(GROUP);
-    }
-
-    @Override
-    public Collection<String> touched(RowChange change, StoreView view) {
+    public Collection<String> keys(Resources resources) {
         return List.of(GROUP);
     }
 
