@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
@@ -123,12 +124,19 @@ final class ScaleCluster implements AutoCloseable {
         awaitInbounds();
     }
 
+    /** Waits as long as more become active: many workers that load their users at once share a few processors. */
     void awaitInbounds() {
-        until(
-                "all inbounds are active",
-                () -> items(active(), "inbounds")
-                        .allMatch(inbound ->
-                                inbound.at("/status/state").asString("").equals("Active")));
+        AtomicLong inactive = new AtomicLong(Long.MAX_VALUE);
+        while (inactive.get() > 0) {
+            long before = inactive.get();
+            until("fewer than " + before + " inbounds are inactive", () -> {
+                inactive.set(items(active(), "inbounds")
+                        .filter(inbound ->
+                                !inbound.at("/status/state").asString("").equals("Active"))
+                        .count());
+                return inactive.get() < before;
+            });
+        }
     }
 
     /** Creates the users {@code user-1} and so on in bulk until there are so many. */
