@@ -5,7 +5,7 @@ package dev.covey.model;
  *
  * @param number a small number, never reused, that identifies the user in VPN cores
  * @param usedOffsetBytes subtracted from the counted bytes after a reset or top-up
- * @param credential sealed UUID that clients authenticate with
+ * @param credential sealed secret from which the UUID for each inbound is derived
  * @param subscription sealed subscription token
  * @param subscriptionHash hex SHA-256 of the token, used to look up the user
  */

@@ -18,8 +18,17 @@ public record SetHash(long a, long b, long c, long d) {
     /** The hash of the empty set. */
     public static final SetHash EMPTY = new SetHash(0, 0, 0, 0);
 
-    /** Returns the hash of one item. */
+    /** Returns the hash of one item. That of a user is the same on all nodes, because it leaves out the node's key. */
     public static SetHash of(Item item) {
+        return ofBytes(
+                item.hasUser()
+                        ? item.toBuilder()
+                                .setUser(item.getUser().toBuilder().clearNodeKey())
+                                .build()
+                        : item);
+    }
+
+    private static SetHash ofBytes(Item item) {
         byte[] bytes = new byte[item.getSerializedSize()];
         CodedOutputStream out = CodedOutputStream.newInstance(bytes);
         out.useDeterministicSerialization();

@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param probeCredential of the probe user; empty if the masters sent none
  */
 record AssignedInbound(
-        long generation, String route, Optional<InboundConfig> inbound, String why, String probeCredential) {
+        String id, long generation, String route, Optional<InboundConfig> inbound, String why, String probeCredential) {
 
     @Override
     public String toString() {

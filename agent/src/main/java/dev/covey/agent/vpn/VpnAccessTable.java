@@ -67,14 +67,14 @@ final class VpnAccessTable {
         users.values().forEach(this::arm);
     }
 
-    /** Returns a user's credential for a route; null if the user has no access now. */
+    /** Returns a user's credential for an inbound; null if the user has no access now. */
     @Nullable
-    String credential(long number, String route, long clusterMillis) {
+    String credential(long number, AssignedInbound inbound, long clusterMillis) {
         AssignedUser user = users.get(number);
-        if (user == null || !user.mayUse(route) || user.expired(clusterMillis)) {
+        if (user == null || !user.mayUse(inbound.route()) || user.expired(clusterMillis)) {
             return null;
         }
-        return user.credential();
+        return user.credential(inbound.id());
     }
 
     /** Credentials of all users who may come in through an inbound now, by number. */
@@ -85,7 +85,7 @@ final class VpnAccessTable {
         }
         for (AssignedUser user : users.values()) {
             if (user.mayUse(assignedInbound.route()) && !user.expired(clusterMillis)) {
-                admitted.put(user.number(), user.credential());
+                admitted.put(user.number(), user.credential(assignedInbound.id()));
             }
         }
         return admitted;
@@ -98,10 +98,11 @@ final class VpnAccessTable {
     private static AssignedInbound parseInbound(InboundItem item) {
         try {
             Optional<InboundConfig> inbound = Optional.of(InboundConfig.of(item));
-            return new AssignedInbound(item.getGeneration(), item.getRoute(), inbound, "", item.getProbeCredential());
+            return new AssignedInbound(
+                    item.getId(), item.getGeneration(), item.getRoute(), inbound, "", item.getProbeCredential());
         } catch (ProblemException e) {
             String why = e.problem().message();
-            return new AssignedInbound(item.getGeneration(), item.getRoute(), Optional.empty(), why, "");
+            return new AssignedInbound(item.getId(), item.getGeneration(), item.getRoute(), Optional.empty(), why, "");
         }
     }
 
@@ -110,7 +111,7 @@ final class VpnAccessTable {
         if (before != null) {
             disarm(users.remove(before));
         }
-        if (item.isEmpty()) {
+        if (item.filter(each -> !each.getUser().getNodeKey().isEmpty()).isEmpty()) {
             return before == null ? OptionalLong.empty() : OptionalLong.of(before);
         }
         AssignedUser now = AssignedUser.of(item.get().getUser());

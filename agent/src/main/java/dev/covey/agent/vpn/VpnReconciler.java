@@ -234,20 +234,19 @@ public final class VpnReconciler implements StepLoop.Step {
     private void converge(AssignedInbound assignedInbound, boolean fullSync, long clusterMillis)
             throws DriverException {
         InboundConfig inbound = assignedInbound.inbound().orElseThrow();
-        String route = assignedInbound.route();
         if (!inbounds.isOpen(inbound.id(), inbound.fingerprint())) {
             inbounds.open(inbound, table.admitted(assignedInbound, clusterMillis));
         } else if (fullSync) {
             inbounds.syncUsers(inbound.id(), table.admitted(assignedInbound, clusterMillis));
         } else if (!dirtyUsers.isEmpty()) {
-            inbounds.syncUsers(inbound.id(), changedCredentials(route, clusterMillis), dirtyUsers);
+            inbounds.syncUsers(inbound.id(), changedCredentials(assignedInbound, clusterMillis), dirtyUsers);
         }
     }
 
-    private Map<Long, String> changedCredentials(String route, long clusterMillis) {
+    private Map<Long, String> changedCredentials(AssignedInbound inbound, long clusterMillis) {
         Map<Long, String> some = new HashMap<>();
         for (Long number : dirtyUsers) {
-            String credential = table.credential(number, route, clusterMillis);
+            String credential = table.credential(number, inbound, clusterMillis);
             if (credential != null) {
                 some.put(number, credential);
             }

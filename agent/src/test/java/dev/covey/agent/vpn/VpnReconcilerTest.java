@@ -8,6 +8,7 @@ import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.agent.platform.time.ClusterTimeEstimate;
 import dev.covey.runtime.time.FakeClock;
 import dev.covey.wire.SetHash;
+import dev.covey.wire.UserCredentials;
 import dev.covey.wire.v1.InboundItem;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.ItemStatus;
@@ -46,9 +47,19 @@ final class VpnReconcilerTest {
         step();
         assertThat(vpn.users)
                 .isEqualTo(Map.of(
-                        "a", Map.of(1L, "c1", 2L, "c2"),
-                        "b", Map.of(1L, "c1", 3L, "c3"),
-                        "c", Map.of(1L, "c1")));
+                        "a",
+                                Map.of(
+                                        1L,
+                                        UserCredentials.forInbound("c1", "a"),
+                                        2L,
+                                        UserCredentials.forInbound("c2", "a")),
+                        "b",
+                                Map.of(
+                                        1L,
+                                        UserCredentials.forInbound("c1", "b"),
+                                        3L,
+                                        UserCredentials.forInbound("c3", "b")),
+                        "c", Map.of(1L, UserCredentials.forInbound("c1", "c"))));
         assertThat(states()).containsValues(ItemStatus.State.ACTIVE).doesNotContainValue(ItemStatus.State.FAILED);
     }
 
@@ -89,10 +100,10 @@ final class VpnReconcilerTest {
         want(inbound("a", 443, ""), user(1));
         step();
         vpn.takeCalls();
-        want(Item.newBuilder(user(1)).setUser(userItem(1).setCredential("new")).build());
+        want(Item.newBuilder(user(1)).setUser(userItem(1).setNodeKey("new")).build());
         step();
         assertThat(vpn.takeCalls()).containsExactly("expel a [1]", "admit a [1]");
-        assertThat(vpn.of("a")).containsEntry(1L, "new");
+        assertThat(vpn.of("a")).containsEntry(1L, UserCredentials.forInbound("new", "a"));
     }
 
     @Test
@@ -330,7 +341,7 @@ final class VpnReconcilerTest {
     }
 
     private static UserItem.Builder userItem(long number) {
-        return UserItem.newBuilder().setNumber(number).setCredential("c" + number);
+        return UserItem.newBuilder().setNumber(number).setNodeKey("c" + number);
     }
 
     private static final class FakeStore implements DesiredStateStore {

@@ -150,7 +150,7 @@ final class DesiredStateLogTest {
     private static Item user(long number) {
         return Item.newBuilder()
                 .setKey("user/" + number)
-                .setUser(UserItem.newBuilder().setNumber(number).setCredential("c" + number))
+                .setUser(UserItem.newBuilder().setNumber(number).setNodeKey("c" + number))
                 .build();
     }
 }

@@ -373,7 +373,7 @@ final class MasterConnectorTest {
     private static Item user(long number) {
         return Item.newBuilder()
                 .setKey("user/" + number)
-                .setUser(UserItem.newBuilder().setNumber(number).setCredential("c" + number))
+                .setUser(UserItem.newBuilder().setNumber(number).setNodeKey("c" + number))
                 .build();
     }
 

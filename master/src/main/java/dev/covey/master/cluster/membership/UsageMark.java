@@ -4,8 +4,10 @@ import dev.covey.model.json.Json;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The last traffic batch counted for a node, in the row {@code u/NODE}. It is written in the same transaction as the
@@ -15,13 +17,14 @@ import java.util.List;
  * @param seq the batch's sequence number
  * @param bytes total bytes counted on the node
  * @param earlier the last counted batch of each earlier core epoch, newest first
+ * @param countedAt when the batch was counted, in cluster time
  */
-public record UsageMark(String coreEpoch, long seq, long bytes, List<Last> earlier) {
+public record UsageMark(String coreEpoch, long seq, long bytes, List<Last> earlier, Optional<Instant> countedAt) {
     /** The prefix of all marks. */
     public static final String PREFIX = "u/";
 
     /** Nothing counted yet. */
-    public static final UsageMark NONE = new UsageMark("", 0, 0, List.of());
+    public static final UsageMark NONE = new UsageMark("", 0, 0, List.of(), Optional.empty());
 
     private static final int MAX_EARLIER = 8;
 
@@ -62,16 +65,16 @@ public record UsageMark(String coreEpoch, long seq, long bytes, List<Last> earli
     }
 
     /** Returns the mark after counting a new batch. */
-    public UsageMark with(String epoch, long batch, long more) {
+    public UsageMark with(String epoch, long batch, long more, Instant now) {
         if (epoch.equals(coreEpoch)) {
-            return new UsageMark(epoch, batch, bytes + more, earlier);
+            return new UsageMark(epoch, batch, bytes + more, earlier, Optional.of(now));
         }
         List<Last> before = new ArrayList<>();
         if (!coreEpoch.isEmpty()) {
             before.add(new Last(coreEpoch, seq));
         }
         before.addAll(earlier);
-        return new UsageMark(epoch, batch, bytes + more, before);
+        return new UsageMark(epoch, batch, bytes + more, before, Optional.of(now));
     }
 
     /** Every core epoch it knows, newest first. */

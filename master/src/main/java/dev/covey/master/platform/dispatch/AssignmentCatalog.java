@@ -34,7 +34,7 @@ public final class AssignmentCatalog {
     }
 
     /** The node that an inbound or an instance is on. */
-    Optional<String> nodeOf(Key thing) {
+    public Optional<String> nodeOf(Key thing) {
         return nodeOf(thing.toString());
     }
 

@@ -112,7 +112,7 @@ public final class AssignmentFeed {
             }
             SetHash share = assignment.shareOf(set);
             if (!share.equals(SetHash.EMPTY)) {
-                give(chunk, assignment.item(), share);
+                give(chunk, assignment.item(node), share);
             }
             cursor = assignment.number();
         }
@@ -142,7 +142,7 @@ public final class AssignmentFeed {
             SharedAssignments.SharedItem now = catalog.shared().byNumber().get(changed.getKey());
             SetHash hash = now == null ? SetHash.EMPTY : now.shareOf(set);
             if (change(delta, catalog.shared().key(changed.getKey()), changed.getValue(), hash) && now != null) {
-                delta.addSet(now.item());
+                delta.addSet(now.item(node));
             }
             left.remove();
         }

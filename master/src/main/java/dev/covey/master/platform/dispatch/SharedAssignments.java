@@ -15,8 +15,8 @@ public interface SharedAssignments {
         /** Returns its number, which is positive. */
         long number();
 
-        /** Returns its wire form. */
-        Item item();
+        /** Returns its wire form for a node. Its hash must be the same for all nodes. */
+        Item item(String node);
 
         /** Returns its contribution to a node's set hash; empty if the node does not receive it. */
         SetHash shareOf(NodeAssignments node);

@@ -23,6 +23,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.UserSpec;
 import dev.covey.model.UserStatus;
 import dev.covey.runtime.store.StoreView;
+import dev.covey.wire.UserCredentials;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -163,21 +164,22 @@ public final class SubscriptionService {
     /** Returns one entry for each allowed route that has a live inbound; two for dual stack. */
     private List<Line> lines(RoutingSnapshot snapshot, Resource<UserSpec, UserStatus> user) {
         UserSpec spec = user.spec();
-        String credential = unsealer.open(user.key().specRow(), spec.credential());
+        String secret = unsealer.open(user.key().specRow(), spec.credential());
         UniqueEntryNames names = new UniqueEntryNames();
         List<Line> lines = new ArrayList<>();
         for (RoutePool pool : snapshot.topology().pools()) {
             if (spec.settings().routes().isEmpty() || spec.settings().routes().contains(pool.route())) {
                 InboundSelector.of(pool, spec.number(), snapshot.busy()).stream()
-                        .flatMap(chosen -> servers(chosen, names, credential).stream())
+                        .flatMap(chosen -> servers(chosen, names, secret).stream())
                         .forEach(server -> lines.add(new Line(pool.name(), server)));
             }
         }
         return lines;
     }
 
-    private static List<ProfileEntry.Server> servers(
-            InboundCandidate chosen, UniqueEntryNames names, String credential) {
+    private static List<ProfileEntry.Server> servers(InboundCandidate chosen, UniqueEntryNames names, String secret) {
+        String credential =
+                UserCredentials.forInbound(UserCredentials.nodeKey(secret, chosen.node()), chosen.inbound());
         List<ProfileEntry.Server> servers = new ArrayList<>();
         servers.add(new ProfileEntry.Server(names.unique(chosen.name()), chosen.target(), credential));
         chosen.ipv6()

@@ -3,6 +3,8 @@ package dev.covey.master.vpn.users;
 import dev.covey.master.platform.dispatch.NodeAssignments;
 import dev.covey.master.vpn.InboundAssignments;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The allowed routes by which users are grouped for assignment to workers.
@@ -16,8 +18,21 @@ record AccessGroupKey(List<String> routes) {
 
     /** Whether these users may use a node at all. */
     boolean reaches(NodeAssignments node) {
+        return reaches(node.tags());
+    }
+
+    /** Returns the key of users who have the routes of both. */
+    AccessGroupKey union(AccessGroupKey other) {
+        return new AccessGroupKey(
+                routes.isEmpty() || other.routes.isEmpty()
+                        ? List.of()
+                        : Stream.concat(routes.stream(), other.routes.stream()).toList());
+    }
+
+    /** Whether these users may use a node whose items have these tags. */
+    boolean reaches(Set<String> tags) {
         return routes.isEmpty()
-                ? node.tags().contains(InboundAssignments.ANY_INBOUND)
-                : routes.stream().anyMatch(node.tags()::contains);
+                ? tags.contains(InboundAssignments.ANY_INBOUND)
+                : routes.stream().anyMatch(tags::contains);
     }
 }

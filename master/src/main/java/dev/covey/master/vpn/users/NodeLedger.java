@@ -3,6 +3,7 @@ package dev.covey.master.vpn.users;
 import dev.covey.master.cluster.membership.UsageMark;
 import dev.covey.wire.v1.UsageBatch;
 import dev.covey.wire.v1.UserBytes;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongPredicate;
@@ -76,7 +77,7 @@ final class NodeLedger {
     }
 
     /** Adds a batch unless it was added before. Bytes of users who are not known are left out. */
-    BatchResult take(UsageBatch batch, int coefficientMilli, LongPredicate known, long nanos) {
+    BatchResult take(UsageBatch batch, int coefficientMilli, LongPredicate known, long nanos, Instant now) {
         String epoch = batch.getCoreEpoch();
         if (summed.covers(epoch, batch.getSeq())) {
             return BatchResult.KNOWN_ALREADY;
@@ -92,7 +93,7 @@ final class NodeLedger {
             }
             total += up + down;
         }
-        summed = summed.with(epoch, batch.getSeq(), total);
+        summed = summed.with(epoch, batch.getSeq(), total, now);
         since = Math.min(since, nanos);
         return next && !batch.getGap() ? BatchResult.COUNTED : BatchResult.COUNTED_AFTER_GAP;
     }
@@ -101,9 +102,14 @@ final class NodeLedger {
         return Math.clamp(bytes, 0, MAX_BYTES_A_BATCH);
     }
 
+    /** The bytes of a user in both directions. */
+    static long total(UserBytes of) {
+        return clamp(of.getUp()) + clamp(of.getDown());
+    }
+
     /** The bytes of a user times the coefficient of their node. */
     static long weighted(UserBytes of, int coefficientMilli) {
-        long bytes = clamp(of.getUp()) + clamp(of.getDown());
+        long bytes = total(of);
         return bytes / 1000 * coefficientMilli + bytes % 1000 * coefficientMilli / 1000;
     }
 

@@ -15,6 +15,7 @@ import dev.covey.runtime.store.StoreView;
 import dev.covey.runtime.task.ExponentialBackoff;
 import dev.covey.wire.v1.UsageBatch;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -103,11 +104,16 @@ final class UsageLedger {
         });
     }
 
+    /** Returns whether a batch was added before. */
+    boolean has(String node, UsageBatch batch) {
+        return ledger(node).summed().covers(batch.getCoreEpoch(), batch.getSeq());
+    }
+
     /** Adds a batch to the pending sums. */
-    BatchResult take(String node, UsageBatch batch, int coefficientMilli, long nanos) {
+    BatchResult take(String node, UsageBatch batch, int coefficientMilli, long nanos, Instant now) {
         NodeLedger ledger = ledger(node);
         BatchResult result =
-                ledger.take(batch, coefficientMilli, n -> catalog.account(n).isPresent(), nanos);
+                ledger.take(batch, coefficientMilli, n -> catalog.account(n).isPresent(), nanos, now);
         if (result != BatchResult.KNOWN_ALREADY) {
             batch.getBytesList().forEach(b -> checkLimit(b.getNumber(), NodeLedger.weighted(b, coefficientMilli)));
             urgent |= ledger.users() >= MANY_USERS;

@@ -26,9 +26,11 @@ final class UsageReportHandler {
 
     private final DispatchContext context;
     private final UsageLedger ledger;
+    private final UsageCheck check;
 
-    UsageReportHandler(DispatchContext context, UserCatalog users) {
+    UsageReportHandler(DispatchContext context, UserCatalog users, UsageCheck check) {
         this.context = context;
+        this.check = check;
         this.ledger = new UsageLedger(
                 context.term().epoch(),
                 context.dependencies().store(),
@@ -70,7 +72,13 @@ final class UsageReportHandler {
         String node = session.node();
         int coefficient =
                 context.member(node).map(n -> n.spec().coefficientMilli()).orElse(1000);
-        switch (ledger.take(node, batch, coefficient, context.now().getAsLong())) {
+        UsageBatch plausible = ledger.has(node, batch) ? batch : check.plausible(node, batch);
+        switch (ledger.take(
+                node,
+                plausible,
+                coefficient,
+                context.now().getAsLong(),
+                context.dependencies().time().now())) {
             case COUNTED -> {}
             case COUNTED_AFTER_GAP ->
                 context.event(DispatchContext.nodeEvent(

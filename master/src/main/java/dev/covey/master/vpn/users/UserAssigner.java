@@ -11,6 +11,7 @@ import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.SetHash;
 import dev.covey.wire.v1.FromAgent;
+import dev.covey.wire.v1.Register;
 import dev.covey.wire.v1.Welcome;
 import java.time.Duration;
 import java.util.List;
@@ -21,6 +22,7 @@ import java.util.Set;
 public final class UserAssigner implements DispatchFeature {
     private final DispatchContext context;
     private final UserCatalog users;
+    private final UsageCheck check;
     private final UsageReportHandler usage;
     private final UsageLedger ledger;
     private IncrementalUserLoader loader;
@@ -28,7 +30,8 @@ public final class UserAssigner implements DispatchFeature {
     public UserAssigner(DispatchContext context, UserCatalog users) {
         this.context = context;
         this.users = users;
-        this.usage = new UsageReportHandler(context, users);
+        this.check = new UsageCheck(context, users);
+        this.usage = new UsageReportHandler(context, users, check);
         this.ledger = usage.ledger();
         this.loader = new IncrementalUserLoader(context, users, ledger);
     }
@@ -58,12 +61,18 @@ public final class UserAssigner implements DispatchFeature {
     @Override
     public void changed(Resources resources, List<String> rows) {
         ChangedRows.ids(rows, Kind.USER).forEach(id -> user(resources, id));
+        ChangedRows.ids(rows, Kind.INBOUND)
+                .forEach(id ->
+                        context.catalog().nodeOf(new Key(Kind.INBOUND, id)).ifPresent(check::inboundChanging));
     }
 
     private void user(Resources resources, String id) {
         UserCatalog.Changed<UserAssignment> changed = users.user(resources, id);
         UserAssignment before = changed.before();
         UserAssignment now = changed.now();
+        if (before != null) {
+            check.userChanged(before, now);
+        }
         for (AgentSession session : context.sessions().open()) {
             NodeAssignments set = context.catalog().node(session.node());
             if (before != null && (now == null || before.number() != now.number())) {
@@ -88,6 +97,12 @@ public final class UserAssigner implements DispatchFeature {
     @Override
     public void nodeDeleted(String node) {
         ledger.forgetNode(node);
+        check.nodeDeleted(node);
+    }
+
+    @Override
+    public void opened(AgentSession session, Register register) {
+        check.connected(session.node(), ledger.committed(session.node()));
     }
 
     @Override

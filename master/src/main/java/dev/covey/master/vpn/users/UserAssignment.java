@@ -3,6 +3,7 @@ package dev.covey.master.vpn.users;
 import dev.covey.master.platform.dispatch.NodeAssignments;
 import dev.covey.master.platform.dispatch.SharedAssignments;
 import dev.covey.wire.SetHash;
+import dev.covey.wire.UserCredentials;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.UserItem;
 
@@ -10,7 +11,8 @@ import dev.covey.wire.v1.UserItem;
  * The data about a user that assignments and traffic accounting need.
  *
  * @param specRevision of the row it was made from
- * @param credential empty if it cannot be opened
+ * @param credential the secret that its credentials are derived from; empty if it cannot be opened
+ * @param keyVersion changes with that secret
  * @param expiresAtMillis cluster time; 0 for never
  * @param allowed whether nodes are told of it
  * @param limit in weighted bytes of the counter, offset included; 0 for none
@@ -22,6 +24,7 @@ record UserAssignment(
         long number,
         AccessGroupKey access,
         String credential,
+        long keyVersion,
         long expiresAtMillis,
         boolean allowed,
         long limit,
@@ -31,20 +34,21 @@ record UserAssignment(
         return "user/" + number;
     }
 
-    static Item item(long number, AccessGroupKey access, String credential, long expiresAtMillis) {
+    static Item item(long number, AccessGroupKey access, String nodeKey, long keyVersion, long expiresAtMillis) {
         return Item.newBuilder()
                 .setKey(key(number))
                 .setUser(UserItem.newBuilder()
                         .setNumber(number)
-                        .setCredential(credential)
+                        .setNodeKey(nodeKey)
+                        .setKeyVersion(keyVersion)
                         .addAllRoutes(access.routes())
                         .setExpiresAtMillis(expiresAtMillis))
                 .build();
     }
 
     @Override
-    public Item item() {
-        return item(number, access, credential, expiresAtMillis);
+    public Item item(String node) {
+        return item(number, access, UserCredentials.nodeKey(credential, node), keyVersion, expiresAtMillis);
     }
 
     /** Returns whether the credential could be unsealed; otherwise the user cannot be assigned. */
@@ -53,7 +57,8 @@ record UserAssignment(
     }
 
     UserAssignment allowed(boolean now) {
-        return new UserAssignment(id, specRevision, number, access, credential, expiresAtMillis, now, limit, hash);
+        return new UserAssignment(
+                id, specRevision, number, access, credential, keyVersion, expiresAtMillis, now, limit, hash);
     }
 
     /** Returns the user's contribution to a node's set hash; empty if not allowed there. */

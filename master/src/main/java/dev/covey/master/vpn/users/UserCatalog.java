@@ -11,6 +11,7 @@ import dev.covey.model.UserSpec;
 import dev.covey.model.UserStatus;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.SetHash;
+import dev.covey.wire.UserCredentials;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -155,16 +156,18 @@ public final class UserCatalog implements SharedAssignments {
         AccessGroupKey access = new AccessGroupKey(spec.settings().routes());
         long expires = spec.settings().expiresAt().map(Instant::toEpochMilli).orElse(0L);
         String credential = credential(user);
+        long version = credential.isEmpty() ? 0 : UserCredentials.version(credential);
         return new UserAssignment(
                 user.id(),
                 user.revision(),
                 spec.number(),
                 access,
                 credential,
+                version,
                 expires,
                 allowed && !credential.isEmpty(),
                 limit(spec),
-                SetHash.of(UserAssignment.item(spec.number(), access, credential, expires)));
+                SetHash.of(UserAssignment.item(spec.number(), access, "", version, expires)));
     }
 
     /** Returns the credential, or empty if unsealing fails. The user's traffic is still counted. */

@@ -8,12 +8,15 @@ import dev.covey.model.Type;
 import dev.covey.model.UserSettings;
 import dev.covey.model.UserSpec;
 import dev.covey.model.UserStatus;
+import dev.covey.runtime.resource.ResourceSeeder;
+import dev.covey.wire.UserCredentials;
 import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.FromMaster.MessageCase;
 import dev.covey.wire.v1.NodeAddress;
 import dev.covey.wire.v1.Register;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -35,6 +38,19 @@ class DispatchFeedTest {
         assertThat(agent.items.keySet()).containsExactly("inbound/i1", "user/1", "user/2");
         assertThat(agent.inbound("i1").getPrivateKey()).isEqualTo("key of i1");
         assertThat(agent.gaps).isZero();
+    }
+
+    @Test
+    void aWorkerLearnsNothingThatIsValidOnAnother() {
+        bench.seed.inbound("i1", "w1", "").inbound("i2", "w2", "");
+        bench.activeUser("u", 1);
+        String secret = ResourceSeeder.open(
+                ResourceSeeder.userSpec(1, 0, Optional.empty()).credential());
+
+        assertThat(registered("w1").items.toString())
+                .contains(UserCredentials.nodeKey(secret, "w1"))
+                .doesNotContain(secret, UserCredentials.nodeKey(secret, "w2"));
+        assertThat(registered("w2").items.toString()).contains(UserCredentials.nodeKey(secret, "w2"));
     }
 
     @Test

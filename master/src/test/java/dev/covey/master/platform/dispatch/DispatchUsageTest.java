@@ -10,6 +10,7 @@ import dev.covey.model.Type;
 import dev.covey.model.UserStatus;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.ResourceSeeder;
+import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.FromMaster.MessageCase;
@@ -17,6 +18,7 @@ import dev.covey.wire.v1.UsageBatch;
 import dev.covey.wire.v1.UserBytes;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -51,6 +53,54 @@ class DispatchUsageTest {
         assertThat(bench.store.view().revision()).isEqualTo(before + 1);
         assertThat(agent.received.getLast().getUsage().getCommitted().getSeq()).isEqualTo(2);
         assertThat(UsageMark.of(bench.store.view(), "w1").bytes()).isEqualTo(150);
+    }
+
+    /** Lets time pass with heartbeats, so that the session lasts. */
+    private void live(FakeAgent agent, int seconds) {
+        for (int second = 0; second < seconds; second++) {
+            agent.beat(second + 1);
+            bench.pass(Duration.ofSeconds(1));
+        }
+    }
+
+    private List<String> alarms() {
+        return new Resources(bench.store.view())
+                .list(Type.EVENT).stream()
+                        .filter(event -> event.spec().reason().equals("usage_implausible"))
+                        .map(event -> event.spec().text())
+                        .toList();
+    }
+
+    @Test
+    void trafficThatAWorkerCannotHaveServedIsSetAsideWithAnAlarm() {
+        bench.seed.route("a").route("b").inbound("i1", "w1", "a");
+        bench.activeUser("here", 1, "a").activeUser("elsewhere", 2, "b");
+        FakeAgent agent = registered("w1");
+        live(agent, 70);
+        agent.usage("e1", 1, 1, 30_000_000_000_000L).usage("e1", 2, 2, 100).usage("e1", 3, 1, 7);
+        live(agent, 11);
+
+        assertThat(List.of(counted(1), counted(2))).containsExactly(7L, 0L);
+        assertThat(alarms())
+                .hasSize(2)
+                .allMatch(text -> text.contains("'w1'"))
+                .anyMatch(text -> text.contains("30 TB"));
+        assertThat(UsageMark.of(bench.store.view(), "w1").seq()).isEqualTo(3);
+    }
+
+    @Test
+    void aWorkerThatWasAwayReportsItsBacklogAlsoForUsersWhoHaveLeftIt() {
+        bench.seed.route("a").route("b").route("c").inbound("i1", "w1", "a").inbound("i2", "w1", "c");
+        bench.activeUser("moved", 1, "a").activeUser("of-a-deleted-inbound", 2, "c");
+        live(registered("w1"), 70);
+        bench.seed.change(Type.USER, "moved", _ -> ResourceSeeder.userSpec(1, 0, Optional.empty(), "b"));
+        bench.seed.delete(Type.INBOUND, "i2");
+        bench.pass(Duration.ofMinutes(30));
+        FakeAgent back = registered("w1").usage("e1", 1, 1, 2_000_000_000_000L).usage("e1", 2, 2, 5);
+        live(back, 11);
+
+        assertThat(List.of(counted(1), counted(2))).containsExactly(2_000_000_000_000L, 5L);
+        assertThat(alarms()).isEmpty();
     }
 
     @Test

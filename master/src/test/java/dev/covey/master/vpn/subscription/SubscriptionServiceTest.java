@@ -12,6 +12,7 @@ import dev.covey.model.Type;
 import dev.covey.model.UserSettings;
 import dev.covey.model.UserSpec;
 import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.wire.UserCredentials;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -34,6 +35,22 @@ class SubscriptionServiceTest {
         fixture.worker("w1").worker("w2");
         fixture.seed.route("a").route("b");
         return fixture.inbound("i1", "🇩🇪 Berlin", "w1", "a").inbound("i2", "🇫🇮 Oulu", "w2", "b");
+    }
+
+    private static String berlin(long user) {
+        return UserCredentials.forInbound(UserCredentials.nodeKey(SubscriptionFixture.credential(user), "w1"), "i1");
+    }
+
+    @Test
+    void eachInboundHasItsOwnCredentialAndNoneIsTheUsersSecret() {
+        twoRoutes().user(1);
+
+        assertThat(fixture.links(1))
+                .extracting(link -> URI.create(link).getUserInfo())
+                .hasSize(2)
+                .doesNotHaveDuplicates()
+                .contains(berlin(1))
+                .doesNotContain(SubscriptionFixture.credential(1));
     }
 
     private static List<String> names(List<String> links) {
@@ -165,12 +182,12 @@ class SubscriptionServiceTest {
         }
 
         assertThat(names(fixture.links(1))).containsExactly(notice);
-        assertThat(fixture.links(1).getFirst()).doesNotContain(SubscriptionFixture.credential(1));
+        assertThat(fixture.links(1).getFirst()).doesNotContain(SubscriptionFixture.credential(1), berlin(1));
         for (String format : List.of("sing-box", "sing-box-tun", "xray", "mihomo", "html")) {
             assertThat(SubscriptionFixture.text(fixture.get(1, format)))
                     .as(format)
                     .contains(notice)
-                    .doesNotContain(SubscriptionFixture.credential(1));
+                    .doesNotContain(SubscriptionFixture.credential(1), berlin(1));
         }
     }
 
@@ -345,7 +362,7 @@ class SubscriptionServiceTest {
                 .containsExactly(
                         org.assertj.core.groups.Tuple.tuple("a", "🇩🇪 Berlin"),
                         org.assertj.core.groups.Tuple.tuple("b", "🇫🇮 Oulu"));
-        assertThat(links.links().getFirst().link()).contains(SubscriptionFixture.credential(1));
+        assertThat(links.links().getFirst().link()).contains(berlin(1));
     }
 
     @Test
@@ -355,6 +372,6 @@ class SubscriptionServiceTest {
 
         assertThat(links + " " + links.links())
                 .doesNotContain(SubscriptionFixture.token(1))
-                .doesNotContain(SubscriptionFixture.credential(1));
+                .doesNotContain(SubscriptionFixture.credential(1), berlin(1));
     }
 }

@@ -1,0 +1,44 @@
+package dev.covey.wire;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.util.UUID;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * Derives a VPN user's credentials in two one-way steps, so that each is valid on one inbound and a worker can compute
+ * only those of its own inbounds (decision 56). Only masters know the user's secret.
+ */
+public final class UserCredentials {
+
+    private UserCredentials() {}
+
+    /** Returns the key that a node gets for a user. */
+    public static String nodeKey(String secret, String node) {
+        return derive(secret, "node " + node).toString();
+    }
+
+    /** Returns the UUID with which the user logs in to an inbound of that node. */
+    public static String forInbound(String nodeKey, String inbound) {
+        return derive(nodeKey, "inbound " + inbound).toString();
+    }
+
+    /** Returns a number that changes with the secret and reveals nothing of it. */
+    public static long version(String secret) {
+        return derive(secret, "version").getLeastSignificantBits();
+    }
+
+    /** HMAC-SHA-256, cut to the form of a random UUID (RFC 9562, 5.4). */
+    private static UUID derive(String key, String label) {
+        try {
+            Mac mac = Mac.getInstance("HmacSHA256");
+            mac.init(new SecretKeySpec(key.getBytes(StandardCharsets.UTF_8), "HmacSHA256"));
+            ByteBuffer hash = ByteBuffer.wrap(mac.doFinal(label.getBytes(StandardCharsets.UTF_8)));
+            return new UUID((hash.getLong() & ~0xf000L) | 0x4000L, (hash.getLong() >>> 2) | Long.MIN_VALUE);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every Java platform has HmacSHA256", e);
+        }
+    }
+}
