@@ -25,4 +25,11 @@ public record AuditSpec(String actor, String action, String subject, String deta
         FieldChecks.text("subject", subject, 0, 128);
         FieldChecks.text("detail", detail, 0, MAX_DETAIL);
     }
+
+    /**
+     * Returns the id suffix of the entries with one source and action. A full log drops from the largest such group.
+     */
+    public static String idSuffix(String source, String action) {
+        return "-" + Integer.toHexString((source + " " + action).hashCode());
+    }
 }

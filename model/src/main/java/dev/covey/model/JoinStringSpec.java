@@ -10,9 +10,16 @@ import java.util.Set;
  * @param uses how many machines may join with it, 1-1000
  * @param cidr allowed source addresses; empty for any
  * @param admission whether an administrator must approve each machine
+ * @param owner id of the administrator with whom it ends; empty for none
  */
 public record JoinStringSpec(
-        Set<NodeRole> roles, String secretHash, Instant expiresAt, int uses, String cidr, Admission admission)
+        Set<NodeRole> roles,
+        String secretHash,
+        Instant expiresAt,
+        int uses,
+        String cidr,
+        Admission admission,
+        String owner)
         implements ResourceSpec {
 
     /** Whether a machine with the secret is admitted immediately or after approval. */
@@ -31,7 +38,7 @@ public record JoinStringSpec(
     /** Creates a join string that needs no approval. */
     public static JoinStringSpec withoutApproval(
             Set<NodeRole> roles, String secretHash, Instant expiresAt, int uses, String cidr) {
-        return new JoinStringSpec(roles, secretHash, expiresAt, uses, cidr, Admission.AT_ONCE);
+        return new JoinStringSpec(roles, secretHash, expiresAt, uses, cidr, Admission.AT_ONCE, "");
     }
 
     /** Returns whether an administrator must approve each machine. */

@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param acme the issuer of the masters' public certificate
  * @param electionTimeoutMillis 500 to 30,000, if it was changed; see {@link #electionTimeout}
  * @param nodeTimeoutMillis 12,000 to 300,000, if it was changed; see {@link #nodeTimeout}
+ * @param requireTotp whether every administrator needs a second factor, if that was changed; see {@link #requiresTotp}
  */
 public record OwnClusterSpec(
         String profileTitle,
@@ -28,7 +29,8 @@ public record OwnClusterSpec(
         Optional<StableAddress> address,
         Optional<AcmeSettings> acme,
         Optional<Long> electionTimeoutMillis,
-        Optional<Long> nodeTimeoutMillis)
+        Optional<Long> nodeTimeoutMillis,
+        Optional<Boolean> requireTotp)
         implements ClusterSpec {
 
     /** Outlasts the pauses of a busy machine. A crashed leader is replaced without this wait. */
@@ -61,6 +63,7 @@ public record OwnClusterSpec(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -68,7 +71,38 @@ public record OwnClusterSpec(
     public OwnClusterSpec withSettings(
             String title, String url, Optional<Long> electionMillis, Optional<Long> nodeMillis) {
         return new OwnClusterSpec(
-                title, url, firewallPorts, backups, mail, webhook, address, acme, electionMillis, nodeMillis);
+                title,
+                url,
+                firewallPorts,
+                backups,
+                mail,
+                webhook,
+                address,
+                acme,
+                electionMillis,
+                nodeMillis,
+                requireTotp);
+    }
+
+    /** Returns a copy that requires a second factor, or does not. */
+    public OwnClusterSpec withTotpRequired(boolean required) {
+        return new OwnClusterSpec(
+                profileTitle,
+                supportUrl,
+                firewallPorts,
+                backups,
+                mail,
+                webhook,
+                address,
+                acme,
+                electionTimeoutMillis,
+                nodeTimeoutMillis,
+                Optional.of(required));
+    }
+
+    /** Returns whether every administrator needs a second factor. */
+    public boolean requiresTotp() {
+        return requireTotp.orElse(false);
     }
 
     /** Returns how long the leader may be silent before the other masters elect a new one. */
@@ -122,7 +156,8 @@ public record OwnClusterSpec(
                 newAddress,
                 newAcme,
                 electionTimeoutMillis,
-                nodeTimeoutMillis);
+                nodeTimeoutMillis,
+                requireTotp);
     }
 
     /** Returns the address that follows the active master. */

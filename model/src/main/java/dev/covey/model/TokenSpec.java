@@ -7,7 +7,14 @@ import java.util.Optional;
  * An API token.
  *
  * @param tokenHash hex SHA-256 of the token
+ * @param owner id of the administrator whose role limits it and with whom it ends; empty if root created it
  * @param expiresAt cluster time; absent for never
  */
-public record TokenSpec(AccessRole role, String tokenHash, String createdBy, Optional<Instant> expiresAt)
+public record TokenSpec(
+        AccessRole role,
+        String tokenHash,
+        String createdBy,
+        String owner,
+        TokenScope scope,
+        Optional<Instant> expiresAt)
         implements ResourceSpec {}

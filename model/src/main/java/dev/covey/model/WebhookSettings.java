@@ -8,8 +8,9 @@ import dev.covey.model.EventSpec.Severity;
  * @param host the URL's host, for display; the rest of the URL is often secret
  * @param target the URL and the signing secret, separated by a space; sealed
  * @param severity the minimum severity to send
+ * @param audit whether it also receives the audit log
  */
-public record WebhookSettings(String host, SealedSecret target, Severity severity) {
+public record WebhookSettings(String host, SealedSecret target, Severity severity, boolean audit) {
 
     public WebhookSettings {
         FieldChecks.host("url", host);

@@ -68,7 +68,10 @@ public final class ClusterEndpoints {
                 ApiEndpoint.live(
                         SELF + "/watch",
                         AccessLevel.VIEWER,
-                        EndpointDoc.reads(TAG, "Watches several resource kinds in one stream.", "text/event-stream")
+                        EndpointDoc.reads(
+                                        "overview",
+                                        "Watches several resource kinds in one stream.",
+                                        "text/event-stream")
                                 .with(KINDS),
                         this::watch));
     }

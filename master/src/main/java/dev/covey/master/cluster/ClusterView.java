@@ -115,7 +115,7 @@ public record ClusterView(
                 settings.firewallPorts(),
                 spec.remote().map(RemoteCluster::caDigest).orElseGet(context::caDigest),
                 settings.mail().map(MailView::of),
-                settings.webhook().map(hook -> new WebhookView(hook.host(), hook.severity())),
+                settings.webhook().map(hook -> new WebhookView(hook.host(), hook.severity(), hook.audit())),
                 settings.address().map(address -> AddressView.of(address, view)),
                 settings.acme().map(acme -> AcmeView.of(acme, PublicOrderHistory.of(context.resources()))),
                 tombstone

@@ -21,6 +21,7 @@ import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.master.platform.http.MergePatch;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.operations.OperationView;
+import dev.covey.model.AccessRole;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.ClusterTombstone;
@@ -71,7 +72,7 @@ public final class FleetEndpoints {
                 ApiEndpoint.writes(
                         RequestMethod.POST,
                         ALL,
-                        AccessLevel.ADMIN,
+                        AccessLevel.OPERATOR,
                         new EndpointDoc(
                                 TAG,
                                 "Creates an elastic cluster (image), links an existing cluster"
@@ -84,7 +85,7 @@ public final class FleetEndpoints {
                 ApiEndpoint.writes(
                         RequestMethod.PATCH,
                         ONE,
-                        AccessLevel.ADMIN,
+                        AccessLevel.OPERATOR,
                         EndpointDoc.takes(
                                         TAG,
                                         "Updates an elastic cluster, or the name and labels of a linked"
@@ -109,7 +110,7 @@ public final class FleetEndpoints {
                 ApiEndpoint.writes(
                         RequestMethod.DELETE,
                         ONE,
-                        AccessLevel.ADMIN,
+                        AccessLevel.OPERATOR,
                         EndpointDoc.noContent(
                                         TAG,
                                         "Deletes an elastic cluster, or asks a linked cluster to delete itself (202 and its operation).")
@@ -125,6 +126,7 @@ public final class FleetEndpoints {
             return elastic.create(call);
         }
 
+        call.caller().actor().require(AccessRole.ADMIN);
         return body.has("server") ? connectHandler.bootstrapCluster(call) : handler.link(call);
     }
 
@@ -141,6 +143,7 @@ public final class FleetEndpoints {
         if (isElastic(call)) {
             return elastic.change(call, id(call));
         }
+        call.caller().actor().require(AccessRole.ADMIN);
         var body = call.body(UpdateLinkedClusterRequest.class);
         ChangeCluster change = new ChangeCluster(
                 id(call),
@@ -158,6 +161,7 @@ public final class FleetEndpoints {
         if (isElastic(call)) {
             return elastic.delete(call, executor.reader().local().require(Type.CLUSTER, id(call)));
         }
+        call.caller().actor().require(AccessRole.ADMIN);
         boolean forget = FORGET.isSet(call);
         if (!forget && !UNLINK.isSet(call)) {
             return forwarder.forward(call, executor.reader().local().require(Type.CLUSTER, id(call)));

@@ -18,16 +18,22 @@ import dev.covey.runtime.control.ControllerOutput;
 import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TimeOrderedIds;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.StoreRow;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -129,11 +135,32 @@ public final class PruningController implements Controller {
         return row.key().endsWith(AuditSpec.ANONYMOUS_ID_SUFFIX);
     }
 
+    /** Returns the rows that are too old, and then the oldest of the largest groups until few enough are left. */
     private static Stream<StoreRow> expired(List<StoreRow> rows, int most, String oldestKey) {
-        int surplus = Math.max(0, rows.size() - most);
-        return Stream.concat(
-                rows.stream().limit(surplus),
-                rows.stream().skip(surplus).takeWhile(r -> r.key().compareTo(oldestKey) < 0));
+        List<StoreRow> gone = new ArrayList<>(
+                rows.stream().takeWhile(r -> r.key().compareTo(oldestKey) < 0).toList());
+        if (rows.size() - gone.size() > most) {
+            Queue<Deque<StoreRow>> largestFirst =
+                    new PriorityQueue<>(Comparator.comparingInt((Deque<StoreRow> group) -> -group.size())
+                            .thenComparing(group -> group.getFirst().key()));
+            largestFirst.addAll(rows.stream()
+                    .skip(gone.size())
+                    .collect(Collectors.groupingBy(PruningController::group, Collectors.toCollection(ArrayDeque::new)))
+                    .values());
+            while (rows.size() - gone.size() > most) {
+                Deque<StoreRow> group = largestFirst.remove();
+                gone.add(group.removeFirst());
+                if (!group.isEmpty()) {
+                    largestFirst.add(group);
+                }
+            }
+        }
+        return gone.stream();
+    }
+
+    /** Returns what follows a time-ordered id; see {@link AuditSpec#idSuffix}. */
+    private static String group(StoreRow row) {
+        return row.id().substring(Math.min(row.id().length(), TimeOrderedIds.LENGTH));
     }
 
     /** Ids of events and audit lines begin with their milliseconds in 12 hexadecimal digits. */

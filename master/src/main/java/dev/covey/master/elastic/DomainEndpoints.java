@@ -1,5 +1,6 @@
 package dev.covey.master.elastic;
 
+import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.StoreReader;
 import dev.covey.master.platform.command.Command;
@@ -47,6 +48,7 @@ public record DomainEndpoints(StoreReader reader, KindEndpoints kinds, StoreSeal
 
     private ResourceKind<DomainSpec, NoStatus> declare(Optional<String> cluster) {
         return ResourceKind.of(Type.DOMAIN, DomainView.class)
+                .writtenBy(AccessLevel.OPERATOR)
                 .write(
                         "create",
                         "Adds a domain, with your own certificate or one from an ACME service.",

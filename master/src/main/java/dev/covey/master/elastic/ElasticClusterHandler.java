@@ -14,6 +14,7 @@ import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.IntRange;
 import dev.covey.master.platform.http.RequestBinder;
 import dev.covey.master.platform.kinds.KindEndpoints;
+import dev.covey.model.AccessRole;
 import dev.covey.model.CloudSpec;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
@@ -33,6 +34,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Handles the {@code /v1/clusters} requests that concern elastic clusters. */
@@ -78,6 +80,7 @@ public final class ElasticClusterHandler {
         FieldChecks.require(body.name().isPresent(), "name", "is required.");
         String name = body.name().orElseThrow();
         FieldChecks.name("name", name);
+        requireAdminForVpn(call, Optional.empty());
         ObjectNode form = form(json);
         cloud(body).ifPresent(cloud -> {
             form.put("cloud", cloud.id());
@@ -86,6 +89,17 @@ public final class ElasticClusterHandler {
         var labels = new LabelPatch(body.labels());
         var create = new CreateElasticCluster(ids.id(), ids.id(), name, labels, form, secrets(body), seals);
         return executor.accept(call, kinds.requiringTargets(create));
+    }
+
+    /** The instances of a cluster that serves a VPN route are nodes, so whoever shapes them is root on a node. */
+    private static void requireAdminForVpn(ApiCall call, Optional<ElasticSpec> before) {
+        JsonNode route = call.request().json().path("vpnRoute");
+        boolean asks = !route.isMissingNode()
+                && !route.isNull()
+                && !(route.isString() && route.asString().isEmpty());
+        if (asks || before.flatMap(ElasticSpec::vpn).isPresent()) {
+            call.caller().actor().require(AccessRole.ADMIN);
+        }
     }
 
     private static ElasticSecrets secrets(ElasticIdentityRequest body) {
@@ -126,6 +140,7 @@ public final class ElasticClusterHandler {
         var body = RequestBinder.readPart(json, ElasticIdentityRequest.class);
         ObjectNode form = form(json);
         Resources resources = executor.reader().local();
+        requireAdminForVpn(call, resources.require(Type.CLUSTER, cluster).spec().elastic());
         resources
                 .require(Type.CLUSTER, cluster)
                 .spec()
@@ -156,6 +171,7 @@ public final class ElasticClusterHandler {
     }
 
     public ApiResponse delete(ApiCall call, Resource<ClusterSpec, ClusterStatus> cluster) {
+        requireAdminForVpn(call, cluster.spec().elastic());
         return call.isDryRun()
                 ? ApiResponse.json(plan(cluster))
                 : executor.finish(call, new DeleteElasticCluster(cluster.id(), call.ifMatch()));

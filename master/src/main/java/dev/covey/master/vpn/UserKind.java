@@ -1,6 +1,7 @@
 package dev.covey.master.vpn;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.auth.SecretIndex;
@@ -36,6 +37,7 @@ public final class UserKind {
     /** Returns the declaration. */
     public static ResourceKind<UserSpec, UserStatus> declare(StoreSealer seals) {
         return ResourceKind.of(Type.USER, UserView.class)
+                .writtenBy(AccessLevel.SUPPORT)
                 .live()
                 .settings(ResourceSettings.within(
                         UserSettings.class,
@@ -55,6 +57,14 @@ public final class UserKind {
                 .action(
                         new Verb("revoke", "Replaces a user's link and credential.", "has a new link", LINK_HINT, true),
                         (user, change) -> revoke(user, change, seals))
+                .action(
+                        new Verb(
+                                "rotate",
+                                "Replaces a user's credentials and keeps their link.",
+                                "has new credentials",
+                                "",
+                                true),
+                        (user, change) -> rotate(user, change, seals))
                 .columns(
                         "Manages VPN users and their subscription links.",
                         Column.of("State", "status.state"),
@@ -132,6 +142,14 @@ public final class UserKind {
             change.builder().update(user, user.spec().withUsageOffset(counted));
         }
         return change.plan("usage at " + counted + " bytes");
+    }
+
+    private static CommandPlan rotate(Resource<UserSpec, UserStatus> user, ResourceChange change, StoreSealer seals) {
+        UserSpec spec = user.spec();
+        var credential =
+                UserSecrets.make(user.key(), seals, change.context().ids()).credential();
+        change.builder().update(user, spec.withSecrets(credential, spec.subscription(), spec.subscriptionHash()));
+        return change.plan("name " + user.name());
     }
 
     private static CommandPlan revoke(Resource<UserSpec, UserStatus> user, ResourceChange change, StoreSealer seals) {

@@ -34,12 +34,12 @@ public record UserLinkEndpoints(CommandExecutor executor, SubscriptionService su
         return List.of(
                 ApiEndpoint.live(
                         ONE + "/link",
-                        AccessLevel.ADMIN,
+                        AccessLevel.SUPPORT,
                         EndpointDoc.reads(TAG, "Returns a user's links. Treat them as secrets.", UserLinks.class),
                         this::link),
                 ApiEndpoint.live(
                         ONE + "/qr",
-                        AccessLevel.ADMIN,
+                        AccessLevel.SUPPORT,
                         EndpointDoc.reads(
                                         TAG,
                                         "Returns a user's link as a QR code. Treat it as a secret.",

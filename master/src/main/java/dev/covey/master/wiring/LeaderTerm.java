@@ -225,6 +225,7 @@ final class LeaderTerm {
                 new StandInController(),
                 NotificationController.mail(),
                 NotificationController.webhook(),
+                NotificationController.audit(),
                 new VirtualIpController(context.self()),
                 new DnsNameController(),
                 new PruningController(),

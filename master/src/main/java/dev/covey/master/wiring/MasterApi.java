@@ -11,6 +11,8 @@ import dev.covey.master.cluster.addresses.DnsPublisher;
 import dev.covey.master.cluster.administrators.AccountEndpoints;
 import dev.covey.master.cluster.administrators.LoginService;
 import dev.covey.master.cluster.administrators.SessionEndpoints;
+import dev.covey.master.cluster.administrators.TotpCodes;
+import dev.covey.master.cluster.administrators.TotpEndpoints;
 import dev.covey.master.cluster.backups.BackupEndpoints;
 import dev.covey.master.cluster.backups.BackupLister;
 import dev.covey.master.cluster.backups.BackupTargetResolver;
@@ -74,7 +76,6 @@ import dev.covey.master.platform.api.LiveState;
 import dev.covey.master.platform.api.OpenApiEndpoint;
 import dev.covey.master.platform.api.StoreReader;
 import dev.covey.master.platform.auth.FailedLoginAudit;
-import dev.covey.master.platform.auth.LoginThrottle;
 import dev.covey.master.platform.auth.PasswordHashingPool;
 import dev.covey.master.platform.auth.RequestAuthenticator;
 import dev.covey.master.platform.command.CommandRunner;
@@ -224,9 +225,7 @@ public final class MasterApi implements AutoCloseable {
             this.authenticator = new RequestAuthenticator(
                     machine.time(), dependencies.trust().root());
             this.lists = new ListHandler(
-                    executor,
-                    new WatchStreams(state.store(), reader, live, linkedClusters.cache(), machine.clock()),
-                    authenticator);
+                    executor, new WatchStreams(state.store(), reader, live, linkedClusters.cache(), machine.clock()));
             this.kinds = new KindEndpoints(executor, lists, commands, machine.clock());
             this.failedLogins = new FailedLoginAudit(state.store(), machine.time(), machine.ids());
             this.exporter = new MasterMetricsExporter(reader, live);
@@ -486,15 +485,18 @@ public final class MasterApi implements AutoCloseable {
 
         private List<ApiEndpoint> accounts() {
             ApiDependencies.Machine machine = dependencies.machine();
+            TotpCodes codes = new TotpCodes(dependencies.trust().seals(), machine.time());
             LoginService logins = new LoginService(
                     reader,
                     dependencies.trust().passwords(),
-                    new LoginThrottle(machine.clock()),
+                    codes,
+                    machine.clock(),
                     new PasswordHashingPool(machine.tasks()::executeHeavy),
                     failedLogins,
                     dependencies.outside().loggedIn());
             List<ApiEndpoint> all = new ArrayList<>();
             all.addAll(new SessionEndpoints(executor, logins, new BearerTokens(machine.ids()::secret)).endpoints());
+            all.addAll(new TotpEndpoints(executor, logins, codes, machine.ids()).endpoints());
             all.addAll(new AccountEndpoints(executor, kinds, lists, logins, machine.ids()).endpoints());
             return all;
         }

@@ -2,16 +2,24 @@ package dev.covey.master.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.master.cluster.administrators.CloseSession;
 import dev.covey.master.platform.auth.SecretIndex;
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandActor;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.kinds.KindCommand;
 import dev.covey.model.AccessRole;
 import dev.covey.model.AuditSpec;
 import dev.covey.model.EventSpec;
 import dev.covey.model.JoinStringSpec;
+import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeRole;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.OperationStatus;
 import dev.covey.model.SessionSpec;
+import dev.covey.model.TokenScope;
 import dev.covey.model.TokenSpec;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.EngineFixture;
@@ -101,6 +109,40 @@ class PruningControllerTest {
                 .anyMatch(kept -> kept.spec().actor().equals("ada"));
     }
 
+    @Test
+    void aFloodOfOneActionDisplacesOnlyItsOwnEntries() {
+        Instant now = bench.clock.instant();
+        CommandContext mallory =
+                new CommandContext(bench.resources(), now, ids, new CommandActor("mallory", AccessRole.ADMIN));
+        bench.seed.commit(audited(mallory, new KindCommand(Kind.TOKEN, "create", _ -> nothing(mallory))));
+        bench.seed.commit(audit(now.minusSeconds(1)));
+        for (int i = 0; i < 11; i++) {
+            TransactionBuilder lines = mallory.newTransaction();
+            for (int n = 0; n < 1_000; n++) {
+                var actor = new CommandActor("mallory for " + i + "." + n, AccessRole.ADMIN);
+                var context = new CommandContext(mallory.resources(), now.plusSeconds(1), ids, actor);
+                lines.addAll(List.of(), audited(context, new CloseSession("s")).changes());
+            }
+            bench.seed.commit(lines);
+        }
+        bench.pass(Duration.ofMinutes(2));
+
+        assertThat(bench.resources().list(Type.AUDIT))
+                .hasSize(10_000)
+                .extracting(entry -> entry.spec().action())
+                .contains("token.create", "user.create");
+    }
+
+    private static CommandPlan nothing(CommandContext context) {
+        return CommandPlan.of(context.newTransaction(), new Key(Kind.TOKEN, "t"), "");
+    }
+
+    private static TransactionBuilder audited(CommandContext context, Command command) {
+        CommandPlan plan = command.plan(context);
+        context.audit(command, plan);
+        return plan.builder();
+    }
+
     private TransactionBuilder audit(Instant at) {
         AuditSpec line = new AuditSpec("ada", "user.create", "user/1", "");
         return new TransactionBuilder(bench.store.view()).audit(TimeOrderedIds.id(at, ids), at, line);
@@ -110,9 +152,9 @@ class PruningControllerTest {
     void sessionsArePrunedAtExpiryAndTokensAndJoinStringsADayLater() {
         Instant soon = bench.clock.instant().plusSeconds(60);
         bench.seed.create("s", new SessionSpec("a", "hash", soon));
-        bench.seed.create("t", new TokenSpec(AccessRole.ADMIN, "hash", "a", Optional.of(soon)));
+        bench.seed.create("t", new TokenSpec(AccessRole.ADMIN, "hash", "a", "", TokenScope.ALL, Optional.of(soon)));
         bench.seed.commit(new TransactionBuilder(bench.store.view()).put(SecretIndex.TOKEN.put("hash", "t")));
-        bench.seed.create("ever", new TokenSpec(AccessRole.ADMIN, "hash2", "a", Optional.empty()));
+        bench.seed.create("ever", new TokenSpec(AccessRole.ADMIN, "hash2", "a", "", TokenScope.ALL, Optional.empty()));
         bench.seed.create("j", JoinStringSpec.withoutApproval(Set.of(NodeRole.WORKER), "hash", soon, 1, ""));
         bench.pass(Duration.ofMinutes(3));
         assertThat(bench.resources().get(Type.SESSION, "s")).isEmpty();

@@ -21,6 +21,9 @@ import java.util.Optional;
 /** The first rows of a new cluster: itself, its first node, its first administrator. */
 final class InitialRows {
 
+    /** The name of the first administrator. */
+    static final String ADMIN = "admin";
+
     private static final int DEFAULT_COEFFICIENT_MILLI = 1000;
 
     private InitialRows() {}
@@ -36,8 +39,7 @@ final class InitialRows {
                 ResourceMeta.first(node.clusterId(), node.clusterName(), now),
                 OwnClusterSpec.initial(node.clusterName()));
         builder.create(ResourceMeta.first(node.nodeId(), node.name(), now), first(node, keyPin));
-        builder.create(
-                ResourceMeta.first(ids.id(), "admin", now), new AdminSpec(AccessRole.ADMIN, passwordHash, false));
+        builder.create(ResourceMeta.first(ids.id(), ADMIN, now), new AdminSpec(AccessRole.ADMIN, passwordHash, false));
         builder.put(FeatureLevel.latest().row());
         builder.audit(
                 TimeOrderedIds.id(now, ids),

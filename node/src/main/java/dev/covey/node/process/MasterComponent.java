@@ -371,7 +371,7 @@ final class MasterComponent implements MemberComponent {
                                 (master, own) -> links.to(master, ForwardedService.API, own),
                                 forwardTls(),
                                 context.tasks()),
-                        _ -> SecretFile.delete(context.directory().adminPassword()),
+                        this::loggedIn,
                         addresses,
                         broker,
                         zone::check,
@@ -436,5 +436,12 @@ final class MasterComponent implements MemberComponent {
         agents.close();
         control.close();
         component.close();
+    }
+
+    /** The file with the first password has done its job once that account has logged in. */
+    private void loggedIn(String admin) {
+        if (admin.equals(InitialRows.ADMIN)) {
+            SecretFile.delete(context.directory().adminPassword());
+        }
     }
 }

@@ -7,6 +7,9 @@ import java.util.HexFormat;
 /** Generates time-ordered ids for events and audit log entries. */
 public final class TimeOrderedIds {
 
+    /** The number of characters in an id. */
+    public static final int LENGTH = 21;
+
     private TimeOrderedIds() {}
 
     /** Returns a millisecond timestamp in 12 hexadecimal digits, a dash and 8 random digits. */

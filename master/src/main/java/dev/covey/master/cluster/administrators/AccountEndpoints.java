@@ -17,10 +17,12 @@ import dev.covey.master.platform.kinds.ResourceChange;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.model.AccessRole;
 import dev.covey.model.AdminSpec;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
+import dev.covey.model.TokenScope;
 import dev.covey.model.Type;
 import dev.covey.pki.password.PasswordPolicy;
 import dev.covey.runtime.ids.IdGenerator;
@@ -57,7 +59,9 @@ public record AccountEndpoints(
                                 "Updates an administrator.",
                                 UpdateAdminRequest.class,
                                 body -> (admin, change) -> updateAdmin(admin, body, change))
-                        .delete("Deletes an administrator and closes their sessions.", AccountEndpoints::deleteAdmin),
+                        .delete(
+                                "Deletes an administrator with their sessions, tokens and join strings.",
+                                AccountEndpoints::deleteAdmin),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
                         ADMINS,
@@ -72,7 +76,10 @@ public record AccountEndpoints(
                         RequestMethod.POST,
                         ADMINS + "/{admin}:reset",
                         AccessLevel.ADMIN,
-                        EndpointDoc.reads("admins", "Resets an administrator's password.", AdminWithSecretView.class),
+                        EndpointDoc.reads(
+                                "admins",
+                                "Resets an administrator's password and removes their second factor.",
+                                AdminWithSecretView.class),
                         this::reset));
     }
 
@@ -108,7 +115,8 @@ public record AccountEndpoints(
     private static CommandPlan updateAdmin(
             Resource<AdminSpec, NoStatus> old, UpdateAdminRequest body, ResourceChange change) {
         AdminSpec was = old.spec();
-        AdminSpec spec = new AdminSpec(body.role().orElse(was.role()), was.passwordHash(), was.mustChangePassword());
+        AdminSpec spec =
+                new AdminSpec(body.role().orElse(was.role()), was.passwordHash(), was.mustChangePassword(), was.totp());
         ResourceMeta meta = old.meta().named(body.name().orElse(old.name()));
         if (spec.equals(was) && meta.equals(old.meta())) {
             return change.plan("nothing");
@@ -123,6 +131,7 @@ public record AccountEndpoints(
     private static CommandPlan deleteAdmin(Resource<AdminSpec, NoStatus> admin, ResourceChange change) {
         AdminRules.notTheLast(change.builder(), change.context(), admin);
         AdminRules.endSessions(change.builder(), change.context(), admin.id(), "");
+        AdminRules.deleteOwned(change.builder(), change.context(), admin.id());
         return change.delete(admin);
     }
 
@@ -137,7 +146,18 @@ public record AccountEndpoints(
 
     private ApiResponse createToken(ApiCall call) {
         var body = call.body(CreateTokenRequest.class);
-        CreateToken create = new CreateToken(body.name(), body.role().orElse(AccessRole.VIEWER), body.expiresAt());
+        TokenScope scope =
+                new TokenScope(body.kinds().orElse(List.of()), body.verbs().orElse(List.of()));
+        List<String> known = kinds.declared().stream()
+                .map(kind -> kind.kind().plural())
+                .filter(kind -> !TokenScope.isAccounts(kind))
+                .sorted()
+                .toList();
+        scope.kinds()
+                .forEach(kind ->
+                        FieldChecks.that(known.contains(kind), "kinds", "some of " + String.join(", ", known), kind));
+        CreateToken create = new CreateToken(
+                body.name(), body.role().orElse(AccessRole.VIEWER), scope, body.owner(), body.expiresAt());
         return executor.create(call, create, "token");
     }
 
@@ -160,7 +180,7 @@ public record AccountEndpoints(
      * The request to update the admin.
      *
      * @param name A new name.
-     * @param role A viewer can only read.
+     * @param role Also limits the tokens that they own.
      */
     record UpdateAdminRequest(Optional<String> name, Optional<AccessRole> role) {}
 
@@ -169,9 +189,18 @@ public record AccountEndpoints(
      *
      * @param name Its name: up to 128 printable characters.
      * @param role Default: viewer.
+     * @param kinds Kinds of resources in the plural, such as users, to which it is limited. Default: all.
+     * @param verbs What it may do. Actions such as a reset count as update. Default: all.
+     * @param owner The administrator whose role limits it and with whom it ends. Default: the caller; root has none.
      * @param expiresAt Default: never.
      */
-    record CreateTokenRequest(String name, Optional<AccessRole> role, Optional<Instant> expiresAt) {}
+    record CreateTokenRequest(
+            String name,
+            Optional<AccessRole> role,
+            Optional<List<String>> kinds,
+            Optional<List<TokenScope.Verb>> verbs,
+            Optional<String> owner,
+            Optional<Instant> expiresAt) {}
 
     /** Documents an administrator with a generated password. */
     record AdminWithSecretView(

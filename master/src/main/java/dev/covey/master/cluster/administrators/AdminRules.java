@@ -1,5 +1,6 @@
 package dev.covey.master.cluster.administrators;
 
+import dev.covey.master.platform.auth.SecretIndex;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.model.AccessRole;
@@ -11,11 +12,14 @@ import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.TransactionBuilder;
 
-/** Rules shared by the commands on administrators: keep one admin, and close sessions. */
+/** Rules shared by the commands on administrators: keep one admin, and end their access. */
 final class AdminRules {
 
-    /** Maximum sessions closed in one transaction; any others are left to expire. */
-    private static final int MAX_SESSIONS = 100;
+    /** One administrator's sessions; a further login ends the oldest. */
+    static final int MAX_SESSIONS = 100;
+
+    /** So many tokens and so many join strings fit into one transaction, beside the sessions. */
+    private static final int MAX_DELETED = 250;
 
     private AdminRules() {}
 
@@ -37,7 +41,29 @@ final class AdminRules {
     static void endSessions(TransactionBuilder builder, CommandContext context, String admin, String keep) {
         context.resources().list(Type.SESSION).stream()
                 .filter(s -> s.spec().admin().equals(admin) && !s.id().equals(keep))
-                .limit(MAX_SESSIONS)
                 .forEach(builder::delete);
+    }
+
+    /** Deletes an administrator's tokens and join strings. Any that do not fit stay, but are no longer accepted. */
+    static void deleteOwned(TransactionBuilder builder, CommandContext context, String admin) {
+        context.resources().list(Type.TOKEN).stream()
+                .filter(token -> token.spec().owner().equals(admin))
+                .limit(MAX_DELETED)
+                .forEach(token -> builder.delete(token)
+                        .delete(SecretIndex.TOKEN.row(token.spec().tokenHash())));
+        context.resources().list(Type.JOIN_STRING).stream()
+                .filter(string -> string.spec().owner().equals(admin))
+                .limit(MAX_DELETED)
+                .forEach(builder::delete);
+    }
+
+    /** Refuses if the account has changed since its password or code was checked. */
+    static void requireUnchanged(CommandContext context, Resource<AdminSpec, NoStatus> checked) {
+        if (context.resources()
+                .get(Type.ADMIN, checked.id())
+                .filter(now -> now.revision() == checked.revision())
+                .isEmpty()) {
+            throw CommandPreconditions.conflict("account_changed", "The account has just changed. Try again.");
+        }
     }
 }

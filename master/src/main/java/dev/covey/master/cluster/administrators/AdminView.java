@@ -6,10 +6,19 @@ import dev.covey.model.AccessRole;
 import dev.covey.model.AdminSpec;
 import dev.covey.model.Resource;
 
-/** An administrator as the API returns it. */
-public record AdminView(@JsonUnwrapped ResourceHeader header, AccessRole role, boolean mustChangePassword) {
+/**
+ * An administrator as the API returns it.
+ *
+ * @param totp Whether they have a second factor.
+ */
+public record AdminView(
+        @JsonUnwrapped ResourceHeader header, AccessRole role, boolean mustChangePassword, boolean totp) {
     /** Builds the view of a stored resource. */
     public static AdminView of(Resource<?, ?> resource, AdminSpec spec) {
-        return new AdminView(ResourceHeader.of(resource), spec.role(), spec.mustChangePassword());
+        return new AdminView(
+                ResourceHeader.of(resource),
+                spec.role(),
+                spec.mustChangePassword(),
+                spec.totp().isPresent());
     }
 }

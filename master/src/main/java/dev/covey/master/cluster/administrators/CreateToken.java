@@ -5,21 +5,32 @@ import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.model.AccessRole;
+import dev.covey.model.AdminSpec;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.NoStatus;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
+import dev.covey.model.TokenScope;
 import dev.covey.model.TokenSpec;
 import dev.covey.model.Type;
+import dev.covey.model.json.EnumNames;
 import dev.covey.pki.token.BearerTokens;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Creates an API token, whose text is shown once. */
-public record CreateToken(String name, AccessRole role, Optional<Instant> expiresAt) implements Command {
+/**
+ * Creates an API token, whose text is shown once.
+ *
+ * @param owner id or name of an administrator; absent for the one behind the actor
+ */
+public record CreateToken(
+        String name, AccessRole role, TokenScope scope, Optional<String> owner, Optional<Instant> expiresAt)
+        implements Command {
 
     private static final int MOST = 1000;
 
@@ -44,9 +55,22 @@ public record CreateToken(String name, AccessRole role, Optional<Instant> expire
         ResourceMeta meta = context.newMeta(name);
         String hash = BearerTokens.hash(token);
         TransactionBuilder builder = context.newTransaction();
-        builder.create(meta, new TokenSpec(role, hash, context.actor().name(), expiresAt));
+        builder.create(meta, new TokenSpec(role, hash, context.actor().name(), ownerId(context), scope, expiresAt));
         builder.put(SecretIndex.TOKEN.put(hash, meta.id()));
         return CommandPlan.of(builder, new Key(Kind.TOKEN, meta.id()), "name " + name + ", role " + role)
                 .withSecret(token);
+    }
+
+    private String ownerId(CommandContext context) {
+        if (owner.isEmpty()) {
+            return context.actor().owner();
+        }
+        Resource<AdminSpec, NoStatus> admin = context.resources().find(Type.ADMIN, owner.get());
+        FieldChecks.require(
+                admin.spec().role().includes(role),
+                "role",
+                "must not exceed that of the owner, which is %s."
+                        .formatted(EnumNames.of(admin.spec().role())));
+        return admin.id();
     }
 }

@@ -5,7 +5,6 @@ import dev.covey.master.platform.auth.FailedLoginAudit;
 import dev.covey.master.platform.auth.ForwardedHeaders;
 import dev.covey.master.platform.auth.LoginThrottle;
 import dev.covey.master.platform.auth.PasswordHashingPool;
-import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.model.AdminSpec;
 import dev.covey.model.DisplayNames;
@@ -18,15 +17,20 @@ import dev.covey.pki.password.PasswordHasher;
 import dev.covey.pki.password.PasswordPolicy;
 import dev.covey.runtime.net.ClientNetwork;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.time.Clock;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Verifies and hashes administrators' passwords, throttled against guessing. Thread-safe; blocks. */
 public final class LoginService {
 
+    private static final ClientNetwork EVERY_NETWORK = new ClientNetwork("all");
+
     private final StoreReader reader;
     private final PasswordHasher passwords;
+    private final TotpCodes codes;
     private final LoginThrottle throttle;
+    private final LoginThrottle codeGuesses;
     private final PasswordHashingPool pool;
     private final FailedLoginAudit audit;
     private final Consumer<String> loggedIn;
@@ -39,13 +43,16 @@ public final class LoginService {
     public LoginService(
             StoreReader reader,
             PasswordHasher passwords,
-            LoginThrottle throttle,
+            TotpCodes codes,
+            Clock clock,
             PasswordHashingPool pool,
             FailedLoginAudit audit,
             Consumer<String> loggedIn) {
         this.reader = reader;
         this.passwords = passwords;
-        this.throttle = throttle;
+        this.codes = codes;
+        this.throttle = new LoginThrottle(clock);
+        this.codeGuesses = new LoginThrottle(clock);
         this.pool = pool;
         this.audit = audit;
         this.loggedIn = loggedIn;
@@ -90,8 +97,29 @@ public final class LoginService {
         return pool.run(() -> passwords.hash(password));
     }
 
-    CommandActor actor(Resource<AdminSpec, NoStatus> admin) {
-        return new CommandActor("admin:" + admin.name(), admin.spec().role());
+    /**
+     * Checks the code of an administrator whose password is right, and returns their second factor with that code used
+     * up; empty if they have none. Guesses count for the account from all networks, because they need the password.
+     */
+    Optional<AdminSpec.Totp> checkCode(ApiRequest request, Resource<AdminSpec, NoStatus> admin, Optional<String> code) {
+        if (admin.spec().totp().isEmpty()) {
+            return Optional.empty();
+        }
+        String given = code.filter(text -> !text.isBlank())
+                .orElseThrow(() -> new ProblemException(new Problem.Forbidden(
+                        "totp_required", "Enter the code from your authenticator app, or a recovery code.")));
+        // Guesses that are sent at the same time must not all pass the throttle.
+        synchronized (codeGuesses) {
+            codeGuesses.check(admin.id(), EVERY_NETWORK);
+            Optional<AdminSpec.Totp> used = codes.use(admin, given);
+            if (used.isPresent()) {
+                codeGuesses.succeeded(admin.id(), EVERY_NETWORK);
+                return used;
+            }
+            codeGuesses.failed(admin.id(), EVERY_NETWORK);
+        }
+        audit.record(ClientNetwork.of(ForwardedHeaders.origin(request, reader.local())), Optional.of(admin.name()));
+        throw TotpCodes.wrongCode();
     }
 
     void loggedIn(String name) {

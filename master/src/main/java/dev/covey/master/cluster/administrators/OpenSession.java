@@ -14,14 +14,23 @@ import dev.covey.model.Type;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
- * Opens a session for an authenticated administrator and deletes expired sessions.
+ * Opens a session for an authenticated administrator and deletes expired sessions, and their oldest if they have too
+ * many.
  *
  * @param admin whose password was checked, as it was then
+ * @param totp their second factor, after the code of this login is used up
  * @param id hex SHA-256 of the cookie's value
  */
-public record OpenSession(Resource<AdminSpec, NoStatus> admin, String id, String csrfHash) implements Command {
+public record OpenSession(
+        Resource<AdminSpec, NoStatus> admin, Optional<AdminSpec.Totp> totp, String id, String csrfHash)
+        implements Command {
 
     /** How long a session lasts. */
     public static final Duration LIFE = Duration.ofHours(24);
@@ -42,12 +51,22 @@ public record OpenSession(Resource<AdminSpec, NoStatus> admin, String id, String
     public CommandPlan plan(CommandContext context) {
         Instant expires = context.now().plus(LIFE);
         TransactionBuilder builder = context.newTransaction();
-        builder.expect(admin.key().specRow(), admin.revision());
+        AdminRules.requireUnchanged(context, admin);
+        if (totp.isPresent()) {
+            builder.update(admin, admin.meta(), admin.spec().withTotp(totp));
+        } else {
+            builder.expect(admin.key().specRow(), admin.revision());
+        }
         builder.create(
                 ResourceMeta.first(id, admin.name(), context.now()), new SessionSpec(admin.id(), csrfHash, expires));
-        context.resources().list(Type.SESSION).stream()
-                .filter(s -> !s.spec().expiresAt().isAfter(context.now()) && !s.id().equals(id))
-                .limit(MAX_CLEARED)
+        Map<Boolean, List<Resource<SessionSpec, NoStatus>>> byOpen = context.resources().list(Type.SESSION).stream()
+                .filter(s -> !s.id().equals(id))
+                .collect(Collectors.partitioningBy(s -> s.spec().expiresAt().isAfter(context.now())));
+        byOpen.getOrDefault(false, List.of()).stream().limit(MAX_CLEARED).forEach(builder::delete);
+        byOpen.getOrDefault(true, List.of()).stream()
+                .filter(s -> s.spec().admin().equals(admin.id()))
+                .sorted(Comparator.comparing(s -> s.spec().expiresAt(), Comparator.reverseOrder()))
+                .skip(AdminRules.MAX_SESSIONS - 1)
                 .forEach(builder::delete);
         return CommandPlan.of(builder, new Key(Kind.SESSION, id), "admin " + admin.name());
     }

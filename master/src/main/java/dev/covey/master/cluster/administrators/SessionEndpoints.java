@@ -7,7 +7,9 @@ import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.auth.ApiCaller;
+import dev.covey.master.platform.auth.RequestAuthenticator;
 import dev.covey.master.platform.auth.SessionCookies;
+import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.RequestMethod;
@@ -17,6 +19,7 @@ import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.pki.token.BearerTokens;
+import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.Optional;
 
@@ -80,11 +83,12 @@ public final class SessionEndpoints {
         String name = body.name();
         String password = body.password();
         Resource<AdminSpec, NoStatus> admin = logins.check(call.request(), name, password);
+        Optional<AdminSpec.Totp> totp = logins.checkCode(call.request(), admin, body.code());
         String cookie = tokens.session();
         var result = executor.execute(
                 call,
-                logins.actor(admin),
-                new OpenSession(admin, SessionCookies.sessionId(cookie), SessionCookies.csrfHash(cookie)));
+                CommandActor.of(admin),
+                new OpenSession(admin, totp, SessionCookies.sessionId(cookie), SessionCookies.csrfHash(cookie)));
         if (result.repeated()) {
             throw CommandPreconditions.conflict(
                     "already_done", "This request id was already used to log in. Send a new one.");
@@ -95,14 +99,15 @@ public final class SessionEndpoints {
     }
 
     private ApiResponse get(ApiCall call) {
-        Optional<Resource<AdminSpec, NoStatus>> admin = admin(call);
+        Optional<Resource<AdminSpec, NoStatus>> admin =
+                admin(call, executor.reader().local());
         if (admin.isPresent()) {
             return ApiResponse.json(
                     shape(admin.get(), SessionCookies.value(call.request()).orElseThrow()));
         }
         ApiCaller caller = call.caller();
         return ApiResponse.json(
-                new SessionView(caller.actor().name(), caller.actor().permission(), "", false));
+                new SessionView(caller.actor().name(), caller.actor().permission(), "", false, false, false));
     }
 
     private ApiResponse logout(ApiCall call) {
@@ -114,7 +119,7 @@ public final class SessionEndpoints {
     }
 
     private ApiResponse password(ApiCall call) {
-        Resource<AdminSpec, NoStatus> admin = admin(call)
+        Resource<AdminSpec, NoStatus> admin = admin(call, executor.reader().local())
                 .orElseThrow(() -> CommandPreconditions.conflict(
                         "no_session",
                         "A token has no password to change. Reset an administrator's with"
@@ -132,19 +137,22 @@ public final class SessionEndpoints {
     }
 
     /** Returns the owner of the session cookie, which forwarded requests carry too. */
-    private Optional<Resource<AdminSpec, NoStatus>> admin(ApiCall call) {
-        var resources = executor.reader().local();
+    static Optional<Resource<AdminSpec, NoStatus>> admin(ApiCall call, Resources resources) {
         return SessionCookies.value(call.request())
                 .flatMap(cookie -> resources.get(Type.SESSION, SessionCookies.sessionId(cookie)))
-                .flatMap(session -> resources.get(Type.ADMIN, session.spec().admin()));
+                .flatMap(session -> resources.get(Type.ADMIN, session.spec().admin()))
+                .filter(admin -> admin.id().equals(call.caller().actor().owner()));
     }
 
-    private static SessionView shape(Resource<AdminSpec, NoStatus> admin, String cookie) {
+    private SessionView shape(Resource<AdminSpec, NoStatus> admin, String cookie) {
         return new SessionView(
                 admin.name(),
                 admin.spec().role(),
                 SessionCookies.csrf(cookie),
-                admin.spec().mustChangePassword());
+                admin.spec().mustChangePassword(),
+                admin.spec().totp().isPresent(),
+                RequestAuthenticator.mustSetUpTotp(
+                        admin.spec(), executor.reader().local()));
     }
 
     /**
@@ -152,8 +160,9 @@ public final class SessionEndpoints {
      *
      * @param name The administrator's name.
      * @param password The administrator's password.
+     * @param code From their authenticator app, or a recovery code. If it is needed, the refusal is totp_required.
      */
-    record CreateSessionRequest(String name, String password) {
+    record CreateSessionRequest(String name, String password, Optional<String> code) {
         @Override
         public String toString() {
             return "CreateSessionRequest[redacted]";
@@ -174,8 +183,19 @@ public final class SessionEndpoints {
         }
     }
 
-    /** The caller's identity and CSRF token. */
-    record SessionView(String admin, AccessRole role, String csrf, boolean mustChangePassword) {
+    /**
+     * The caller's identity and CSRF token.
+     *
+     * @param totp Whether they have a second factor.
+     * @param mustSetUpTotp Whether they must set one up before anything else.
+     */
+    record SessionView(
+            String admin,
+            AccessRole role,
+            String csrf,
+            boolean mustChangePassword,
+            boolean totp,
+            boolean mustSetUpTotp) {
 
         @Override
         public String toString() {

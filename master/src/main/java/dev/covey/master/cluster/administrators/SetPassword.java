@@ -15,7 +15,8 @@ import java.util.Optional;
  * Sets an administrator's password and closes their sessions.
  *
  * @param admin id or name
- * @param mustChange true if the password was chosen for, not by, the administrator
+ * @param mustChange true if the password was chosen for, not by, the administrator; that also removes their second
+ *     factor
  * @param keep id of a session to keep open
  */
 public record SetPassword(String admin, String passwordHash, boolean mustChange, Optional<String> keep)
@@ -35,7 +36,13 @@ public record SetPassword(String admin, String passwordHash, boolean mustChange,
     public CommandPlan plan(CommandContext context) {
         Resource<AdminSpec, NoStatus> old = context.resources().find(Type.ADMIN, admin);
         TransactionBuilder builder = context.newTransaction();
-        builder.update(old, new AdminSpec(old.spec().role(), passwordHash, mustChange));
+        builder.update(
+                old,
+                new AdminSpec(
+                        old.spec().role(),
+                        passwordHash,
+                        mustChange,
+                        old.spec().totp().filter(_ -> !mustChange)));
         AdminRules.endSessions(builder, context, old.id(), keep.orElse(""));
         return CommandPlan.of(builder, old.key(), "name " + old.name());
     }

@@ -2,21 +2,38 @@ package dev.covey.master.cluster.administrators;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.ResourceHeader;
+import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.model.AccessRole;
 import dev.covey.model.Resource;
+import dev.covey.model.TokenScope;
 import dev.covey.model.TokenSpec;
+import dev.covey.model.Type;
 import java.time.Instant;
 import java.util.Optional;
 
-/** An API token as the API returns it. */
+/**
+ * An API token as the API returns it.
+ *
+ * @param owner The name of the administrator with whom it ends; empty for none.
+ */
 public record TokenView(
         @JsonUnwrapped ResourceHeader header,
         AccessRole role,
+        @JsonUnwrapped TokenScope scope,
+        String owner,
         String createdBy,
         @OmittedIfEmpty Optional<Instant> expiresAt) {
+
     /** Builds the view of a stored resource. */
-    public static TokenView of(Resource<?, ?> resource, TokenSpec spec) {
-        return new TokenView(ResourceHeader.of(resource), spec.role(), spec.createdBy(), spec.expiresAt());
+    public static TokenView of(Resource<?, ?> resource, TokenSpec spec, ViewContext context) {
+        String owner = spec.owner().isEmpty()
+                ? ""
+                : context.resources()
+                        .get(Type.ADMIN, spec.owner())
+                        .map(Resource::name)
+                        .orElse("(deleted)");
+        return new TokenView(
+                ResourceHeader.of(resource), spec.role(), spec.scope(), owner, spec.createdBy(), spec.expiresAt());
     }
 }

@@ -13,6 +13,7 @@ import dev.covey.model.ClusterStatus;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
+import dev.covey.model.json.EnumNames;
 import java.io.InputStream;
 import java.util.HashMap;
 import java.util.List;
@@ -73,7 +74,7 @@ public final class HttpsLinkedClusterForwarder implements LinkedClusterForwarder
         for (String name : PASSED_ON) {
             call.request().header(name).ifPresent(value -> headers.put(name, value));
         }
-        headers.put(OnBehalfHeaders.ROLE, call.caller().isAdmin() ? "admin" : "viewer");
+        headers.put(OnBehalfHeaders.ROLE, EnumNames.of(call.caller().actor().permission()));
         headers.put(
                 OnBehalfHeaders.WHO,
                 OnBehalfHeaders.header(call.caller().actor().name()));

@@ -59,8 +59,14 @@ public record CreateJoinString(
         JoinSecret secret = JoinSecret.generate(context.ids()::secret);
         String id = context.ids().id();
         ResourceMeta meta = ResourceMeta.first(id, "join-" + id.substring(0, 8), context.now());
-        JoinStringSpec spec =
-                new JoinStringSpec(roles, secret.hash(), context.now().plus(life), uses, cidr, admission);
+        JoinStringSpec spec = new JoinStringSpec(
+                roles,
+                secret.hash(),
+                context.now().plus(life),
+                uses,
+                cidr,
+                admission,
+                context.actor().owner());
         return CommandPlan.of(
                         context.newTransaction().create(meta, spec),
                         new Key(Kind.JOIN_STRING, id),

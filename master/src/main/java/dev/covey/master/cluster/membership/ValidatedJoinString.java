@@ -1,6 +1,7 @@
 package dev.covey.master.cluster.membership;
 
 import dev.covey.master.platform.command.CommandContext;
+import dev.covey.model.AccessRole;
 import dev.covey.model.JoinRequest;
 import dev.covey.model.JoinRequest.Decision;
 import dev.covey.model.JoinStringSpec;
@@ -29,8 +30,10 @@ record ValidatedJoinString(
     static ValidatedJoinString of(
             CommandContext context, String secretId, JoinAttempt attempt, JoinCandidate candidate) {
         Resources resources = context.resources();
-        Resource<JoinStringSpec, JoinStringStatus> string =
-                resources.get(Type.JOIN_STRING, secretId).orElseThrow(JoinAttempt::unknown);
+        Resource<JoinStringSpec, JoinStringStatus> string = resources
+                .get(Type.JOIN_STRING, secretId)
+                .filter(each -> isOwnerAdmin(each.spec(), resources))
+                .orElseThrow(JoinAttempt::unknown);
         ValidatedJoinString joinString = new ValidatedJoinString(string, earlier(resources, candidate));
         JoinStringStatus others = joinString
                 .earlier
@@ -90,5 +93,13 @@ record ValidatedJoinString(
     private static ProblemException rejected(JoinRequest request) {
         return new ProblemException(new Problem.Forbidden(
                 "join_rejected", "%s rejected this machine. Ask them why.".formatted(request.decidedBy())));
+    }
+
+    private static boolean isOwnerAdmin(JoinStringSpec string, Resources resources) {
+        return string.owner().isEmpty()
+                || resources
+                        .get(Type.ADMIN, string.owner())
+                        .filter(owner -> owner.spec().role() == AccessRole.ADMIN)
+                        .isPresent();
     }
 }

@@ -1,13 +1,17 @@
 package dev.covey.master.cluster.notifications;
 
+import dev.covey.model.AuditSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.EventSpec;
 import dev.covey.model.EventSpec.Severity;
+import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
 import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
+import dev.covey.model.Type;
 import dev.covey.model.WebhookSettings;
 import dev.covey.runtime.control.Effect;
+import dev.covey.runtime.resource.Resources;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -18,12 +22,14 @@ import java.util.function.Function;
  * Describes one way to notify administrators of events: which events, how often, and in what message.
  *
  * @param name names the controller and the row of its cursor
+ * @param source the kind whose entries it sends: events, or the audit log
  * @param minSeverity the lowest severity that is sent; empty while the channel is not configured
  * @param failure the warning for a failed delivery, to which the cause is appended
  * @param message creates the effect that sends one or more events
  */
 record NotificationChannel(
         String name,
+        Kind source,
         Function<OwnClusterSpec, Optional<Severity>> minSeverity,
         Pacing pacing,
         EventSpec failure,
@@ -32,6 +38,7 @@ record NotificationChannel(
     /** Emails alarms. It waits after the first one, so that related alarms share an email. */
     static final NotificationChannel MAIL = new NotificationChannel(
             "alarms",
+            Kind.EVENT,
             cluster -> cluster.mail().map(_ -> Severity.ALARM),
             new Pacing(Duration.ofSeconds(10), Integer.MAX_VALUE, Duration.ofMinutes(15), seconds(300)),
             new EventSpec(Severity.WARNING, "mail_failed", "", "Alarms cannot be mailed."),
@@ -40,10 +47,34 @@ record NotificationChannel(
     /** Posts events to the webhook one by one. */
     static final NotificationChannel WEBHOOK = new NotificationChannel(
             "webhook",
+            Kind.EVENT,
             cluster -> cluster.webhook().map(WebhookSettings::severity),
             new Pacing(Duration.ZERO, 1, Duration.ZERO, seconds(10, 60, 300, 1800)),
             new EventSpec(Severity.WARNING, "webhook_failed", "", "Cannot deliver an event to the webhook."),
             (row, events, _) -> new WebhookEffect(row, WebhookMessage.of(events.getLast())));
+
+    /** Posts the audit log to the webhook, entry by entry. */
+    static final NotificationChannel AUDIT = new NotificationChannel(
+            "audit",
+            Kind.AUDIT,
+            cluster -> cluster.webhook().filter(WebhookSettings::audit).map(_ -> Severity.NOTICE),
+            WEBHOOK.pacing(),
+            new EventSpec(Severity.WARNING, "audit_webhook_failed", "", "Cannot deliver the audit log to the webhook."),
+            WEBHOOK.message());
+
+    /** Returns an entry of its source as an event. */
+    Optional<Resource<EventSpec, NoStatus>> read(Resources resources, String id) {
+        return source == Kind.EVENT
+                ? resources.get(Type.EVENT, id)
+                : resources.get(Type.AUDIT, id).map(NotificationChannel::asEvent);
+    }
+
+    private static Resource<EventSpec, NoStatus> asEvent(Resource<AuditSpec, NoStatus> entry) {
+        AuditSpec line = entry.spec();
+        String text = "%s: %s".formatted(line.actor(), line.detail());
+        var event = new EventSpec(Severity.NOTICE, "audit." + line.action(), line.subject(), text);
+        return new Resource<>(Kind.EVENT, entry.meta(), event, Optional.empty(), entry.revision());
+    }
 
     /**
      * When messages are sent.

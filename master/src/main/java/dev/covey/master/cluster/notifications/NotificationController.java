@@ -6,7 +6,6 @@ import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
-import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
@@ -16,6 +15,7 @@ import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.StoreRow;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,13 +37,13 @@ public final class NotificationController implements Controller {
     /** Read limit, larger than the number of retained events. */
     private static final int MAX_EVENTS = 4_000;
 
-    private static final String EVENTS = Key.specPrefix(Kind.EVENT);
-
     private final NotificationChannel channel;
+    private final String source;
     private final String row;
 
     private NotificationController(NotificationChannel channel) {
         this.channel = channel;
+        this.source = Key.specPrefix(channel.source());
         this.row = "e/" + channel.name();
     }
 
@@ -57,6 +57,11 @@ public final class NotificationController implements Controller {
         return new NotificationController(NotificationChannel.WEBHOOK);
     }
 
+    /** Returns the controller that posts the audit log to the webhook. */
+    public static NotificationController audit() {
+        return new NotificationController(NotificationChannel.AUDIT);
+    }
+
     @Override
     public String name() {
         return channel.name();
@@ -64,7 +69,7 @@ public final class NotificationController implements Controller {
 
     @Override
     public Set<String> inputs() {
-        return Set.of(EVENTS, Key.specPrefix(Kind.CLUSTER));
+        return Set.of(source, Key.specPrefix(Kind.CLUSTER));
     }
 
     @Override
@@ -75,6 +80,12 @@ public final class NotificationController implements Controller {
     @Override
     public Collection<String> keys(Resources resources) {
         return List.of(row);
+    }
+
+    /** A channel that is not set up ignores new entries. */
+    @Override
+    public Collection<String> touched(RowChange change, Resources resources) {
+        return change.key().startsWith(source) && resources.view().get(row).isEmpty() ? List.of() : List.of(row);
     }
 
     @Override
@@ -88,8 +99,8 @@ public final class NotificationController implements Controller {
                     : ReconcilePlan.of(context.newTransaction().delete(row), "the channel is disabled");
         }
         if (stored.isEmpty()) {
-            List<StoreRow> events = context.untrackedView().list(EVENTS);
-            String newest = events.isEmpty() ? EVENTS : events.getLast().key();
+            List<StoreRow> events = context.untrackedView().list(source);
+            String newest = events.isEmpty() ? source : events.getLast().key();
             return write(new NotificationCursor(newest, "", "", 0, context.time()), context, "the channel is enabled");
         }
         NotificationCursor cursor = Json.read(stored.get().value(), NotificationCursor.class);
@@ -101,15 +112,20 @@ public final class NotificationController implements Controller {
     private List<Resource<EventSpec, NoStatus>> undelivered(
             NotificationCursor cursor, Severity minSeverity, ReconcileContext context) {
         Resources resources = context.untrackedResources();
-        return context.untrackedView().list(EVENTS, cursor.delivered(), MAX_EVENTS).stream()
+        return context.untrackedView().list(source, cursor.delivered(), MAX_EVENTS).stream()
                 .filter(event -> !cursor.isSending() || event.key().compareTo(cursor.sending()) <= 0)
-                .flatMap(event -> resources.get(Type.EVENT, event.id()).stream())
+                .flatMap(event -> channel.read(resources, event.id()).stream())
                 // A message that is being sent stays, even if the minimum severity has been raised since.
                 .filter(event -> event.spec().severity().compareTo(minSeverity) >= 0
-                        || event.key().specRow().equals(cursor.sending()))
+                        || rowOf(event).equals(cursor.sending()))
                 // Sending a channel its own failures would be a feedback loop.
                 .filter(event -> !event.spec().reason().equals(channel.failure().reason()))
+                .limit(channel.pacing().maxEvents())
                 .toList();
+    }
+
+    private String rowOf(Resource<EventSpec, NoStatus> event) {
+        return source + event.id();
     }
 
     private ReconcilePlan start(
@@ -125,9 +141,8 @@ public final class NotificationController implements Controller {
         }
         List<Resource<EventSpec, NoStatus>> batch = events.stream()
                 .takeWhile(event -> !event.meta().createdAt().plus(SETTLED).isAfter(context.time()))
-                .limit(channel.pacing().maxEvents())
                 .toList();
-        return write(cursor.sendingUpTo(batch.getLast().key().specRow(), context.epoch()), context, "sending a message")
+        return write(cursor.sendingUpTo(rowOf(batch.getLast()), context.epoch()), context, "sending a message")
                 .with(message(batch, context));
     }
 

@@ -23,9 +23,15 @@ import java.util.OptionalLong;
  * @param revision the expected revision, if any
  * @param target absent to remove it
  * @param severity the minimum severity to send
+ * @param audit whether to send the audit log too
  */
 public record SetWebhook(
-        String cluster, OptionalLong revision, Optional<WebhookTarget> target, Severity severity, StoreSealer seals)
+        String cluster,
+        OptionalLong revision,
+        Optional<WebhookTarget> target,
+        Severity severity,
+        boolean audit,
+        StoreSealer seals)
         implements Command {
 
     @Override
@@ -43,7 +49,7 @@ public record SetWebhook(
         Resource<OwnClusterSpec, ClusterStatus> old = context.resources().require(Type.OWN_CLUSTER, cluster);
         CommandPreconditions.revision(old, revision);
         Optional<WebhookSettings> webhook = target.map(
-                t -> new WebhookSettings(t.host(), seals.seal(old.key().specRow(), t.sealable()), severity));
+                t -> new WebhookSettings(t.host(), seals.seal(old.key().specRow(), t.sealable()), severity, audit));
         TransactionBuilder builder = context.newTransaction();
         if (!webhook.equals(old.spec().webhook())) {
             builder.update(old, old.spec().withWebhook(webhook));

@@ -61,7 +61,7 @@ public final class WebhookEndpoints {
                         WEBHOOK,
                         AccessLevel.ADMIN,
                         EndpointDoc.noContent(TAG, "Removes the webhook.").conditional(),
-                        call -> executor.finish(call, change(call, Optional.empty(), Severity.ALARM))),
+                        call -> executor.finish(call, change(call, Optional.empty(), Severity.ALARM, false))),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
                         WEBHOOK + ":test",
@@ -75,11 +75,12 @@ public final class WebhookEndpoints {
         var body = call.body(SetWebhookRequest.class);
         WebhookTarget target = WebhookTarget.of(body.url(), body.secret());
         Severity severity = body.severity().orElse(Severity.WARNING);
-        return executor.change(call, change(call, Optional.of(target), severity));
+        return executor.change(
+                call, change(call, Optional.of(target), severity, body.audit().orElse(false)));
     }
 
-    private SetWebhook change(ApiCall call, Optional<WebhookTarget> target, Severity severity) {
-        return new SetWebhook(self().id(), call.ifMatch(), target, severity, seals);
+    private SetWebhook change(ApiCall call, Optional<WebhookTarget> target, Severity severity, boolean audit) {
+        return new SetWebhook(self().id(), call.ifMatch(), target, severity, audit, seals);
     }
 
     private Resource<OwnClusterSpec, ClusterStatus> self() {
@@ -105,8 +106,9 @@ public final class WebhookEndpoints {
      * @param url Where events are posted.
      * @param secret What messages are signed with: whsec_ and 24-64 bytes in base64.
      * @param severity Minimum severity to send; warning if it is left out.
+     * @param audit Whether to send the entries of the audit log too.
      */
-    record SetWebhookRequest(String url, String secret, Optional<Severity> severity) {
+    record SetWebhookRequest(String url, String secret, Optional<Severity> severity, Optional<Boolean> audit) {
         @Override
         public String toString() {
             return "SetWebhookRequest[redacted]";

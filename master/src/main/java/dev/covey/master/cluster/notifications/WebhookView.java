@@ -6,5 +6,6 @@ import dev.covey.model.EventSpec;
  * The webhook settings as the API returns them, without URL path and secret.
  *
  * @param host The receiver's host; the rest of the URL is not shown.
+ * @param audit Whether it also receives the audit log.
  */
-public record WebhookView(String host, EventSpec.Severity severity) {}
+public record WebhookView(String host, EventSpec.Severity severity, boolean audit) {}

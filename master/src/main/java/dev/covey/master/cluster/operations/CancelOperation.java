@@ -1,9 +1,11 @@
 package dev.covey.master.cluster.operations;
 
 import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.model.AccessRole;
 import dev.covey.model.Kind;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.OperationStatus;
@@ -32,6 +34,7 @@ public record CancelOperation(String operation) implements Command {
     public CommandPlan plan(CommandContext context) {
         Resource<OperationSpec, OperationStatus> old = context.resources().find(Type.OPERATION, operation);
         OperationSpec was = old.spec();
+        requireStarterOrAdmin(was, context.actor());
         boolean ended = old.status()
                 .filter(s -> s.attempt() == was.attempt())
                 .map(s -> s.state().ended())
@@ -44,5 +47,12 @@ public record CancelOperation(String operation) implements Command {
             builder.update(old, was.asCancelled());
         }
         return CommandPlan.of(builder, old.key(), was.type() + " " + was.subject());
+    }
+
+    /** Operators cancel only the operations that they have started. */
+    private static void requireStarterOrAdmin(OperationSpec operation, CommandActor actor) {
+        if (!operation.actor().equals(actor.name())) {
+            actor.require(AccessRole.ADMIN);
+        }
     }
 }

@@ -34,6 +34,7 @@ public record OperationEndpoints(
     public List<ApiEndpoint> endpoints() {
         return kinds.of(
                 ResourceKind.of(Type.OPERATION, OperationView.class)
+                        .writtenBy(AccessLevel.OPERATOR)
                         .write("cancel", "Cancels an operation.", write -> new CancelOperation(write.target())),
                 ApiEndpoint.writes(
                         RequestMethod.POST,

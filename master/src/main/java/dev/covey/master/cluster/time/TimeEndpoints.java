@@ -51,7 +51,8 @@ public final class TimeEndpoints {
                 ApiEndpoint.live(
                         PATH,
                         AccessLevel.VIEWER,
-                        EndpointDoc.reads(TAG, "Compares cluster time with the active master's clock.", TimeView.class),
+                        EndpointDoc.reads(TAG, "Compares cluster time with the active master's clock.", TimeView.class)
+                                .inAnyScope(),
                         call -> ApiResponse.json(view(executor.reading(call).resources()))),
                 ApiEndpoint.writes(
                         RequestMethod.POST,

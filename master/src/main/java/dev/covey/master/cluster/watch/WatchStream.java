@@ -125,7 +125,7 @@ final class WatchStream {
 
     private void follow(RowChangeQueue changes, AffectedResources affected) throws IOException, InterruptedException {
         begun = clock.nanos();
-        while (options.allowed().getAsBoolean()) {
+        while (true) {
             RowChangeQueue.ChangeBatch batch = changes.take(SECOND);
             if (batch.broken()) {
                 resync();
@@ -135,6 +135,8 @@ final class WatchStream {
                 changed(batch, affected);
             }
             tick(batch.revision());
+            // This ends the stream of a caller who has lost access.
+            sse.flush();
         }
     }
 

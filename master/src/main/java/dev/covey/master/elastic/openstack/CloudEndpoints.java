@@ -40,7 +40,7 @@ import java.util.Optional;
  */
 public final class CloudEndpoints {
 
-    private static final String TAG = "instances";
+    private static final String TAG = "clouds";
     private static final String ALL = SELF + "/clouds";
     private static final String ONE = ALL + "/{cloud}";
 
@@ -89,7 +89,7 @@ public final class CloudEndpoints {
                                 Column.of("DNS zone", "dnsZone").detail()),
                 ApiEndpoint.reads(
                         ONE + "/offer",
-                        AccessLevel.ADMIN,
+                        AccessLevel.OPERATOR,
                         EndpointDoc.reads(
                                 TAG,
                                 "Lists the cloud's resources that elastic clusters can use.",

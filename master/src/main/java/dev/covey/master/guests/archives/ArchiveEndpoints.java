@@ -59,7 +59,7 @@ public record ArchiveEndpoints(CommandExecutor executor, NodeRequestBroker broke
                 ApiEndpoint.writes(
                         RequestMethod.POST,
                         ONE + ":export",
-                        AccessLevel.ADMIN,
+                        AccessLevel.OPERATOR,
                         new EndpointDoc(
                                 TAG,
                                 "Sends an instance with its volumes and secrets as a .tar.gz file,"
@@ -77,7 +77,7 @@ public record ArchiveEndpoints(CommandExecutor executor, NodeRequestBroker broke
                 ApiEndpoint.writes(
                         RequestMethod.PUT,
                         IMPORTS + "/{operation}/content",
-                        AccessLevel.ADMIN,
+                        AccessLevel.OPERATOR,
                         new EndpointDoc(
                                         TAG,
                                         "Uploads up to 256 KiB of the file.",
@@ -95,7 +95,7 @@ public record ArchiveEndpoints(CommandExecutor executor, NodeRequestBroker broke
         return ApiEndpoint.writes(
                 RequestMethod.POST,
                 path,
-                AccessLevel.ADMIN,
+                AccessLevel.OPERATOR,
                 new EndpointDoc(
                         tag,
                         summary,

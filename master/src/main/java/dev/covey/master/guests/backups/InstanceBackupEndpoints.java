@@ -123,7 +123,7 @@ public record InstanceBackupEndpoints(
                 ApiEndpoint.writes(
                         RequestMethod.POST,
                         ONE + ":read",
-                        AccessLevel.ADMIN,
+                        AccessLevel.OPERATOR,
                         new EndpointDoc(
                                 TAG,
                                 "Sends one file of a backup, in events like those of a command.",
@@ -137,7 +137,7 @@ public record InstanceBackupEndpoints(
         return ApiEndpoint.writes(
                 method,
                 path,
-                AccessLevel.ADMIN,
+                AccessLevel.OPERATOR,
                 new EndpointDoc(
                         TAG, summary, EndpointDoc.Payload.NONE, 202, EndpointDoc.Payload.of(OperationView.class)),
                 handler);

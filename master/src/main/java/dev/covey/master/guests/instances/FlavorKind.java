@@ -29,6 +29,7 @@ public final class FlavorKind {
     /** Returns the declaration. */
     public static ResourceKind<FlavorSpec, NoStatus> declare() {
         return ResourceKind.of(Type.FLAVOR, FlavorView.class)
+                .writtenBy(AccessLevel.OPERATOR)
                 .settings(ResourceSettings.of(FlavorSpec.class))
                 .delete("Deletes a flavor that no instance uses.")
                 .columns(

@@ -34,7 +34,7 @@ import java.util.Optional;
 /** REST endpoints for images. Uploads are resumable and use chunks small enough for any proxy. */
 public final class ImageEndpoints {
 
-    private static final String TAG = "instances";
+    private static final String TAG = "images";
     private static final String BYTES = "application/octet-stream";
     private static final String ALL = SELF + "/images";
     private static final String ONE = ALL + "/{image}";
@@ -68,6 +68,7 @@ public final class ImageEndpoints {
     public List<ApiEndpoint> endpoints() {
         return kinds.of(
                 ResourceKind.of(Type.IMAGE, ImageView.class)
+                        .writtenBy(AccessLevel.OPERATOR)
                         .write(
                                 "create",
                                 "Creates an image. Upload its content separately.",
@@ -89,7 +90,7 @@ public final class ImageEndpoints {
                 ApiEndpoint.writes(
                         RequestMethod.PUT,
                         ONE + "/content",
-                        AccessLevel.ADMIN,
+                        AccessLevel.OPERATOR,
                         new EndpointDoc(
                                         TAG,
                                         "Uploads up to 256 KiB of content. An empty body returns the upload's progress.",
@@ -113,7 +114,7 @@ public final class ImageEndpoints {
         return ApiEndpoint.writes(
                 RequestMethod.POST,
                 ALL + action,
-                AccessLevel.ADMIN,
+                AccessLevel.OPERATOR,
                 new EndpointDoc(
                         TAG,
                         summary,

@@ -88,7 +88,7 @@ public final class InstanceConsoleEndpoints {
                 ApiEndpoint.writes(
                         RequestMethod.POST,
                         COMMANDS,
-                        AccessLevel.ADMIN,
+                        AccessLevel.OPERATOR,
                         new EndpointDoc(
                                 TAG,
                                 "Runs a command in an instance.",
@@ -99,7 +99,7 @@ public final class InstanceConsoleEndpoints {
                 ApiEndpoint.writes(
                         RequestMethod.POST,
                         COMMANDS + "/{command}",
-                        AccessLevel.ADMIN,
+                        AccessLevel.OPERATOR,
                         new EndpointDoc(
                                         TAG,
                                         "Sends input to a running command or an open console.",
@@ -111,7 +111,7 @@ public final class InstanceConsoleEndpoints {
                 ApiEndpoint.writes(
                         RequestMethod.POST,
                         ONE + "/console",
-                        AccessLevel.ADMIN,
+                        AccessLevel.OPERATOR,
                         new EndpointDoc(
                                 TAG,
                                 "Opens a virtual machine's console, which takes input like a" + " command.",
@@ -122,14 +122,14 @@ public final class InstanceConsoleEndpoints {
                 ApiEndpoint.writes(
                         RequestMethod.POST,
                         ONE + ":restart",
-                        AccessLevel.ADMIN,
+                        AccessLevel.OPERATOR,
                         EndpointDoc.noContent(
                                 TAG, "Restarts an instance. A member of an elastic cluster is drained first."),
                         this::restart),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
                         ONE + "/snapshots",
-                        AccessLevel.ADMIN,
+                        AccessLevel.OPERATOR,
                         new EndpointDoc(
                                 TAG,
                                 "Creates an image from an instance's disk.",
@@ -210,6 +210,13 @@ public final class InstanceConsoleEndpoints {
         return broker.ask(node, nodeRequest.setInstance(instance.id()));
     }
 
+    private void requireAdminForNode(ApiCall call) {
+        Resources resources = executor.reader().local();
+        InstanceSpec instance =
+                resources.find(Type.INSTANCE, call.variable("instance")).spec();
+        MemberRequests.requireAdminForNode(resources, instance, call.caller().actor());
+    }
+
     private ApiResponse run(ApiCall call) {
         var body = call.body(RunCommandRequest.class);
         List<String> command = body.command();
@@ -223,12 +230,14 @@ public final class InstanceConsoleEndpoints {
         if (columns > 0 && rows > 0) {
             what.setTerminal(size(columns, rows));
         }
+        requireAdminForNode(call);
         var _ = executor.execute(call, new RecordInstanceExec(call.variable("instance"), command.getFirst()));
         return attach(call, NodeRequest.newBuilder().setRunCommand(what));
     }
 
     private ApiResponse console(ApiCall call) {
         boolean vnc = call.body(OpenConsoleRequest.class).type() == ConsoleType.VNC;
+        requireAdminForNode(call);
         var _ = executor.execute(call, new RecordConsoleAccess(call.variable("instance"), vnc));
         return attach(
                 call,
@@ -292,6 +301,7 @@ public final class InstanceConsoleEndpoints {
 
     private ApiResponse snapshot(ApiCall call) {
         var body = call.body(CreateSnapshotRequest.class);
+        requireAdminForNode(call);
         StartSnapshot start = new StartSnapshot(ids.id(), call.variable("instance"), body.name());
         return executor.accept(call, start);
     }

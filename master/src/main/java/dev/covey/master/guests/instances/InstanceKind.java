@@ -38,7 +38,7 @@ public final class InstanceKind {
 
     /** Returns the declaration. */
     public static ResourceKind<InstanceSpec, InstanceStatus> declare(StoreSealer seals) {
-        var kind = ResourceKind.of(Type.INSTANCE, InstanceView.class);
+        var kind = ResourceKind.of(Type.INSTANCE, InstanceView.class).writtenBy(AccessLevel.OPERATOR);
         references(kind::refersTo);
         kind.refersToAll(Kind.SECRET, (instance, _) -> SecretBindings.ids(instance.spec()));
         return kind.write(

@@ -1,6 +1,7 @@
 package dev.covey.master.guests.instances;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.ResourceSettings;
@@ -17,6 +18,7 @@ public final class KeypairKind {
     /** Returns the declaration. */
     public static ResourceKind<KeypairSpec, NoStatus> declare() {
         return ResourceKind.of(Type.KEYPAIR, KeypairView.class)
+                .writtenBy(AccessLevel.OPERATOR)
                 .settings(ResourceSettings.of(KeypairSpec.class))
                 .delete("Deletes a keypair that no instance uses.")
                 .columns("Manages SSH keys for instances.", Column.of("Public key", "publicKey"));

@@ -1,7 +1,9 @@
 package dev.covey.master.guests.instances;
 
+import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.model.AccessRole;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
@@ -33,6 +35,13 @@ final class MemberRequests {
         return cluster(resources, instance)
                 .filter(ElasticSpec::usesWorkerBalancers)
                 .isPresent();
+    }
+
+    /** Refuses access to the inside of an instance that is a node, unless the actor has the role admin. */
+    static void requireAdminForNode(Resources resources, InstanceSpec instance, CommandActor actor) {
+        if (cluster(resources, instance).flatMap(ElasticSpec::vpn).isPresent()) {
+            actor.require(AccessRole.ADMIN);
+        }
     }
 
     /** Refuses to stop or restart a release command, which would run it twice. */

@@ -1,6 +1,7 @@
 package dev.covey.master.guests.instances;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.command.CommandPreconditions;
@@ -33,6 +34,7 @@ public final class NetworkKind {
     /** Returns the declaration. */
     public static ResourceKind<NetworkSpec, NoStatus> declare() {
         return ResourceKind.of(Type.NETWORK, NetworkView.class)
+                .writtenBy(AccessLevel.OPERATOR)
                 .settings(ResourceSettings.of(NetworkSpec.class)
                         .computing((_, resources) -> freeRange(resources))
                         .check(NetworkKind::check))

@@ -31,7 +31,7 @@ public record MigrationEndpoints(CommandExecutor executor, IdGenerator ids) {
         return List.of(ApiEndpoint.writes(
                 RequestMethod.POST,
                 ApiEndpoint.SELF + "/instances/{instance}:migrate",
-                AccessLevel.ADMIN,
+                AccessLevel.OPERATOR,
                 new EndpointDoc(
                         "instances",
                         "Moves an instance and its volumes to another worker.",

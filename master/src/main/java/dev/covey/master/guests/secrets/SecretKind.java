@@ -1,5 +1,6 @@
 package dev.covey.master.guests.secrets;
 
+import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
@@ -88,6 +89,7 @@ public final class SecretKind {
                 "",
                 true);
         return ResourceKind.of(Type.SECRET, SecretView.class)
+                .writtenBy(AccessLevel.OPERATOR)
                 .write(
                         "create",
                         "Creates a secret.",

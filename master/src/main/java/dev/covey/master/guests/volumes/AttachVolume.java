@@ -8,6 +8,7 @@ import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.model.AccessRole;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Kind;
 import dev.covey.model.Type;
@@ -46,6 +47,8 @@ public record AttachVolume(String volume, AttachVolumeRequest request) implement
         Resources resources = context.resources();
         PlacedVolume found = PlacedVolume.find(resources, volume);
         var instance = resources.find(Type.WORKER_INSTANCE, request.instance());
+        // A member of an elastic cluster may be a node, whose programs a volume could replace.
+        instance.spec().owner().ifPresent(_ -> context.actor().require(AccessRole.ADMIN));
         TransactionBuilder builder = context.newTransaction();
         InstanceMigration.requireNone(resources, instance, builder);
         builder.update(

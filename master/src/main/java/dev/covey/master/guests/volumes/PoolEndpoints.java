@@ -26,7 +26,7 @@ import java.util.Optional;
 /** REST endpoints for storage pools. */
 public record PoolEndpoints(CommandExecutor executor, KindEndpoints kinds, IdGenerator ids) {
 
-    private static final String TAG = "volumes";
+    private static final String TAG = "pools";
     private static final String ALL = ApiEndpoint.SELF + "/pools";
     private static final String ONE = ALL + "/{pool}";
 

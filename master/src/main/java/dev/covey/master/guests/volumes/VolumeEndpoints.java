@@ -53,6 +53,7 @@ public record VolumeEndpoints(CommandExecutor executor, KindEndpoints kinds, IdG
 
     private static ResourceKind<VolumeSpec, VolumeStatus> declare() {
         return ResourceKind.of(Type.VOLUME, VolumeView.class)
+                .writtenBy(AccessLevel.OPERATOR)
                 .refersTo(Kind.POOL, VolumeSpec::pool)
                 .refersTo(Kind.IMAGE, VolumeEndpoints::awaitedImage)
                 .write(
@@ -120,7 +121,7 @@ public record VolumeEndpoints(CommandExecutor executor, KindEndpoints kinds, IdG
     }
 
     private static ApiEndpoint write(RequestMethod method, String path, EndpointDoc doc, EndpointHandler handler) {
-        return ApiEndpoint.writes(method, path, AccessLevel.ADMIN, doc, handler);
+        return ApiEndpoint.writes(method, path, AccessLevel.OPERATOR, doc, handler);
     }
 
     private static EndpointDoc starts(String summary) {

@@ -1,17 +1,33 @@
 package dev.covey.master.platform.api;
 
+import dev.covey.model.AccessRole;
+
 /** The authorization that an API endpoint requires. */
 public enum AccessLevel {
     /** No authentication required. */
     PUBLIC,
     /** Loopback clients and authenticated callers. */
     NEARBY,
-    /** Any authenticated caller, even one who must change their password. */
+    /** Any authenticated caller, even one who must change their password or set up a second factor. */
     OWN,
-    /** Administrators, viewers, and nodes of this cluster that show their certificate. */
+    /** Every role, and nodes of this cluster that show their certificate. */
     MEMBER,
-    /** Administrators and viewers. */
+    /** Every role. */
     VIEWER,
-    /** Administrators. */
-    ADMIN
+    /** The roles support and admin. */
+    SUPPORT,
+    /** The roles operator and admin. */
+    OPERATOR,
+    /** The role admin. */
+    ADMIN;
+
+    /** Returns the role that an authenticated caller needs. */
+    public AccessRole role() {
+        return switch (this) {
+            case PUBLIC, NEARBY, OWN, MEMBER, VIEWER -> AccessRole.VIEWER;
+            case SUPPORT -> AccessRole.SUPPORT;
+            case OPERATOR -> AccessRole.OPERATOR;
+            case ADMIN -> AccessRole.ADMIN;
+        };
+    }
 }

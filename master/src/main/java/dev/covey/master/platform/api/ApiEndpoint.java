@@ -1,8 +1,13 @@
 package dev.covey.master.platform.api;
 
+import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.master.platform.http.HttpRoute;
 import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.TokenScope;
+import dev.covey.model.json.EnumNames;
 import java.util.List;
 import java.util.TreeSet;
 
@@ -21,6 +26,35 @@ public record ApiEndpoint(
     /** Returns all query parameters that it takes. */
     public List<QueryParameter> parameters() {
         return (offersPlan() ? doc.with(QueryParameter.PLAN) : doc).parameters();
+    }
+
+    /** Refuses a request that a token's scope does not cover. The tag of an endpoint is its kind. */
+    void checkScope(ApiRequest request, TokenScope scope) {
+        if (scope.equals(TokenScope.ALL) || access == AccessLevel.OWN || doc.has(EndpointDoc.Trait.ANY_SCOPE)) {
+            return;
+        }
+        TokenScope.Verb verb = verb(request);
+        if (!scope.covers(doc.tag(), verb)) {
+            throw new ProblemException(new Problem.Forbidden(
+                    "token_scope",
+                    "This token may not %s %s. Create one with a wider scope."
+                            .formatted(EnumNames.of(verb), doc.tag())));
+        }
+    }
+
+    private TokenScope.Verb verb(ApiRequest request) {
+        if (route.method().safe() || reach == ForwardingPolicy.LOCAL) {
+            return TokenScope.Verb.READ;
+        }
+        String action = route.template().endsWith(":bulk")
+                ? request.json().path("action").asString("")
+                : "";
+        if (route.method() == RequestMethod.DELETE || action.equals("delete")) {
+            return TokenScope.Verb.DELETE;
+        }
+        boolean creates =
+                route.method() == RequestMethod.POST && route.template().endsWith("/" + doc.tag());
+        return creates || action.equals("create") ? TokenScope.Verb.CREATE : TokenScope.Verb.UPDATE;
     }
 
     /**

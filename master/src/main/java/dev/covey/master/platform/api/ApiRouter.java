@@ -5,11 +5,17 @@ import dev.covey.master.platform.auth.ForwardedHeaders;
 import dev.covey.master.platform.auth.RequestAuthenticator;
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.master.platform.http.ProblemResponses;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.http.RouteTable;
+import dev.covey.model.AccessRole;
+import dev.covey.model.ClusterSpec;
+import dev.covey.model.ClusterStatus;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.Resource;
+import dev.covey.model.TokenScope;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.store.StoreLeadership;
 import dev.covey.runtime.time.Clock;
@@ -17,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -81,12 +88,8 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
         ClusterPathResolver.ResolvedPath resolvedPath = reader.confirmingDenial(
                 () -> ClusterPathResolver.resolve(request.target().rawSegments(), reader.local()), _ -> false);
         if (resolvedPath.linked().isPresent()) {
-            AccessLevel access = request.method().safe() ? AccessLevel.VIEWER : AccessLevel.ADMIN;
-            return delegates
-                    .clusterForwarder()
-                    .forward(
-                            call(request, Map.of(), access),
-                            resolvedPath.linked().get());
+            return toLinkedCluster(
+                    request, resolvedPath.segments(), resolvedPath.linked().get());
         }
         Optional<RouteTable.Match<ApiEndpoint>> match = routes.lookup(request.method(), resolvedPath.segments());
         if (match.isEmpty()) {
@@ -94,8 +97,48 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
         }
         ApiEndpoint endpoint = match.get().value();
         ApiCall call = call(request, match.get().variables(), endpoint.access());
+        call.authenticatedCaller().ifPresent(caller -> endpoint.checkScope(request, caller.scope()));
         endpoint.checkDeclared(call);
-        return endpoint.reach() == ForwardingPolicy.LOCAL ? handle(endpoint, call) : onActiveMaster(endpoint, call);
+        return whileAuthorized(
+                call,
+                endpoint.reach() == ForwardingPolicy.LOCAL ? handle(endpoint, call) : onActiveMaster(endpoint, call));
+    }
+
+    /** The linked cluster checks the caller's role again, and may have endpoints that this one lacks. */
+    private ApiResponse toLinkedCluster(
+            ApiRequest request, List<String> segments, Resource<ClusterSpec, ClusterStatus> cluster) {
+        ApiCall call = call(request, Map.of(), AccessLevel.VIEWER);
+        ApiCaller caller = call.caller();
+        if (!caller.scope().equals(TokenScope.ALL)
+                || !(caller.isAdmin() || request.method().safe())) {
+            ApiEndpoint endpoint = routes.lookup(request.method(), segments)
+                    .orElseThrow(HttpErrors::noSuchPath)
+                    .value();
+            caller.actor().require(endpoint.access().role());
+            endpoint.checkScope(request, caller.scope());
+        }
+        return whileAuthorized(call, delegates.clusterForwarder().forward(call, cluster));
+    }
+
+    /** Ends a stream when its caller's credentials or role change. The master that received the request does that. */
+    private ApiResponse whileAuthorized(ApiCall call, ApiResponse response) {
+        Optional<AccessRole> role =
+                call.authenticatedCaller().filter(caller -> !caller.forwarded()).map(ApiRouter::role);
+        if (role.isEmpty() || !(response.content() instanceof ApiResponse.Content.Stream(var writer))) {
+            return response;
+        }
+        BooleanSupplier allowed = () -> authenticator
+                .caller(call.request(), reader.local())
+                .map(ApiRouter::role)
+                .equals(role);
+        return new ApiResponse(
+                response.status(),
+                response.headers(),
+                new ApiResponse.Content.Stream(out -> RevocableStream.write(writer, out, allowed)));
+    }
+
+    private static AccessRole role(ApiCaller caller) {
+        return caller.actor().permission();
     }
 
     private ApiCall call(ApiRequest request, Map<String, String> variables, AccessLevel access) {
@@ -160,17 +203,21 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
         }
         ApiCaller caller = authenticator.caller(request, reader.local()).orElseThrow(ApiRouter::unknown);
         request.markAuthenticated();
-        boolean mustChange =
-                caller.session().map(ApiCaller.Session::mustChangePassword).orElse(false);
-        if (mustChange && access != AccessLevel.OWN) {
+        caller.session().filter(_ -> access != AccessLevel.OWN).ifPresent(ApiRouter::requireSetUp);
+        caller.actor().require(access.role());
+        return Optional.of(caller);
+    }
+
+    private static void requireSetUp(ApiCaller.Session session) {
+        if (session.mustChangePassword()) {
             throw new ProblemException(new Problem.Forbidden(
                     "password_change_required", "Change the temporary password first. Use POST /v1/session:password."));
         }
-        if (access == AccessLevel.ADMIN && !caller.isAdmin()) {
+        if (session.mustSetUpTotp()) {
             throw new ProblemException(new Problem.Forbidden(
-                    "viewer", caller.actor().name() + " has read-only access. This requires the role admin."));
+                    "totp_setup_required",
+                    "This cluster requires a second factor. Set one up with PUT /v1/session/totp."));
         }
-        return Optional.of(caller);
     }
 
     private static ProblemException unknown() {

@@ -27,7 +27,7 @@ final class ClusterPathResolver {
     /**
      * A resolved path.
      *
-     * @param segments the path to route locally
+     * @param segments the path to route, here or on the linked cluster
      * @param linked the linked cluster to forward to instead, if any
      */
     record ResolvedPath(List<String> segments, Optional<Resource<ClusterSpec, ClusterStatus>> linked) {}
@@ -45,14 +45,13 @@ final class ClusterPathResolver {
                 .get(Type.CLUSTER, id)
                 .orElseThrow(() -> new ProblemException(
                         new Problem.NotFound(Kind.CLUSTER, id.substring(0, Math.min(id.length(), 64)))));
-        if (!(cluster.spec() instanceof OwnClusterSpec)) {
-            boolean below = segments.size() > ID + 1;
-            boolean elsewhere = below && cluster.spec().remote().isPresent();
-            return new ResolvedPath(segments, elsewhere ? Optional.of(cluster) : Optional.empty());
+        boolean elsewhere = segments.size() > ID + 1 && cluster.spec().remote().isPresent();
+        if (!elsewhere && !(cluster.spec() instanceof OwnClusterSpec)) {
+            return new ResolvedPath(segments, Optional.empty());
         }
         List<String> canonical = new ArrayList<>(List.of("v1", "clusters", "self"));
         canonical.addAll(segments.subList(ID + 1, segments.size()));
-        return new ResolvedPath(canonical, Optional.empty());
+        return new ResolvedPath(canonical, Optional.of(cluster).filter(_ -> elsewhere));
     }
 
     /** Matches paths directly under the alias, such as {@code self/masters} or {@code self/mail:test}. */

@@ -32,6 +32,8 @@ public record EndpointDoc(
         OWN_PLAN,
         /** It may start an operation instead, and then answers 202 with that. */
         MAY_START_OPERATION,
+        /** Clients need it beside other requests, so every token's scope covers it. */
+        ANY_SCOPE,
         /** Only nodes call it, so it is not in the public document. */
         FOR_NODES
     }
@@ -82,6 +84,11 @@ public record EndpointDoc(
     /** Returns a copy with {@link Trait#FOR_NODES}, which has no dry run either. */
     public EndpointDoc forNodes() {
         return with(Trait.FOR_NODES).withoutPlan();
+    }
+
+    /** Returns a copy with {@link Trait#ANY_SCOPE}. */
+    public EndpointDoc inAnyScope() {
+        return with(Trait.ANY_SCOPE);
     }
 
     /** Returns whether it has a trait. */

@@ -5,7 +5,6 @@ import dev.covey.model.Kind;
 import dev.covey.model.Resource;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /** Opens server-sent event streams for list endpoints. Thread-safe. */
@@ -17,15 +16,9 @@ public interface EventStreamSource {
      * @param metrics whether to send the nodes' metrics every second
      * @param prefixed whether event names start with their kind, as in {@code nodes.put}
      * @param after the last revision that a resuming client has seen
-     * @param allowed checked periodically; false ends the stream
      */
     record Options(
-            Set<Kind> kinds,
-            Predicate<Resource<?, ?>> scope,
-            boolean metrics,
-            boolean prefixed,
-            OptionalLong after,
-            BooleanSupplier allowed) {}
+            Set<Kind> kinds, Predicate<Resource<?, ?>> scope, boolean metrics, boolean prefixed, OptionalLong after) {}
 
     /** Returns a response that streams until the client disconnects or loses access. */
     ApiResponse open(Options options);

@@ -1,6 +1,5 @@
 package dev.covey.master.platform.api;
 
-import dev.covey.master.platform.auth.RequestAuthenticator;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.master.platform.http.RequestMethod;
@@ -27,13 +26,11 @@ public final class ListHandler {
 
     private final CommandExecutor executor;
     private final EventStreamSource streams;
-    private final RequestAuthenticator authenticator;
 
     /** Creates the handler. */
-    public ListHandler(CommandExecutor executor, EventStreamSource streams, RequestAuthenticator authenticator) {
+    public ListHandler(CommandExecutor executor, EventStreamSource streams) {
         this.executor = executor;
         this.streams = streams;
-        this.authenticator = authenticator;
     }
 
     /** A page of a list, or with {@code ?watch=true} a stream. */
@@ -86,8 +83,7 @@ public final class ListHandler {
         if (call.request().method() == RequestMethod.HEAD) {
             return ApiResponse.of(200, SseWriter.TYPE, new byte[0]); // the stream would never close
         }
-        return streams.open(
-                new EventStreamSource.Options(kinds, scope, metrics, prefixed, after(call), () -> stillKnown(call)));
+        return streams.open(new EventStreamSource.Options(kinds, scope, metrics, prefixed, after(call)));
     }
 
     private static OptionalLong after(ApiCall call) {
@@ -99,13 +95,5 @@ public final class ListHandler {
             throw HttpErrors.malformed("malformed_header", "Header Last-Event-ID must be a revision.");
         }
         return OptionalLong.of(Long.parseLong(last));
-    }
-
-    /** Rechecks credentials, which may expire while a stream is open. Forwarded callers are not rechecked here. */
-    private boolean stillKnown(ApiCall call) {
-        return call.caller().forwarded()
-                || authenticator
-                        .caller(call.request(), executor.reader().local())
-                        .isPresent();
     }
 }

@@ -2,15 +2,17 @@ package dev.covey.master.platform.auth;
 
 import dev.covey.master.platform.command.CommandActor;
 import dev.covey.model.AccessRole;
+import dev.covey.model.TokenScope;
 import java.util.Optional;
 
 /**
  * The authenticated sender of an API request.
  *
  * @param session present for browsers
+ * @param scope what its token is narrowed to; the master that received the request enforces it
  * @param forwarded true if another master forwarded the request on the actor's behalf
  */
-public record ApiCaller(CommandActor actor, Optional<Session> session, boolean forwarded) {
+public record ApiCaller(CommandActor actor, Optional<Session> session, TokenScope scope, boolean forwarded) {
 
     /**
      * A browser's session.
@@ -18,8 +20,9 @@ public record ApiCaller(CommandActor actor, Optional<Session> session, boolean f
      * @param id hex SHA-256 of the cookie's value
      * @param admin id of the administrator
      * @param mustChangePassword true until a generated password is replaced
+     * @param mustSetUpTotp true while the administrator lacks a second factor that the cluster requires
      */
-    public record Session(String id, String admin, boolean mustChangePassword) {}
+    public record Session(String id, String admin, boolean mustChangePassword, boolean mustSetUpTotp) {}
 
     /** Returns whether the caller has the admin role. */
     public boolean isAdmin() {

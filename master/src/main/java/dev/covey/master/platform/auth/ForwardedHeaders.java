@@ -10,6 +10,7 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
+import dev.covey.model.json.EnumNames;
 import dev.covey.pki.x509.PeerName;
 import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.runtime.resource.Resources;
@@ -19,7 +20,10 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The headers with which a forwarding master identifies the original caller. They are trusted only together with the
@@ -27,7 +31,7 @@ import java.util.Optional;
  */
 public final class ForwardedHeaders {
 
-    /** Names the caller: {@code KIND:NAME;role=admin|viewer}, the name percent-encoded. */
+    /** Names the caller: {@code KIND:NAME;role=ROLE[;owner=ID]}, the name percent-encoded. */
     public static final String ACTOR = "Covey-Actor";
 
     /** Carries the client's address and marks the request as forwarded. */
@@ -38,6 +42,8 @@ public final class ForwardedHeaders {
 
     /** The problem code for these headers without the current certificate of a master. */
     public static final String NOT_A_MASTER = "not_a_master";
+
+    private static final Pattern ACTOR_PARTS = Pattern.compile("([^;]*);role=([a-z]+)(?:;owner=([^;]+))?");
 
     private ForwardedHeaders() {}
 
@@ -50,7 +56,8 @@ public final class ForwardedHeaders {
     public static String header(CommandActor actor) {
         return URLEncoder.encode(actor.name(), StandardCharsets.UTF_8)
                 + ";role="
-                + (actor.permission() == AccessRole.ADMIN ? "admin" : "viewer");
+                + EnumNames.of(actor.permission())
+                + (actor.owner().isEmpty() ? "" : ";owner=" + actor.owner());
     }
 
     /** Returns the forwarded actor. Rejects the header without a master's certificate. */
@@ -60,13 +67,14 @@ public final class ForwardedHeaders {
             return Optional.empty();
         }
         check(request, resources);
-        int end = header.get().lastIndexOf(";role=");
-        String role = end < 0 ? "" : header.get().substring(end + ";role=".length());
-        if (!role.equals("admin") && !role.equals("viewer")) {
+        Matcher parts = ACTOR_PARTS.matcher(header.get());
+        if (!parts.matches()) {
             throw HttpErrors.malformed("malformed_header", "A forwarded request must name an actor with its role.");
         }
-        String name = URLDecoder.decode(header.get().substring(0, end), StandardCharsets.UTF_8);
-        return Optional.of(new CommandActor(name, role.equals("admin") ? AccessRole.ADMIN : AccessRole.VIEWER));
+        return Optional.of(new CommandActor(
+                URLDecoder.decode(parts.group(1), StandardCharsets.UTF_8),
+                EnumNames.parse(ACTOR, parts.group(2), AccessRole.class),
+                Objects.requireNonNullElse(parts.group(3), "")));
     }
 
     /** Returns the original client's address. */

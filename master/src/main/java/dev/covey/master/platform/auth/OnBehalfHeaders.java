@@ -17,7 +17,7 @@ import java.nio.charset.StandardCharsets;
  */
 public final class OnBehalfHeaders {
 
-    /** Header that lowers the role to {@code viewer}; {@code admin} has no effect. */
+    /** Header that limits the token's role to another; {@code admin} has no effect. */
     public static final String ROLE = "Covey-Role";
 
     /** The header that names someone for the audit list, percent-encoded. */
@@ -33,14 +33,14 @@ public final class OnBehalfHeaders {
     }
 
     static CommandActor of(ApiRequest request, CommandActor actor) {
-        boolean less = request.header(ROLE)
+        AccessRole role = request.header(ROLE)
                 .map(word -> EnumNames.parse(ROLE, word, AccessRole.class))
-                .filter(role -> role == AccessRole.VIEWER)
-                .isPresent();
+                .map(actor.permission()::limitedTo)
+                .orElse(actor.permission());
         String name = request.header(WHO)
                 .map(who -> actor.name() + " for " + decoded(who))
                 .orElse(actor.name());
-        return new CommandActor(name, less ? AccessRole.VIEWER : actor.permission());
+        return new CommandActor(name, role, actor.owner());
     }
 
     private static String decoded(String who) {

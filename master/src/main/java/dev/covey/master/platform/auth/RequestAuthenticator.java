@@ -2,12 +2,15 @@ package dev.covey.master.platform.auth;
 
 import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.http.ApiRequest;
+import dev.covey.model.AccessRole;
 import dev.covey.model.AdminSpec;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.SessionSpec;
+import dev.covey.model.TokenScope;
+import dev.covey.model.TokenSpec;
 import dev.covey.model.Type;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.pki.token.BearerTokens;
@@ -41,7 +44,7 @@ public final class RequestAuthenticator {
     public Optional<ApiCaller> caller(ApiRequest request, Resources resources) {
         Optional<CommandActor> forwarded = ForwardedHeaders.actor(request, resources);
         if (forwarded.isPresent()) {
-            return forwarded.map(actor -> new ApiCaller(actor, Optional.empty(), true));
+            return forwarded.map(actor -> new ApiCaller(actor, Optional.empty(), TokenScope.ALL, true));
         }
         Optional<String> authorization = request.header("Authorization");
         return authorization.isPresent()
@@ -82,21 +85,45 @@ public final class RequestAuthenticator {
         }
         String token = header.substring(BEARER.length()).strip();
         Optional<CommandActor> local = root == null ? Optional.empty() : root.recognise(request, token);
-        return local.or(() -> token(token, resources))
-                .map(actor -> new ApiCaller(OnBehalfHeaders.of(request, actor), Optional.empty(), false));
+        return local.map(actor -> new ApiCaller(actor, Optional.empty(), TokenScope.ALL, false))
+                .or(() -> token(token, resources))
+                .map(caller -> new ApiCaller(
+                        OnBehalfHeaders.of(request, caller.actor()), Optional.empty(), caller.scope(), false));
     }
 
-    private Optional<CommandActor> token(String token, Resources resources) {
+    private Optional<ApiCaller> token(String token, Resources resources) {
         return BearerTokens.isApi(token) ? tokenWithHash(BearerTokens.hash(token), resources) : Optional.empty();
     }
 
-    private Optional<CommandActor> tokenWithHash(String hash, Resources resources) {
+    private Optional<ApiCaller> tokenWithHash(String hash, Resources resources) {
         return SecretIndex.TOKEN
                 .id(resources.view(), hash)
                 .flatMap(id -> resources.get(Type.TOKEN, id))
                 .filter(t -> Sha256Digests.constantTimeEquals(t.spec().tokenHash(), hash))
                 .filter(t -> t.spec().expiresAt().map(this::isAhead).orElse(true))
-                .map(t -> new CommandActor("token:" + t.name(), t.spec().role()));
+                .flatMap(t -> roleOf(t.spec(), resources)
+                        .map(role -> new CommandActor(
+                                "token:" + t.name(), role, t.spec().owner()))
+                        .map(actor ->
+                                new ApiCaller(actor, Optional.empty(), t.spec().scope(), false)));
+    }
+
+    /** Returns the token's role as far as its owner has it now; empty if the owner is deleted. */
+    private static Optional<AccessRole> roleOf(TokenSpec token, Resources resources) {
+        return token.owner().isEmpty()
+                ? Optional.of(token.role())
+                : resources
+                        .get(Type.ADMIN, token.owner())
+                        .map(owner -> token.role().limitedTo(owner.spec().role()));
+    }
+
+    /** Returns whether an administrator lacks a second factor that the cluster requires. */
+    public static boolean mustSetUpTotp(AdminSpec admin, Resources resources) {
+        return admin.totp().isEmpty()
+                && resources
+                        .ownCluster()
+                        .filter(cluster -> cluster.spec().requiresTotp())
+                        .isPresent();
     }
 
     private Optional<ApiCaller> session(ApiRequest request, Resources resources) {
@@ -109,7 +136,7 @@ public final class RequestAuthenticator {
                 .get(Type.SESSION, id)
                 .filter(s -> isAhead(s.spec().expiresAt()))
                 .flatMap(s -> admin(s, resources))
-                .map(admin -> caller(request, id, admin, cookie.get()));
+                .map(admin -> caller(request, admin, cookie.get(), resources));
     }
 
     private static Optional<Resource<AdminSpec, NoStatus>> admin(
@@ -117,7 +144,8 @@ public final class RequestAuthenticator {
         return resources.get(Type.ADMIN, session.spec().admin());
     }
 
-    private static ApiCaller caller(ApiRequest request, String id, Resource<AdminSpec, NoStatus> admin, String cookie) {
+    private static ApiCaller caller(
+            ApiRequest request, Resource<AdminSpec, NoStatus> admin, String cookie, Resources resources) {
         String repeated = request.header(SessionCookies.CSRF_HEADER).orElse("");
         if (!request.method().safe() && !Sha256Digests.constantTimeEquals(SessionCookies.csrf(cookie), repeated)) {
             throw new ProblemException(new Problem.Forbidden(
@@ -126,10 +154,12 @@ public final class RequestAuthenticator {
                             + SessionCookies.CSRF_HEADER
                             + " must hold the session's CSRF token. Read it from /v1/session."));
         }
-        return new ApiCaller(
-                new CommandActor("admin:" + admin.name(), admin.spec().role()),
-                Optional.of(new ApiCaller.Session(id, admin.id(), admin.spec().mustChangePassword())),
-                false);
+        var session = new ApiCaller.Session(
+                SessionCookies.sessionId(cookie),
+                admin.id(),
+                admin.spec().mustChangePassword(),
+                mustSetUpTotp(admin.spec(), resources));
+        return new ApiCaller(CommandActor.of(admin), Optional.of(session), TokenScope.ALL, false);
     }
 
     private boolean isAhead(java.time.Instant at) {

@@ -1,17 +1,49 @@
 package dev.covey.master.platform.command;
 
 import dev.covey.model.AccessRole;
+import dev.covey.model.AdminSpec;
 import dev.covey.model.AuditSpec;
 import dev.covey.model.FieldChecks;
+import dev.covey.model.NoStatus;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.Resource;
+import dev.covey.model.json.EnumNames;
 
 /**
  * The identity and role under which a command runs and is audited.
  *
  * @param name such as {@code admin:anna}, {@code token:ci} or {@code root@NODE}
+ * @param owner id of the administrator who is logged in or owns the token; empty for none
  */
-public record CommandActor(String name, AccessRole permission) {
+public record CommandActor(String name, AccessRole permission, String owner) {
 
     public CommandActor {
         FieldChecks.text("actor", name, 1, AuditSpec.MAX_ACTOR);
+    }
+
+    /** Creates an actor that belongs to no administrator. */
+    public CommandActor(String name, AccessRole permission) {
+        this(name, permission, "");
+    }
+
+    /** Returns the actor for an administrator's session. */
+    public static CommandActor of(Resource<AdminSpec, NoStatus> admin) {
+        return new CommandActor("admin:" + admin.name(), admin.spec().role(), admin.id());
+    }
+
+    /** Throws a forbidden problem unless its role includes this one. */
+    public void require(AccessRole role) {
+        if (!permission.includes(role)) {
+            boolean viewer = permission == AccessRole.VIEWER;
+            throw new ProblemException(new Problem.Forbidden(
+                    viewer ? "viewer" : "insufficient_role",
+                    "%s has %s. This requires the role %s%s."
+                            .formatted(
+                                    name,
+                                    viewer ? "read-only access" : "the role " + EnumNames.of(permission),
+                                    EnumNames.of(role),
+                                    role == AccessRole.ADMIN ? "" : " or admin")));
+        }
     }
 }

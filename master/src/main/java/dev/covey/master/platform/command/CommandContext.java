@@ -59,10 +59,15 @@ public record CommandContext(Resources resources, Instant now, IdGenerator ids, 
     public void audit(Command command, CommandPlan plan) {
         plan.builder()
                 .audit(
-                        TimeOrderedIds.id(now, ids),
+                        TimeOrderedIds.id(now, ids) + AuditSpec.idSuffix(source(), command.action()),
                         now,
                         new AuditSpec(
                                 actor.name(), command.action(), plan.subject().toString(), plan.detail()));
+    }
+
+    /** A token's holder can choose what follows "for" in its name, and an administrator can create tokens. */
+    private String source() {
+        return actor.owner().isEmpty() ? actor.name().split(" for ", 2)[0] : actor.owner();
     }
 
     /** Returns the metadata for a new resource. */

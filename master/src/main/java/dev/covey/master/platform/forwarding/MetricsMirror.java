@@ -14,6 +14,7 @@ import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.metrics.NodeMetrics;
 import dev.covey.model.AccessRole;
 import dev.covey.model.ProblemException;
+import dev.covey.model.TokenScope;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.store.StoreLeadership;
@@ -88,7 +89,8 @@ public final class MetricsMirror {
                 name -> Optional.empty(),
                 InputStream::nullInputStream,
                 new RequestPeer(InetAddress.getLoopbackAddress(), List.of()));
-        ApiCaller caller = new ApiCaller(new CommandActor("master", AccessRole.VIEWER), Optional.empty(), false);
+        ApiCaller caller =
+                new ApiCaller(new CommandActor("master", AccessRole.VIEWER), Optional.empty(), TokenScope.ALL, false);
         return new ApiCall(request, Map.of(), Optional.of(caller), ids.id());
     }
 

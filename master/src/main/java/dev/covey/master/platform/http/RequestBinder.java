@@ -92,9 +92,19 @@ public final class RequestBinder {
     }
 
     @SuppressWarnings("unchecked") // The enum's type is known only at run time.
+    private static Object constant(String name, String word, Class<?> type) {
+        return EnumNames.parse(name, word, type.asSubclass(Enum.class));
+    }
+
     private static Optional<?> value(RequestFields fields, String name, Type type) {
         if (!(type instanceof Class<?> raw)) {
             Class<?> item = (Class<?>) element(type);
+            if (item.isEnum()) {
+                return fields.texts(name)
+                        .map(words -> words.stream()
+                                .map(word -> constant(name, word, item))
+                                .toList());
+            }
             return item == String.class
                     ? fields.texts(name)
                     : fields.list(name)
@@ -103,8 +113,7 @@ public final class RequestBinder {
                                     .toList());
         }
         if (raw.isEnum()) {
-            return fields.optionalText(name)
-                    .<Object>map(word -> EnumNames.parse(name, word, raw.asSubclass(Enum.class)));
+            return fields.optionalText(name).map(word -> constant(name, word, raw));
         }
         return switch (raw.getSimpleName()) {
             case "String" -> fields.optionalText(name);

@@ -11,10 +11,11 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 
 /** A command that a kind declares with a function. */
-record KindCommand(Kind kind, String verb, String action, Function<CommandContext, CommandPlan> planner)
+public record KindCommand(Kind kind, String verb, String action, Function<CommandContext, CommandPlan> planner)
         implements Command {
 
-    KindCommand(Kind kind, String verb, Function<CommandContext, CommandPlan> planner) {
+    /** Creates a command that is audited as {@code KIND.VERB}. */
+    public KindCommand(Kind kind, String verb, Function<CommandContext, CommandPlan> planner) {
         this(kind, verb, kind.word() + "." + verb, planner);
     }
 

@@ -1,6 +1,5 @@
 package dev.covey.master.platform.kinds;
 
-import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.CommandExecutor;
@@ -81,7 +80,7 @@ public final class KindEndpoints {
             endpoints.add(ApiEndpoint.writes(
                     RequestMethod.POST,
                     kind.path() + ":bulk",
-                    AccessLevel.ADMIN,
+                    kind.writers(),
                     BulkHandler.doc(kind),
                     call -> bulk.handle(forCall.apply(call), call)));
         }
@@ -110,12 +109,11 @@ public final class KindEndpoints {
         String one = kind.itemPath();
         return switch (write.verb().name()) {
             case KindWrite.CREATE ->
-                ApiEndpoint.writes(RequestMethod.POST, kind.path(), AccessLevel.ADMIN, write.doc(), handler);
-            case KindWrite.UPDATE -> ApiEndpoint.writes(RequestMethod.PATCH, one, AccessLevel.ADMIN, doc, handler);
-            case KindWrite.DELETE -> ApiEndpoint.writes(RequestMethod.DELETE, one, AccessLevel.ADMIN, doc, handler);
+                ApiEndpoint.writes(RequestMethod.POST, kind.path(), kind.writers(), write.doc(), handler);
+            case KindWrite.UPDATE -> ApiEndpoint.writes(RequestMethod.PATCH, one, kind.writers(), doc, handler);
+            case KindWrite.DELETE -> ApiEndpoint.writes(RequestMethod.DELETE, one, kind.writers(), doc, handler);
             default ->
-                ApiEndpoint.writes(
-                        RequestMethod.POST, one + ":" + write.verb().name(), AccessLevel.ADMIN, doc, handler);
+                ApiEndpoint.writes(RequestMethod.POST, one + ":" + write.verb().name(), kind.writers(), doc, handler);
         };
     }
 

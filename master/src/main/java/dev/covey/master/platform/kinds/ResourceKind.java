@@ -55,6 +55,7 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
     private String path;
     private String itemPath;
     private AccessLevel readers = AccessLevel.VIEWER;
+    private AccessLevel writers = AccessLevel.ADMIN;
     private Predicate<S> scope = _ -> true;
     private boolean live;
     private String summary = "";
@@ -99,6 +100,12 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
     /** Hides it from viewers. */
     public ResourceKind<S, T> adminsOnly() {
         readers = AccessLevel.ADMIN;
+        return this;
+    }
+
+    /** Lets another role than admin make its writes. */
+    public ResourceKind<S, T> writtenBy(AccessLevel level) {
+        writers = level;
         return this;
     }
 
@@ -340,6 +347,10 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
     /** Returns the name or id in a call's path. */
     String target(ApiCall call) {
         return call.variable(itemPath.substring(itemPath.lastIndexOf('{') + 1, itemPath.length() - 1));
+    }
+
+    AccessLevel writers() {
+        return writers;
     }
 
     AccessLevel readers() {

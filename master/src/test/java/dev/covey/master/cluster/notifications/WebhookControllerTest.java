@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class WebhookControllerTest {
     private static final WebhookSettings SETTINGS =
-            new WebhookSettings("example.org", new SealedSecret("x"), Severity.WARNING);
+            new WebhookSettings("example.org", new SealedSecret("x"), Severity.WARNING, false);
 
     private final EngineFixture bench = new EngineFixture(NotificationController.webhook());
     private int events;

@@ -3,6 +3,7 @@ package dev.covey.master.platform.api;
 import dev.covey.master.platform.http.ProblemResponses;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.operations.OperationView;
+import dev.covey.model.AccessRole;
 import dev.covey.model.json.Json;
 import java.util.ArrayList;
 import java.util.List;
@@ -211,7 +212,7 @@ public final class OpenApiDocument {
         return switch (status) {
             case "400", "503" -> endpoint.route().template().startsWith("/v1/");
             case "401" -> endpoint.access() != AccessLevel.PUBLIC;
-            case "403" -> endpoint.access() == AccessLevel.ADMIN;
+            case "403" -> endpoint.access().role() != AccessRole.VIEWER;
             case "404" -> writes || endpoint.route().template().contains("{");
             case "409", "504" -> writes;
             case "412" -> endpoint.doc().has(EndpointDoc.Trait.CONDITIONAL);

@@ -1,0 +1,187 @@
+package dev.covey.master.cluster.administrators;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.covey.master.elastic.ElasticFixture;
+import dev.covey.master.platform.api.AccessLevel;
+import dev.covey.master.platform.api.ApiEndpoint;
+import dev.covey.master.platform.api.ForwardingPolicy;
+import dev.covey.master.wiring.ApiFixture;
+import dev.covey.master.wiring.EventReader;
+import dev.covey.master.wiring.MasterApi;
+import dev.covey.master.wiring.TestApiClient;
+import dev.covey.model.AccessRole;
+import dev.covey.model.ElasticClusterSpec;
+import dev.covey.model.InstanceClass;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.LaunchSettings;
+import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.runtime.resource.ResourceSeeder;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** What each role and each token may do, and when that ends. */
+final class RolesTest {
+    private static final String SELF = "/v1/clusters/self/";
+    private static final String USERS = SELF + "users";
+
+    /** All that a role may do beyond a viewer, as patterns of "METHOD path". */
+    private static final Map<String, String> GRANTED = Map.of(
+            "viewer",
+            "",
+            "support",
+            ".* ~/users.*",
+            "operator",
+            String.join(
+                    "|",
+                    ".* ~/(instances|instance-imports|images|flavors|keypairs|secrets|networks|domains|volumes).*",
+                    ".* /v1/clusters(/x/x(/domains.*)?)?",
+                    ".* ~/backup-repositories/x(:verify|/backups.*)",
+                    "GET ~/clouds/x/offer",
+                    "POST ~/operations(/x:cancel|:bulk)"));
+
+    private final ApiFixture fixture = new ApiFixture();
+    private final TestApiClient nobody = fixture.start();
+    private final TestApiClient root = nobody.root();
+
+    @AfterEach
+    void stop() {
+        fixture.close();
+    }
+
+    private TestApiClient token(TestApiClient creator, String name, String fields) {
+        TestApiClient.Answer made =
+                creator.post("/v1/tokens", "{\"name\":\"%s\",%s}".formatted(name, fields.replace('\'', '"')));
+        assertThat(made.status()).as(made.text()).isEqualTo(201);
+        return nobody.with(
+                "Authorization", "Bearer " + made.json().path("token").asString());
+    }
+
+    /** An unknown parameter stops a request after its authorization, so that none has an effect. */
+    @Test
+    void everyEndpointAdmitsExactlyTheRolesInTheTable() {
+        // Paths below a cluster need one that exists.
+        new ResourceSeeder(fixture.store).create("x", new ElasticClusterSpec(ElasticFixture.specOf(member())));
+        GRANTED.forEach((role, granted) -> {
+            TestApiClient caller = token(root, role, "'role':'%s'".formatted(role));
+            for (ApiEndpoint endpoint : MasterApi.endpoints(fixture.dependencies())) {
+                if (endpoint.access().role() == AccessRole.VIEWER) {
+                    assertThat(isOpenToViewers(endpoint))
+                            .as("%s", endpoint.route())
+                            .isTrue();
+                    continue;
+                }
+                String method = endpoint.route().method().name();
+                String path = endpoint.route().template().replaceAll("\\{\\w+}", "x");
+                boolean allowed = (method + " " + path.replace(SELF, "~/")).matches(granted);
+                assertThat(caller.send(method, path + "?stop=here", Optional.empty())
+                                .code())
+                        .as("%s: %s %s", role, method, path)
+                        .isEqualTo(
+                                allowed ? "unknown_parameter" : role.equals("viewer") ? "viewer" : "insufficient_role");
+            }
+        });
+    }
+
+    private static boolean isOpenToViewers(ApiEndpoint endpoint) {
+        return endpoint.route().method().safe()
+                || endpoint.reach() == ForwardingPolicy.LOCAL
+                || endpoint.access() != AccessLevel.VIEWER;
+    }
+
+    @Test
+    void anOperatorCannotMakeOrReachANode() {
+        TestApiClient operator = token(root, "olga", "'role':'operator'");
+        for (String body : List.of("'server':{}", "'link':{}", "'image':'i','vpnRoute':'r'")) {
+            assertThat(operator.post("/v1/clusters", ("{'name':'c'," + body + "}").replace('\'', '"'))
+                            .code())
+                    .isEqualTo("insufficient_role");
+        }
+        assertThat(operator.patch("/v1/clusters/any/" + ApiFixture.CLUSTER, "{}")
+                        .code())
+                .isEqualTo("insufficient_role");
+    }
+
+    @Test
+    void aScopeLimitsKindsAndVerbsAlsoInBulk() {
+        TestApiClient shop = token(root, "shop", "'role':'admin','kinds':['users'],'verbs':['read','create']");
+        String bulk = "{\"action\":\"%s\",\"items\":[{\"name\":\"b\"}]}";
+        assertThat(shop.post(USERS, "{\"name\":\"a\"}").status()).isEqualTo(201);
+        assertThat(shop.post(USERS + ":bulk", bulk.formatted("create")).status())
+                .isEqualTo(200);
+        assertThat(shop.get(USERS + "/a/link").status()).isEqualTo(200);
+        assertThat(shop.get("/v1/session").status()).isEqualTo(200);
+        assertThat(List.of(
+                        shop.delete(USERS + "/a"),
+                        shop.patch(USERS + "/a", "{}"),
+                        shop.post(USERS + "/a:revoke", "{}"),
+                        shop.post(USERS + ":bulk", bulk.formatted("delete")),
+                        shop.post(USERS + ":bulk", bulk.formatted("reset")),
+                        shop.get(SELF + "nodes"),
+                        shop.get(SELF + "watch?kinds=nodes"),
+                        token(root, "maker", "'role':'admin','verbs':['create']")
+                                .post("/v1/tokens", "{\"name\":\"wide\"}")))
+                .extracting(TestApiClient.Answer::code)
+                .containsOnly("token_scope");
+        assertThat(root.post("/v1/tokens", "{\"name\":\"t\",\"kinds\":[\"user\"]}")
+                        .text())
+                .contains("kinds", "users");
+    }
+
+    @Test
+    void aTokenHasNoMoreRightsThanItsOwnerHasNow() {
+        root.post("/v1/admins", "{\"name\":\"bea\"}");
+        TestApiClient token = token(root, "t", "'role':'admin','owner':'bea'");
+        root.patch("/v1/admins/bea", "{\"role\":\"support\"}");
+
+        assertThat(token.post(USERS, "{\"name\":\"a\"}").status()).isEqualTo(201);
+        assertThat(token.post(SELF + "routes", "{\"name\":\"r\"}").code()).isEqualTo("insufficient_role");
+        assertThat(token.with("Covey-Role", "operator")
+                        .post(USERS, "{\"name\":\"b\"}")
+                        .code())
+                .isEqualTo("viewer");
+        assertThat(root.post("/v1/tokens", "{\"name\":\"u\",\"role\":\"admin\",\"owner\":\"bea\"}")
+                        .status())
+                .isEqualTo(400);
+    }
+
+    @Test
+    void deletingAnAdministratorEndsTheirTokensJoinStringsAndStreams() throws IOException {
+        root.post("/v1/admins", "{\"name\":\"bea\"}");
+        TestApiClient first = token(root, "first", "'role':'admin','owner':'bea'");
+        TestApiClient second = token(first, "second", "'role':'admin'");
+        TestApiClient roots = token(root, "roots", "'role':'admin'");
+        assertThat(second.post(SELF + "join-strings", "{\"role\":\"master\"}").status())
+                .isEqualTo(201);
+        try (EventReader stream = second.events(USERS + "?watch=true")) {
+            stream.next();
+            assertThat(root.delete("/v1/admins/bea").status()).isEqualTo(204);
+            root.post(USERS, "{\"name\":\"later\"}");
+
+            assertThatThrownBy(
+                            () -> stream.next(event -> event.data().toString().contains("later")))
+                    .hasMessage("the stream has ended");
+        }
+        assertThat(List.of(first.get(USERS), second.get(USERS))).allMatch(answer -> answer.status() == 401);
+        assertThat(roots.get("/v1/tokens").json().path("items")).hasSize(1);
+        assertThat(roots.get(SELF + "join-strings").json().path("items")).isEmpty();
+    }
+
+    private static InstanceSpec member() {
+        return new WorkerInstanceSpec(
+                "image",
+                "flavor",
+                true,
+                List.of(),
+                Map.of(),
+                List.of(),
+                new InstanceSpec.Placement("", "", "", ""),
+                InstanceClass.REPLICA,
+                LaunchSettings.NONE);
+    }
+}

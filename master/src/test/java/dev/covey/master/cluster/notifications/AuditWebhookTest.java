@@ -1,0 +1,55 @@
+package dev.covey.master.cluster.notifications;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.covey.model.AuditSpec;
+import dev.covey.model.EventSpec;
+import dev.covey.model.EventSpec.Severity;
+import dev.covey.model.SealedSecret;
+import dev.covey.model.Type;
+import dev.covey.model.WebhookSettings;
+import dev.covey.runtime.control.EngineFixture;
+import dev.covey.runtime.resource.TransactionBuilder;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class AuditWebhookTest {
+    private final EngineFixture bench = new EngineFixture(NotificationController.audit());
+
+    private void setUp(boolean audit) {
+        var settings = new WebhookSettings("example.org", new SealedSecret("x"), Severity.ALARM, audit);
+        bench.seed.change(Type.OWN_CLUSTER, "c", spec -> spec.withWebhook(Optional.of(settings)));
+        bench.settle();
+    }
+
+    private void audited(String action) {
+        Instant now = bench.time.now();
+        bench.seed.commit(new TransactionBuilder(bench.store.view())
+                .audit(
+                        "%012x-0".formatted(now.toEpochMilli()),
+                        now,
+                        new AuditSpec("admin:anna", action, "user/1", "name ben")));
+        bench.pass(Duration.ofSeconds(3));
+    }
+
+    @Test
+    void entriesAreSentInOrderFromWhenThatIsTurnedOn() {
+        bench.seed.cluster("c");
+        setUp(false);
+        audited("user.create");
+        setUp(true);
+        audited("user.update");
+        audited("user.delete");
+        bench.started.getLast().end().complete("HTTP status 204");
+        bench.pass(Duration.ofSeconds(1));
+
+        assertThat(bench.started)
+                .extracting(
+                        started -> ((WebhookEffect) started.effect()).message().event())
+                .containsExactly(
+                        new EventSpec(Severity.NOTICE, "audit.user.update", "user/1", "admin:anna: name ben"),
+                        new EventSpec(Severity.NOTICE, "audit.user.delete", "user/1", "admin:anna: name ben"));
+    }
+}
