@@ -4,6 +4,7 @@ import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TextTable;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -12,6 +13,8 @@ import picocli.CommandLine.Parameters;
 
 /** The {@code covey admin}, {@code token} and {@code audit} commands. */
 public final class AccountCommands {
+
+    private static final String ROLES = "Role: admin, operator, support or viewer.";
 
     private AccountCommands() {}
 
@@ -26,6 +29,7 @@ public final class AccountCommands {
             TextTable table = new TextTable(
                     TableColumn.at("NAME", "/name"),
                     TableColumn.at("ROLE", "/role"),
+                    TableColumn.at("TOTP", "/totp"),
                     TableColumn.time("SINCE", "/createdAt"));
             options.output().list(options.client().list(ALL), table, "There are no administrators.");
         }
@@ -38,7 +42,7 @@ public final class AccountCommands {
                                 names = "--role",
                                 paramLabel = "ROLE",
                                 defaultValue = "admin",
-                                description = "Role: admin (default) or viewer.")
+                                description = "Role: admin (default), operator, support or viewer.")
                         String role) {
             var made = options.client()
                     .post(ALL, ApiRequests.body("name", name, "role", role))
@@ -46,7 +50,40 @@ public final class AccountCommands {
             password(options, made, name);
         }
 
-        @Command(name = "reset", description = "Resets an administrator's password.")
+        @Command(name = "update", description = "Changes an administrator's role, which also limits their tokens.")
+        void update(
+                @Mixin GlobalOptions options,
+                @Parameters(paramLabel = "ADMIN", description = "The administrator's name.") String name,
+                @Option(names = "--role", paramLabel = "ROLE", required = true, description = ROLES) String role) {
+            var admin =
+                    options.client().patch(ALL + "/" + ApiClient.encodeSegment(name), ApiRequests.body("role", role));
+            options.output().done(admin.json(), "Administrator '%s' has the role %s.".formatted(name, role));
+        }
+
+        @Command(name = "policy", description = "Shows or changes the rules for logging in.")
+        void policy(
+                @Mixin GlobalOptions options,
+                @Option(
+                                names = "--require-totp",
+                                arity = "1",
+                                paramLabel = "true|false",
+                                description =
+                                        "Whether everybody needs a second factor. Those without one are logged out.")
+                        @Nullable
+                        Boolean required) {
+            String path = "/v1/login-policy";
+            var policy = (required == null
+                            ? options.client().get(path)
+                            : options.client().put(path, ApiRequests.body("requireTotp", required)))
+                    .json();
+            options.output()
+                    .done(
+                            policy,
+                            "A second factor is %s."
+                                    .formatted(policy.path("requireTotp").asBoolean() ? "required" : "optional"));
+        }
+
+        @Command(name = "reset", description = "Resets an administrator's password and removes their second factor.")
         void reset(
                 @Mixin GlobalOptions options,
                 @Parameters(paramLabel = "ADMIN", description = "The administrator's name.") String name) {
@@ -63,7 +100,9 @@ public final class AccountCommands {
             options.output().value(CellFormatter.text(made.path("password")));
         }
 
-        @Command(name = "delete", description = "Deletes an administrator and ends their sessions.")
+        @Command(
+                name = "delete",
+                description = "Deletes an administrator with their sessions, tokens and join strings.")
         void delete(
                 @Mixin GlobalOptions options,
                 @Mixin ConfirmOption confirm,
@@ -85,6 +124,9 @@ public final class AccountCommands {
             TextTable table = new TextTable(
                     TableColumn.at("NAME", "/name"),
                     TableColumn.at("ROLE", "/role"),
+                    TableColumn.at("KINDS", "/kinds"),
+                    TableColumn.at("VERBS", "/verbs"),
+                    TableColumn.at("OWNER", "/owner"),
                     TableColumn.at("BY", "/createdBy"),
                     TableColumn.time("EXPIRES", "/expiresAt"));
             options.output().list(options.client().list(ALL), table, "There are no tokens.");
@@ -94,8 +136,28 @@ public final class AccountCommands {
         void create(
                 @Mixin GlobalOptions options,
                 @Parameters(paramLabel = "NAME", description = "Name of the new resource.") String name,
-                @Option(names = "--role", paramLabel = "ROLE", required = true, description = "Role: admin or viewer.")
-                        String role,
+                @Option(names = "--role", paramLabel = "ROLE", required = true, description = ROLES) String role,
+                @Option(
+                                names = "--kinds",
+                                paramLabel = "KIND",
+                                split = ",",
+                                description = "Limit it to these kinds of resources, such as users,routes.")
+                        @Nullable
+                        List<String> kinds,
+                @Option(
+                                names = "--verbs",
+                                paramLabel = "VERB",
+                                split = ",",
+                                description = "Limit it to some of read,create,update,delete.")
+                        @Nullable
+                        List<String> verbs,
+                @Option(
+                                names = "--owner",
+                                paramLabel = "ADMIN",
+                                description =
+                                        "The administrator with whom it ends. Defaults to you; root's tokens have none.")
+                        @Nullable
+                        String owner,
                 @ApiField("expiresAt")
                         @Option(
                                 names = "--expires",
@@ -107,7 +169,8 @@ public final class AccountCommands {
                     ? null
                     : ApiRequests.parseInstant(expires, ApiRequests.clusterTime(options))
                             .toString();
-            var body = ApiRequests.body("name", name, "role", role, "expiresAt", at);
+            var body = ApiRequests.body(
+                    "name", name, "role", role, "kinds", kinds, "verbs", verbs, "owner", owner, "expiresAt", at);
             var made = options.client().post(ALL, body).json();
             if (options.output().isMachineReadable()) {
                 options.output().document(made);

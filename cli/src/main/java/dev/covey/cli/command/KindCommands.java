@@ -160,13 +160,16 @@ public final class KindCommands {
             KindWriter writer = new KindWriter(options, kind, verb, body, plan, given, hook.orElse(WriteHook.NONE));
             Optional<String> filter =
                     Optional.ofNullable(parsed.commandLine().getParseResult().matchedOptionValue("--filter", null));
-            if (name(parsed).isPresent() == filter.isPresent()) {
+            boolean all = parsed.commandLine().getParseResult().hasMatchedOption("--all");
+            if (Stream.of(name(parsed).isPresent(), filter.isPresent(), all)
+                            .filter(chosen -> chosen)
+                            .count()
+                    != 1) {
                 throw new CliException(
-                        ExitCode.USAGE, "Name one %s, or select several with --filter.".formatted(kind.word()));
+                        ExitCode.USAGE,
+                        "Name one %s, or select several with --filter or --all.".formatted(kind.word()));
             }
-            name(parsed)
-                    .ifPresentOrElse(
-                            name -> writer.one(name, confirm), () -> writer.matching(filter.orElseThrow(), confirm));
+            name(parsed).ifPresentOrElse(name -> writer.one(name, confirm), () -> writer.matching(filter, confirm));
             if (!plan) {
                 notes(verb, body).forEach(options.output()::note);
             }
@@ -206,6 +209,10 @@ public final class KindCommands {
                 .paramLabel("FILTER")
                 .type(String.class)
                 .description("Do this to all %s that 'list --filter' shows.".formatted(kind.plural()))
+                .build());
+        spec.addOption(OptionSpec.builder("--all")
+                .type(boolean.class)
+                .description("Do this to all %s.".formatted(kind.plural()))
                 .build());
         mixin(spec.addPositional(target().arity("0..1").build()), confirm);
     }

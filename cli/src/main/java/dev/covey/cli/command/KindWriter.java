@@ -15,6 +15,7 @@ import dev.covey.model.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -75,11 +76,14 @@ record KindWriter(
         }
     }
 
-    /** Writes the resources that match now, and that the user has confirmed, unless they change meanwhile. */
-    void matching(String filter, ConfirmOption confirm) {
+    /**
+     * Writes the resources that match now (without a filter, all), and that the user has confirmed, unless they change
+     * meanwhile.
+     */
+    void matching(Optional<String> filter, ConfirmOption confirm) {
         hook.checkBulk(body);
         List<JsonNode> selected = options.client()
-                .list(ApiRequests.of(kind.plural()) + ApiRequests.query("filter", filter))
+                .list(ApiRequests.of(kind.plural()) + ApiRequests.query("filter", filter.orElse(null)))
                 .path("items")
                 .valueStream()
                 .<JsonNode>map(item -> Json.object()

@@ -43,10 +43,11 @@ public final class WebhookCommands {
             @Option(
                             names = "--secret-stdin",
                             description = "Read the secret from standard input instead of generating" + " one.")
-                    boolean secretFromInput) {
+                    boolean secretFromInput,
+            @Option(names = "--audit", description = "Send the entries of the audit log too.") boolean audit) {
         String secret = secretFromInput ? SecretReader.fromInput() : secret();
         JsonNode answer = options.client()
-                .put(WEBHOOK, ApiRequests.body("url", url, "secret", secret, "severity", severity))
+                .put(WEBHOOK, ApiRequests.body("url", url, "secret", secret, "severity", severity, "audit", audit))
                 .json();
         String confirmation = "Webhook saved. Try it with 'covey webhook test'.";
         options.output()
