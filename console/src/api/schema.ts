@@ -67,8 +67,9 @@ export interface Admin {
   createdAt: string;
   labels: Record<string, string>;
   revision: number;
-  role: "admin" | "viewer";
+  role: "admin" | "operator" | "support" | "viewer";
   mustChangePassword: boolean;
+  totp: boolean;
 }
 
 export interface AdminList {
@@ -84,8 +85,9 @@ export interface AdminWithSecret {
   createdAt: string;
   labels: Record<string, string>;
   revision: number;
-  role: "admin" | "viewer";
+  role: "admin" | "operator" | "support" | "viewer";
   mustChangePassword: boolean;
+  totp: boolean;
   password?: string;
 }
 
@@ -420,7 +422,7 @@ export interface CopyInstanceRequest {
 
 export interface CreateAdminRequest {
   name: string;
-  role?: null | "admin" | "viewer";
+  role?: null | "admin" | "operator" | "support" | "viewer";
   password?: string | null;
 }
 
@@ -631,6 +633,7 @@ export interface CreateSecretRequest {
 export interface CreateSessionRequest {
   name: string;
   password: string;
+  code?: string | null;
 }
 
 export interface CreateSnapshotRequest {
@@ -639,7 +642,10 @@ export interface CreateSnapshotRequest {
 
 export interface CreateTokenRequest {
   name: string;
-  role?: null | "admin" | "viewer";
+  role?: null | "admin" | "operator" | "support" | "viewer";
+  kinds?: string[] | null;
+  verbs?: ("read" | "create" | "update" | "delete")[] | null;
+  owner?: string | null;
   expiresAt?: string | null;
 }
 
@@ -1293,6 +1299,10 @@ export interface LocateMastersRequest {
   credentialHash: string;
 }
 
+export interface LoginPolicy {
+  requireTotp: boolean;
+}
+
 export interface Mail {
   server: string;
   port: number;
@@ -1635,6 +1645,15 @@ export interface Readiness {
   member: string;
 }
 
+export interface RecoveryCodes {
+  recoveryCodes: string[];
+}
+
+export interface RemoveTotpRequest {
+  password: string;
+  code: string;
+}
+
 export interface Replication {
   nodeName: string;
   everyMinutes: number;
@@ -1756,9 +1775,11 @@ export interface SecretList {
 
 export interface Session {
   admin: string;
-  role: "admin" | "viewer";
+  role: "admin" | "operator" | "support" | "viewer";
   csrf: string;
   mustChangePassword: boolean;
+  totp: boolean;
+  mustSetUpTotp: boolean;
 }
 
 export interface SetAcmeServerRequest {
@@ -1784,6 +1805,10 @@ export interface SetDnsZoneRequest {
   port?: number | null;
 }
 
+export interface SetLoginPolicyRequest {
+  requireTotp: boolean;
+}
+
 export interface SetMailServerRequest {
   server: string;
   port?: number | null;
@@ -1798,6 +1823,12 @@ export interface SetTimeRequest {
   time?: string | null;
 }
 
+export interface SetUpTotpRequest {
+  password: string;
+  key: string;
+  code: string;
+}
+
 export interface SetVirtualIpRequest {
   address: string;
   interface?: string | null;
@@ -1807,6 +1838,7 @@ export interface SetWebhookRequest {
   url: string;
   secret: string;
   severity?: null | "notice" | "warning" | "alarm";
+  audit?: boolean | null;
 }
 
 export interface SimulateScalingRequest {
@@ -1940,7 +1972,10 @@ export interface Token {
   createdAt: string;
   labels: Record<string, string>;
   revision: number;
-  role: "admin" | "viewer";
+  role: "admin" | "operator" | "support" | "viewer";
+  kinds: string[];
+  verbs: ("read" | "create" | "update" | "delete")[];
+  owner: string;
   createdBy: string;
   expiresAt?: string;
 }
@@ -1958,7 +1993,10 @@ export interface TokenWithSecret {
   createdAt: string;
   labels: Record<string, string>;
   revision: number;
-  role: "admin" | "viewer";
+  role: "admin" | "operator" | "support" | "viewer";
+  kinds: string[];
+  verbs: ("read" | "create" | "update" | "delete")[];
+  owner: string;
   createdBy: string;
   expiresAt?: string;
   token?: string;
@@ -1976,9 +2014,15 @@ export interface Topology {
   revision: number;
 }
 
+export interface TotpKey {
+  key: string;
+  uri: string;
+  qrSvg: string;
+}
+
 export interface UpdateAdminRequest {
   name?: string | null;
-  role?: null | "admin" | "viewer";
+  role?: null | "admin" | "operator" | "support" | "viewer";
 }
 
 export interface UpdateBackupScheduleRequest {
@@ -2313,6 +2357,7 @@ export interface VolumeState {
 export interface Webhook {
   host: string;
   severity: "notice" | "warning" | "alarm";
+  audit: boolean;
 }
 
 export interface WebhookAnswer {
@@ -2660,6 +2705,9 @@ export interface Paths {
     POST: { query: { plan?: boolean }; answer: User };
   };
   "users/{user}:revoke": {
+    POST: { query: { plan?: boolean }; answer: User };
+  };
+  "users/{user}:rotate": {
     POST: { query: { plan?: boolean }; answer: User };
   };
   "users:bulk": {
@@ -3084,6 +3132,19 @@ export interface Paths {
   };
   "/v1/session:password": {
     POST: { body: ChangePasswordRequest; answer: Session };
+  };
+  "/v1/session/totp:generate": {
+    POST: { answer: TotpKey };
+  };
+  "/v1/session/totp": {
+    PUT: { body: SetUpTotpRequest; answer: RecoveryCodes };
+  };
+  "/v1/session/totp:remove": {
+    POST: { body: RemoveTotpRequest; answer: undefined };
+  };
+  "/v1/login-policy": {
+    GET: { answer: LoginPolicy };
+    PUT: { query: { plan?: boolean }; body: SetLoginPolicyRequest; answer: LoginPolicy };
   };
   "/v1/admins": {
     GET: {

@@ -8,6 +8,7 @@ import { LiveProvider } from "~/live/LiveProvider";
 import { ChangePassword } from "~/pages/login/ChangePassword";
 import { LogIn } from "~/pages/login/LogIn";
 import { NoAnswer } from "~/pages/login/NoAnswer";
+import { SetUpTotp } from "~/pages/login/SetUpTotp";
 import { SessionContext } from "./session";
 import { Shell } from "./Shell";
 
@@ -28,8 +29,12 @@ export function Gate() {
     queries.setQueryData(KEY, null);
     queries.removeQueries({ predicate: (query) => query.queryKey[0] !== KEY[0] });
   }, [queries]);
+  const refresh = useCallback(() => void queries.invalidateQueries({ queryKey: KEY }), [queries]);
   const session = asked.data;
-  const hold = useMemo(() => (session ? { session, ended } : null), [session, ended]);
+  const hold = useMemo(
+    () => (session ? { session, ended, refresh } : null),
+    [session, ended, refresh],
+  );
 
   if (asked.isPending) {
     return null;
@@ -42,6 +47,9 @@ export function Gate() {
   }
   if (hold.session.mustChangePassword) {
     return <ChangePassword session={hold.session} onDone={begun} onCancel={ended} />;
+  }
+  if (hold.session.mustSetUpTotp) {
+    return <SetUpTotp onDone={refresh} onCancel={ended} />;
   }
   return (
     <SessionContext value={hold}>

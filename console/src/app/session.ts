@@ -5,6 +5,8 @@ export interface SessionHold {
   session: Session;
   /** Clears the local session after it has ended on the server. */
   ended: () => void;
+  /** Reads the session again after the account has changed. */
+  refresh: () => void;
 }
 
 export const SessionContext = createContext<SessionHold | null>(null);

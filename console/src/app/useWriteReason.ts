@@ -8,9 +8,15 @@ import { useSession } from "./session";
 
 /**
  * What a button changes. A master swap locks the `topology`: nodes, masters, inbounds, routes, join
- * strings, upgrades and the deletion. An `operation` can be controlled under every lock.
+ * strings, upgrades and the deletion. An `operation` can be controlled under every lock. A `form`
+ * is open to every role that writes, because the button that opened it has checked the role.
  */
-export type WriteScope = "topology" | "operation" | "other";
+export type WriteScope = "topology" | "operation" | "users" | "guests" | "form" | "other";
+
+const SCOPES_OF_ROLE: Record<"operator" | "support", readonly WriteScope[]> = {
+  operator: ["guests", "operation", "form"],
+  support: ["users", "form"],
+};
 
 /** Why such a write would be refused now, or undefined. Pass it as a button's `reason`. */
 export function useWriteReason(scope: WriteScope = "other"): string | undefined {
@@ -20,6 +26,9 @@ export function useWriteReason(scope: WriteScope = "other"): string | undefined 
   const lock = useSyncExternalStore(subscribe, () => lockOf(store, scope));
   if (session.role === "viewer") {
     return "You are signed in as a viewer. Ask an administrator to do this.";
+  }
+  if (session.role !== "admin" && !SCOPES_OF_ROLE[session.role].includes(scope)) {
+    return `Your role is ${session.role}. Ask an administrator to do this.`;
   }
   if (state.phase === "lost" && state.nextAt - state.since >= GRACE_MILLIS) {
     return `${linked === undefined ? "This master" : "The cluster"} is unreachable, so nothing can be changed now.`;

@@ -27,7 +27,7 @@ export function FormDialog<I>(props: {
 }) {
   const { action } = props;
   const id = useId();
-  const locked = useWriteReason(props.scope);
+  const locked = useWriteReason(props.scope ?? "form");
 
   function submit(event: FormEvent) {
     event.preventDefault();

@@ -42,7 +42,7 @@ export function RemoveDialog<P extends PathFor<"DELETE">>(props: {
   const { kind, item, path, query, planned = false, stays, onClose } = props;
   const [forced, setForced] = useState(false);
   const { store } = useLive();
-  const locked = useWriteReason(TOPOLOGY.has(kind) ? "topology" : "other");
+  const locked = useWriteReason(TOPOLOGY.has(kind) ? "topology" : "form");
   const cancel = useRef<HTMLButtonElement>(null);
   const plan = useQuery({
     queryKey: ["plan", path, query],

@@ -107,7 +107,7 @@ function Start<B>(props: {
   send(body: B, requestId: string): Promise<Operation>;
   body: NoInfer<B>;
 }) {
-  const reason = useWriteReason();
+  const reason = useWriteReason("guests");
   const { run, busy, problem } = useOperation((_: undefined, requestId) =>
     props.send(props.body, requestId),
   );
@@ -125,7 +125,7 @@ function Backups({ repository }: { repository: string }) {
   );
   const [restoring, restore] = useState<InstanceBackup>();
   const [deleting, remove] = useState<InstanceBackup>();
-  const reason = useWriteReason();
+  const reason = useWriteReason("guests");
   return (
     <>
       <ListState items={items} error={error} empty="There is no backup yet.">

@@ -31,7 +31,7 @@ export function DomainList(props: {
   const { items, synced } = useItems("domains");
   const domains = items.filter(({ cluster, instance }) => cluster === id || instance === id);
   const { show } = useDialog();
-  const reason = useWriteReason();
+  const reason = useWriteReason("guests");
   const [editing, setEditing] = useState<Domain>();
   const [removing, setRemoving] = useState<Domain>();
   const add = (

@@ -41,7 +41,7 @@ export default function ElasticListPage() {
     <Button
       look="primary"
       icon={<Plus size={15} />}
-      reason={useWriteReason()}
+      reason={useWriteReason("guests")}
       onClick={() => show("new-elastic")}
     >
       New elastic cluster

@@ -17,7 +17,7 @@ import { type ElasticCluster, whyNoDomains } from "./elastic";
 export function ElasticMenu(props: { cluster: ElasticCluster }) {
   const { id, name, elastic } = props.cluster;
   const { show } = useDialog();
-  const reason = useWriteReason();
+  const reason = useWriteReason("guests");
   const abroad = elastic.cloud === "" ? undefined : "Configure this on the cloud's load balancer.";
   const hidden = whyNoDomains(elastic);
   return (

@@ -59,7 +59,7 @@ export default function ElasticPage() {
 function Details({ cluster }: { cluster: ElasticCluster }) {
   const { id, name, status, elastic } = cluster;
   const { show } = useDialog();
-  const reason = useWriteReason();
+  const reason = useWriteReason("guests");
   const [chosen, choose] = useParam("tab");
   const tab = TABS.find(({ value }) => value === chosen) ?? TABS[0];
   return (

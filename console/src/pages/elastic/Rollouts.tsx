@@ -30,7 +30,7 @@ export function RolloutProgress({ cluster }: { cluster: ElasticCluster }) {
   const { state, why } = cluster.status;
   const running = useRollouts(cluster.id).find((each) => !hasEnded(each));
   const { show } = useDialog();
-  const reason = useWriteReason();
+  const reason = useWriteReason("guests");
   const outdated = instances.filter(({ current, leaving }) => !current && !leaving).length;
   if (running === undefined && outdated === 0) {
     return null;

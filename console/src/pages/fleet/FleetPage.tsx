@@ -29,6 +29,7 @@ export function FleetPage() {
   const { events } = useEvents();
   const { show } = useDialog();
   const reason = useWriteReason();
+  const elasticReason = useWriteReason("guests");
   const provisioning = useItems("operations").items.filter(
     (o) =>
       o.type === CLUSTER_CONNECT &&
@@ -44,7 +45,11 @@ export function FleetPage() {
           <Button icon={<Link2 size={15} />} reason={reason} onClick={() => show("link-cluster")}>
             Link a cluster
           </Button>
-          <Button icon={<Scaling size={15} />} reason={reason} onClick={() => show("new-elastic")}>
+          <Button
+            icon={<Scaling size={15} />}
+            reason={elasticReason}
+            onClick={() => show("new-elastic")}
+          >
             New elastic cluster
           </Button>
           <Button icon={<Plus size={15} />} reason={reason} onClick={() => show("connect-cluster")}>

@@ -46,7 +46,7 @@ export function InstanceMenu(props: { instance: Instance }) {
   const { state } = instance.status;
   const { show } = useDialog();
   const navigate = useNavigate();
-  const locked = useWriteReason();
+  const locked = useWriteReason("guests");
   const run = useRun();
   const restart = useRestart();
   const migrating = useMigration(instance) !== undefined;

@@ -16,7 +16,7 @@ export function InstanceStatus(props: { instance: Instance }) {
   const { instance } = props;
   const { state, why } = instance.status;
   const { show } = useDialog();
-  const reason = useWriteReason();
+  const reason = useWriteReason("guests");
   const restart = useRestart();
   const migration = useMigration(instance);
   const target = useItem("nodes", migration?.parameters?.["node"]);

@@ -31,7 +31,7 @@ const MOST_ADDRESSES = 2;
 export default function InstancesPage() {
   const { items, synced } = useItems("instances");
   const { show } = useDialog();
-  const reason = useWriteReason();
+  const reason = useWriteReason("guests");
   const create = (
     <Button
       look="primary"

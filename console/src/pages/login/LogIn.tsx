@@ -14,11 +14,16 @@ import styles from "./Frame.module.css";
 export function LogIn(props: { onDone(session: Session): void }) {
   const [name, setName] = useState("admin");
   const [password, setPassword] = useState("");
+  const [code, setCode] = useState<string>();
   const action = useAction(sender("POST", apiPath("/v1/session")), props.onDone);
+  const asksForCode = action.problem?.code === "totp_required";
+  if (asksForCode && code === undefined) {
+    setCode("");
+  }
 
   function submit(event: FormEvent) {
     event.preventDefault();
-    void action.run({ name, password });
+    void action.run({ name, password, ...(code ? { code } : {}) });
   }
 
   return (
@@ -50,7 +55,23 @@ export function LogIn(props: { onDone(session: Session): void }) {
           // eslint-disable-next-line jsx-a11y/no-autofocus
           autoFocus
         />
-        <FormProblem problem={action.problem} fields={["name", "password"]} />
+        {code === undefined ? null : (
+          <TextField
+            label="Code"
+            autoComplete="one-time-code"
+            autoCapitalize="none"
+            hint="From your authenticator app, or a recovery code."
+            value={code}
+            onChange={setCode}
+            error={fieldError(action.problem, "code")}
+            // It appears because the login needs it.
+            // eslint-disable-next-line jsx-a11y/no-autofocus
+            autoFocus
+          />
+        )}
+        {asksForCode ? null : (
+          <FormProblem problem={action.problem} fields={["name", "password", "code"]} />
+        )}
         <Button look="primary" type="submit" busy={action.busy} className={styles["submit"]}>
           Log in
         </Button>

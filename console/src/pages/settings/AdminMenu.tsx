@@ -6,6 +6,7 @@ import type { Admin } from "~/api/types/work";
 import { IconButton } from "~/ui/IconButton";
 import { Menu, MenuItem, MenuLine } from "~/ui/Menu";
 import { showToast, warn } from "~/ui/toasts";
+import { ROLE_CHOICES } from "./roleChoices";
 
 export function AdminMenu(props: {
   admin: Admin;
@@ -17,7 +18,6 @@ export function AdminMenu(props: {
   const { admin, me, onDone, onPassword } = props;
   const own = admin.name === me ? "This is you. Ask another administrator." : undefined;
   const reason = props.reason ?? own;
-  const other = admin.role === "admin" ? "viewer" : "admin";
 
   async function attempt(done: string, work: () => Promise<unknown>) {
     try {
@@ -35,21 +35,24 @@ export function AdminMenu(props: {
         <IconButton name={`Actions for ${admin.name}`} icon={<EllipsisVertical size={15} />} />
       }
     >
-      <MenuItem
-        icon={<ShieldCheck size={14} />}
-        reason={reason}
-        onSelect={() =>
-          void attempt(`${admin.name} is ${other} now`, () =>
-            call(apiPath("/v1/admins/{admin}", admin.name), {
-              method: "PATCH",
-              body: { role: other },
-              requestId: newRequestId(),
-            }),
-          )
-        }
-      >
-        Make {other === "admin" ? "an administrator" : "a viewer"}
-      </MenuItem>
+      {ROLE_CHOICES.filter((role) => role.value !== admin.role).map((role) => (
+        <MenuItem
+          key={role.value}
+          icon={<ShieldCheck size={14} />}
+          reason={reason}
+          onSelect={() =>
+            void attempt(`${admin.name} is ${role.value} now`, () =>
+              call(apiPath("/v1/admins/{admin}", admin.name), {
+                method: "PATCH",
+                body: { role: role.value },
+                requestId: newRequestId(),
+              }),
+            )
+          }
+        >
+          Change role to {role.value}
+        </MenuItem>
+      ))}
       <MenuItem
         icon={<KeyRound size={14} />}
         reason={reason}
@@ -63,7 +66,7 @@ export function AdminMenu(props: {
           })
         }
       >
-        Make a new password
+        {admin.totp ? "Reset password and second factor" : "Make a new password"}
       </MenuItem>
       <MenuLine />
       <MenuItem
@@ -79,7 +82,7 @@ export function AdminMenu(props: {
           )
         }
       >
-        Remove
+        Remove with their tokens
       </MenuItem>
     </Menu>
   );

@@ -23,7 +23,7 @@ export function Administrators(props: { me: string }) {
     <Card>
       <CardHead
         title="Administrators"
-        text="Who may log in here. A viewer sees everything and changes nothing."
+        text="Who may log in here. Operators run instances, support manages VPN users, and viewers change nothing."
         action={
           <Button icon={<Plus size={15} />} reason={reason} onClick={() => setAdding(true)}>
             New administrator
@@ -34,7 +34,14 @@ export function Administrators(props: { me: string }) {
         {(admins) => (
           <TableFrame label="Administrators">
             <Head
-              columns={["Name", "Role", "Password", "Since", { name: "Actions", hidden: true }]}
+              columns={[
+                "Name",
+                "Role",
+                "Password",
+                "Second factor",
+                "Since",
+                { name: "Actions", hidden: true },
+              ]}
             />
             <tbody>
               {admins.map((admin) => (
@@ -46,6 +53,9 @@ export function Administrators(props: { me: string }) {
                   <td data-label="Role">{sentence(admin.role)}</td>
                   <td data-label="Password" className={t["muted"]}>
                     {admin.mustChangePassword ? "To be changed at the next log-in" : "Own"}
+                  </td>
+                  <td data-label="Second factor" className={t["muted"]}>
+                    {admin.totp ? "On" : "Off"}
                   </td>
                   <td data-label="Since" className={t["muted"]}>
                     {day(admin.createdAt)}

@@ -14,6 +14,7 @@ const COLUMNS: readonly Column<Cloud>[] = [
 export function Clouds() {
   return (
     <Parts
+      adminsOnly
       title="Clouds"
       text="OpenStack projects in which elastic clusters can run."
       add="Add a cloud"

@@ -6,17 +6,29 @@ import type { Token } from "~/api/types/work";
 import { FormDialog } from "~/forms/FormDialog";
 import { fieldError, useAction } from "~/forms/useAction";
 import { useFields } from "~/forms/useFields";
+import { CheckList } from "~/ui/CheckList";
 import { FieldRow, TextField } from "~/ui/Field";
 import { SelectField } from "~/ui/SelectField";
 import { fromDateField } from "~/util/time";
+import { sentence } from "~/util/words";
 import { ROLE_CHOICES } from "./roleChoices";
+
+const VERBS = ["read", "create", "update", "delete"] as const;
 
 export function NewToken(props: {
   onClose(): void;
   onDone(name: string, token: string | undefined): void;
 }) {
   const { onDone } = props;
-  const [fields, set] = useFields<{ name: string; role: Permission; lastDay: string }>({
+  const [fields, set] = useFields<{
+    name: string;
+    role: Permission;
+    kinds: string;
+    verbs: readonly string[];
+    lastDay: string;
+  }>({
+    kinds: "",
+    verbs: [],
     name: "",
     role: "viewer",
     lastDay: "",
@@ -32,6 +44,8 @@ export function NewToken(props: {
     void action.run({
       name: fields.name.trim(),
       role: fields.role,
+      kinds: fields.kinds.split(/[\s,]+/).filter((kind) => kind !== ""),
+      verbs: VERBS.filter((verb) => fields.verbs.includes(verb)),
       ...(expiresAt === undefined ? {} : { expiresAt }),
     });
   }
@@ -41,7 +55,7 @@ export function NewToken(props: {
       title="New API token"
       submit="Create token"
       action={action}
-      fields={["name", "role", "expiresAt"]}
+      fields={["name", "role", "kinds", "expiresAt"]}
       onSubmit={submit}
       onClose={props.onClose}
     >
@@ -70,6 +84,22 @@ export function NewToken(props: {
           error={fieldError(action.problem, "expiresAt")}
         />
       </FieldRow>
+      <TextField
+        label="Kinds"
+        optional
+        placeholder="users, routes"
+        hint="Limits it to these kinds of resources."
+        value={fields.kinds}
+        onChange={set("kinds")}
+        error={fieldError(action.problem, "kinds")}
+      />
+      <CheckList
+        label="Verbs"
+        all="All that its role allows"
+        items={VERBS.map((verb) => ({ value: verb, label: sentence(verb) }))}
+        chosen={fields.verbs}
+        onChange={set("verbs")}
+      />
     </FormDialog>
   );
 }

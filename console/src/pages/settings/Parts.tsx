@@ -36,6 +36,8 @@ export function Parts<T extends Meta>(props: {
   /** The columns after the name. */
   columns: readonly Column<T>[];
   form: ComponentType<Ends>;
+  /** Keeps operators from changing them. */
+  adminsOnly?: boolean;
   /** A confirmation dialog for removals. Without it, items are removed at once. */
   removal?: ComponentType<{ item: T; onClose(): void }>;
 }) {
@@ -43,7 +45,7 @@ export function Parts<T extends Meta>(props: {
   const { items, error, again } = props.list;
   const [adding, setAdding] = useState(false);
   const [removing, setRemoving] = useState<T>();
-  const reason = useWriteReason();
+  const reason = useWriteReason(props.adminsOnly ? "other" : "guests");
   const onClose = () => setAdding(false);
   const onDone = () => {
     onClose();

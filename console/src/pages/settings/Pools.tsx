@@ -35,6 +35,7 @@ const COLUMNS: readonly Column<Pool>[] = [
 export function Pools() {
   return (
     <Parts
+      adminsOnly
       title="Storage pools"
       text="Where workers keep volumes."
       add="New pool"

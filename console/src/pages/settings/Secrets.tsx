@@ -16,7 +16,7 @@ import { type Column, type Ends, Parts } from "./Parts";
 /** Lists the secrets, and creates, changes and deletes them. No value is ever shown. */
 export function Secrets() {
   const list = useList(apiPath("secrets"));
-  const reason = useWriteReason();
+  const reason = useWriteReason("guests");
   const [changing, setChanging] = useState<Secret>();
   const columns: readonly Column<Secret>[] = [
     { name: "Used by", of: usersOf },

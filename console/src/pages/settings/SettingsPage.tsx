@@ -21,6 +21,7 @@ import { Password } from "./Password";
 import styles from "./SettingsPage.module.css";
 import { Pools } from "./Pools";
 import { PublicCertificate } from "./PublicCertificate";
+import { LoginPolicy, SecondFactor } from "./SecondFactor";
 import { Secrets } from "./Secrets";
 import { Tokens } from "./Tokens";
 import { Upgrade } from "./Upgrade";
@@ -66,7 +67,10 @@ export default function SettingsPage() {
           index
           element={
             linked === undefined ? (
-              <Password name={session.admin} />
+              <>
+                <Password name={session.admin} />
+                <SecondFactor />
+              </>
             ) : (
               <Navigate to="/settings/cluster" replace />
             )
@@ -92,7 +96,15 @@ export default function SettingsPage() {
             </>
           }
         />
-        <Route path="administrators" element={<Administrators me={session.admin} />} />
+        <Route
+          path="administrators"
+          element={
+            <>
+              <Administrators me={session.admin} />
+              {session.role === "admin" ? <LoginPolicy /> : null}
+            </>
+          }
+        />
         <Route path="tokens" element={<Tokens />} />
         <Route path="join-strings" element={<JoinStrings />} />
         <Route

@@ -58,6 +58,8 @@ export function Tokens() {
               columns={[
                 "Name",
                 "Role",
+                "Limited to",
+                "Owner",
                 "Created by",
                 "Created",
                 "Expires",
@@ -69,6 +71,13 @@ export function Tokens() {
                 <tr key={token.id}>
                   <td className={t["name"]}>{token.name}</td>
                   <td data-label="Role">{sentence(token.role)}</td>
+                  <td data-label="Limited to">
+                    {[token.verbs, token.kinds]
+                      .filter((list) => list.length > 0)
+                      .map((list) => list.join(", "))
+                      .join(": ") || "–"}
+                  </td>
+                  <td data-label="Owner">{token.owner || "–"}</td>
                   <td data-label="Created by">{token.createdBy}</td>
                   <td data-label="Created" className={t["muted"]}>
                     {day(token.createdAt)}

@@ -10,6 +10,7 @@ import { useFields } from "~/forms/useFields";
 import { useItems, useLive } from "~/live/hooks";
 import { Button } from "~/ui/Button";
 import { Card, CardHead } from "~/ui/Card";
+import { Check } from "~/ui/CheckList";
 import { TextField } from "~/ui/Field";
 import { SelectField } from "~/ui/SelectField";
 import { Skeleton } from "~/ui/Skeleton";
@@ -71,7 +72,12 @@ export function Webhook() {
 function WebhookForm(props: { self: Cluster; onSecret(secret: string): void }) {
   const { self, onSecret } = props;
   const { store } = useLive();
-  const [fields, set] = useFields<{ url: string; severity: "alarm" | "warning" | "notice" }>({
+  const [fields, set] = useFields<{
+    url: string;
+    severity: "alarm" | "warning" | "notice";
+    audit: boolean;
+  }>({
+    audit: self.webhook?.audit ?? false,
     url: "",
     severity: self.webhook?.severity ?? "warning",
   });
@@ -114,6 +120,7 @@ function WebhookForm(props: { self: Cluster; onSecret(secret: string): void }) {
         onChange={set("severity")}
         error={fieldError(action.problem, "severity")}
       />
+      <Check label="Send the audit log too" checked={fields.audit} onChange={set("audit")} />
       <FormProblem
         problem={action.problem ?? removal.problem}
         fields={["url", "severity"]}

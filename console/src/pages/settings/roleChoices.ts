@@ -3,5 +3,7 @@ import type { Choice } from "~/ui/Select";
 
 export const ROLE_CHOICES: readonly Choice<Permission>[] = [
   { value: "admin", label: "Admin", hint: "May do everything" },
+  { value: "operator", label: "Operator", hint: "Runs instances and elastic clusters" },
+  { value: "support", label: "Support", hint: "Manages VPN users" },
   { value: "viewer", label: "Viewer", hint: "Sees everything and changes nothing" },
 ];

@@ -27,7 +27,7 @@ export default function UsersPage() {
   const { ended, session } = useSession();
   const { show } = useDialog();
   const { run, progress } = useUserVerbs();
-  const reason = useWriteReason();
+  const reason = useWriteReason("users");
   const [query, setQuery] = useParam("q", { replace: true });
   const [state, setState] = useParam("state", { replace: true });
   const filter = asFilter(state);
@@ -42,7 +42,9 @@ export default function UsersPage() {
   );
   const some = allLoaded ? items.length > 0 : users.total > 0;
   const secret =
-    session.role === "viewer" ? "Links are secrets: a viewer does not see them." : undefined;
+    session.role === "admin" || session.role === "support"
+      ? undefined
+      : `Links are secrets: ${session.role === "viewer" ? "a viewer" : "an operator"} does not see them.`;
   const open = useCallback(
     (user: User, dialog: "edit-user" | "user-link") => show(dialog, user.id),
     [show],

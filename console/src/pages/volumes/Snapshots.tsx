@@ -26,7 +26,7 @@ const COLUMNS = ["Name", "Taken", "Volume size", { name: "Actions", hidden: true
 export function Snapshots(props: { volume: Volume }) {
   const { volume } = props;
   const { show } = useDialog();
-  const reason = useWriteReason() ?? unreadyReason(volume);
+  const reason = useWriteReason("guests") ?? unreadyReason(volume);
   const [restoring, restore] = useParam("rollback", { replace: true });
   const [deleting, remove] = useParam("delete", { replace: true });
   const user = useItem("instances", volume.instance);
@@ -98,7 +98,7 @@ function Confirm(props: {
   onClose(): void;
 }) {
   const { volume, snapshot, rollback, onClose } = props;
-  const reason = useWriteReason();
+  const reason = useWriteReason("guests");
   const cancel = useRef<HTMLButtonElement>(null);
   const action = useOperation(
     rollback

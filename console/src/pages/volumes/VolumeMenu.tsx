@@ -44,7 +44,7 @@ const ENTRIES: readonly Entry[] = [
 export function VolumeMenu(props: { volume: Volume }) {
   const { volume } = props;
   const { show } = useDialog();
-  const reason = useWriteReason();
+  const reason = useWriteReason("guests");
   const { run, problem } = useOperation(
     sender("POST", apiPath("volumes/{volume}:replicate", volume.id)),
   );

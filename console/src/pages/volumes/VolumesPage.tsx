@@ -12,7 +12,7 @@ import { VolumeTable } from "./VolumeTable";
 export default function VolumesPage() {
   const { items, synced } = useItems("volumes");
   const { show } = useDialog();
-  const reason = useWriteReason();
+  const reason = useWriteReason("guests");
   const create = (
     <Button
       look="primary"

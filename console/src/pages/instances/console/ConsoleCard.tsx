@@ -18,7 +18,7 @@ const OF_MACHINES = [
 /** The consoles of an instance. Opening one is audited, so none is open by default. */
 export function ConsoleCard(props: { instance: Instance }) {
   const [type, setType] = useParam("console");
-  const reason = useWriteReason();
+  const reason = useWriteReason("guests");
   const vm = props.instance.guest?.vm;
   const consoles = vm ? OF_MACHINES : OF_CONTAINERS;
   const shown = consoles.find((each) => each.type === type);

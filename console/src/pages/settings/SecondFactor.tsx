@@ -1,0 +1,73 @@
+import { useQuery } from "@tanstack/react-query";
+import { useCallback, useState } from "react";
+import { call, sender } from "~/api/client";
+import { apiPath } from "~/api/paths";
+import { useSession } from "~/app/session";
+import { useWriteReason } from "~/app/useWriteReason";
+import { FormProblem } from "~/forms/FormProblem";
+import { RemoveTotpForm, TotpForm } from "~/forms/TotpForm";
+import { useAction } from "~/forms/useAction";
+import { Button } from "~/ui/Button";
+import { Card, CardHead } from "~/ui/Card";
+import { Switch } from "~/ui/Switch";
+import styles from "./SettingsPage.module.css";
+
+/** The current user's second factor. */
+export function SecondFactor() {
+  const { session, refresh } = useSession();
+  const [open, setOpen] = useState(false);
+  const done = useCallback(() => {
+    setOpen(false);
+    refresh();
+  }, [refresh]);
+  const Form = session.totp ? RemoveTotpForm : TotpForm;
+  return (
+    <Card>
+      <CardHead
+        title="Second factor"
+        text={
+          session.totp
+            ? "Logging in needs a code from your authenticator app."
+            : "Your password alone logs you in."
+        }
+        action={
+          open ? null : (
+            <Button onClick={() => setOpen(true)}>{session.totp ? "Turn off…" : "Set up…"}</Button>
+          )
+        }
+      />
+      {open ? (
+        <Form className={styles["form"]} submitClassName={styles["submit"]} onDone={done} />
+      ) : null}
+    </Card>
+  );
+}
+
+/** The switch that requires a second factor of everybody. */
+export function LoginPolicy() {
+  const { data, refetch } = useQuery({
+    queryKey: ["login-policy"],
+    queryFn: () => call(apiPath("/v1/login-policy")),
+  });
+  const saved = useCallback(() => void refetch(), [refetch]);
+  const action = useAction(sender("PUT", apiPath("/v1/login-policy")), saved);
+  const reason = useWriteReason();
+  return data === undefined ? null : (
+    <Card>
+      <CardHead
+        title="Logging in"
+        text="Root on a master can always get back in with “covey admin reset”."
+      />
+      <div className={styles["form"]}>
+        <Switch
+          label="Require a second factor"
+          hint="Those who have none are logged out, and set one up at their next login."
+          checked={data.requireTotp}
+          disabled={action.busy || reason !== undefined}
+          onChange={(requireTotp) => void action.run({ requireTotp })}
+        />
+        <FormProblem problem={action.problem} fields={[]} />
+      </div>
+    </Card>
+  );
+}
