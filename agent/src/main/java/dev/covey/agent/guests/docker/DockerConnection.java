@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -17,7 +17,7 @@ import tools.jackson.databind.JsonNode;
 /** Calls the local Podman or Docker, with a connection for each request, and translates its errors. Thread-safe. */
 final class DockerConnection {
 
-    private static final Pattern LOADED = Pattern.compile("Loaded image(?:\\(s\\)|s)?(?: ID)?: *([^,\\s]+)");
+    private static final Pattern LOADED = Pattern.compile("Loaded image(?:\\(s\\)|s)?(?: ID)?: *(\\S+)");
 
     private final EngineSocket socket;
 
@@ -118,20 +118,20 @@ final class DockerConnection {
         request("DELETE", "/images/" + image).send();
     }
 
-    /** Loads an image archive and tags its image. */
-    void load(InputStream archive, String repository, String tag) throws IOException {
-        AtomicReference<String> image = new AtomicReference<>("");
+    /** Loads an image archive and tags its last image. Returns a name or the id of each image in it. */
+    List<String> load(InputStream archive, String repository, String tag) throws IOException {
+        List<String> images = new CopyOnWriteArrayList<>();
         request("POST", "/images/load")
                 .tar(archive)
                 .timeout(EngineRequest.COPY_TIMEOUT)
                 .progress(news -> LOADED.matcher(news.path("stream").asString(""))
                         .results()
-                        .findFirst()
-                        .ifPresent(loaded -> image.set(loaded.group(1))));
-        if ("".equals(image.get())) {
+                        .forEach(loaded -> images.addAll(List.of(loaded.group(1).split(",")))));
+        if (images.isEmpty()) {
             throw new IOException("the archive contains no image");
         }
-        tag(image.get(), repository, tag);
+        tag(images.getLast(), repository, tag);
+        return images;
     }
 
     void tag(String image, String repository, String tag) throws IOException {

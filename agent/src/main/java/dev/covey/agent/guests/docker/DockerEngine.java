@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -224,26 +225,29 @@ public final class DockerEngine implements InstanceEngine {
             try (InputStream in = layout.equals("root")
                     ? new RootArchive(content, digest, image(digest)).open()
                     : Files.newInputStream(content)) {
-                docker.load(in, repository, digest);
+                restoreNames(docker, docker.load(in, repository, digest), image(digest), before);
             }
-            restoreNames(docker, image(digest), before);
             return null;
         });
     }
 
     /**
      * An archive brings its own names. They would keep the image after Covey has deleted its tag, and displace the
-     * administrator's images of the same name.
+     * images of the same name: the administrator's, and those that other instances start from.
      */
-    private static void restoreNames(DockerConnection docker, String image, Map<String, String> before)
-            throws IOException {
-        for (JsonNode each : docker.inspectImage(image).path("RepoTags")) {
-            String name = each.asString();
+    private static void restoreNames(
+            DockerConnection docker, List<String> loaded, String own, Map<String, String> before) throws IOException {
+        Set<String> names = new TreeSet<>();
+        for (String image : loaded) {
+            docker.inspectImage(image).path("RepoTags").forEach(name -> names.add(name.asString()));
+        }
+        names.remove(own);
+        for (String name : names) {
             String earlier = before.get(name);
             if (earlier != null) {
                 int colon = name.lastIndexOf(':');
                 docker.tag(earlier, name.substring(0, colon), name.substring(colon + 1));
-            } else if (!name.startsWith(REPOSITORY)) {
+            } else {
                 docker.removeImage(name);
             }
         }

@@ -226,6 +226,16 @@ abstract class ContainerEngineConformance {
     }
 
     @Test
+    void anArchiveCannotPassItselfOffAsAnotherImage() throws Exception {
+        String other = "c".repeat(64);
+        String name = images().getFirst().path("RepoTags").get(0).asString().replace(IMAGE, other);
+
+        loadImage("b".repeat(64), name, "{}");
+
+        assertThat(images().toString()).contains("b".repeat(64)).doesNotContain(other);
+    }
+
+    @Test
     void aSnapshotHasNothingOfItsSourcesIdentity() throws Exception {
         start(instance("source", IDLE)
                 .addEnvironment("DB_PASSWORD=private-variable")
