@@ -18,7 +18,7 @@ const EXPIRED = new Set(["ivan.petrov", "omar.said"]);
 
 /**
  * Adds 40 users: most are active, and some are near their limit, limited, expired or disabled.
- * Their traffic goes through that node, which must have an inbound.
+ * Their latest traffic goes through that node, which must have an inbound.
  */
 export async function addUsers(cluster: Cluster, node: string): Promise<void> {
   const users = NAMES.map((name, i) => ({
@@ -35,8 +35,9 @@ export async function addUsers(cluster: Cluster, node: string): Promise<void> {
   await cluster.play(
     ...users.map(({ name, dataLimitBytes }, i) => {
       const percent = LIMITED.has(name) ? 100 : i % 7 === 3 ? 90 : (i * 37 + 11) % 70;
-      return `traffic ${name} ${((dataLimitBytes || 300e9) / 100) * percent} at ${idOf(node)}`;
+      return `used ${name} ${((dataLimitBytes || 300e9) / 100) * percent}`;
     }),
+    ...users.map(({ name }) => `traffic ${name} 1000 at ${idOf(node)}`),
   );
 }
 

@@ -6,8 +6,10 @@ import dev.covey.e2e.lab.LabHost;
 import dev.covey.e2e.lab.NamespaceLab;
 import dev.covey.e2e.lab.RunningProcess;
 import dev.covey.model.ShellWords;
+import dev.covey.wire.UserCredentials;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -123,6 +125,7 @@ final class SecretsTest {
                 secrets.put("user's credential", found.group(1));
                 return true;
             });
+            secrets.put("user's key for the node", nodeKey(one, secret("user's credential")));
             remember(
                     one,
                     "inbound's private key",
@@ -193,12 +196,12 @@ final class SecretsTest {
             machines.covey(one, inbound + ShellWords.quote(NODE));
             machines.covey(one, "inbound update '🇩🇪 Frankfurt | 1' --no-probes");
             machines.covey(one, "user create 'bob (phone)'");
-            String revoked = credentialOnTheWorker("'bob (phone)'");
+            List<String> revoked = secretsOnTheWorker("'bob (phone)'");
             machines.covey(one, "user revoke 'bob (phone)' --yes");
-            awaitErased(revoked);
-            String deleted = credentialOnTheWorker("'bob (phone)'");
+            revoked.forEach(this::awaitErased);
+            List<String> deleted = secretsOnTheWorker("'bob (phone)'");
             machines.covey(one, "user delete 'bob (phone)' --yes");
-            awaitErased(deleted);
+            deleted.forEach(this::awaitErased);
 
             String key = two.run("grep -aoE '[A-Za-z0-9_-]{43}' " + DATA + "/agent/desired | head -n 1")
                     .strip();
@@ -208,13 +211,30 @@ final class SecretsTest {
             machines.covey(one, inbound + ShellWords.quote(NODE));
         }
 
-        private String credentialOnTheWorker(String user) {
+        /** Returns the user's credential, and the key that the worker derives it from. */
+        private List<String> secretsOnTheWorker(String user) {
             Matcher link = Pattern.compile("vless://([0-9a-f-]{36})@")
                     .matcher(machines.covey(one, "user link --direct " + user));
             assertThat(link.find()).isTrue();
-            VpnTestCluster.until(
-                    "the worker has it", () -> !filesWith(two, link.group(1)).isEmpty());
-            return link.group(1);
+            return List.of(link.group(1), nodeKey(two, link.group(1)));
+        }
+
+        /** The worker's assignments hold both the key and the inbound's id, in the form of UUIDs. */
+        private static String nodeKey(LabHost worker, String credential) {
+            List<String> found = new ArrayList<>();
+            VpnTestCluster.until("the worker has it", () -> {
+                List<String> all = worker.run(
+                                "grep -aoE '[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}' %s/agent/desired || :"
+                                        .formatted(DATA))
+                        .lines()
+                        .toList();
+                return found.addAll(all.stream()
+                        .filter(key -> all.stream()
+                                .anyMatch(id ->
+                                        UserCredentials.forInbound(key, id).equals(credential)))
+                        .toList());
+            });
+            return found.getFirst();
         }
 
         private void awaitErased(String secret) {
@@ -232,12 +252,12 @@ final class SecretsTest {
         }
 
         private void aRemovedWorkerErasesItself() {
-            String credential = credentialOnTheWorker("anna");
+            List<String> annas = secretsOnTheWorker("anna");
             VpnTestCluster.until("its core runs", () -> two.run("ps -eo args").contains("xray"));
             two.run("touch " + DATA + "/mine.backup");
             machines.covey(one, "node remove --yes " + ShellWords.lastArgument(NODE));
 
-            awaitRetired(List.of(credential, secret("node key of two")));
+            awaitRetired(List.of(annas.getFirst(), annas.getLast(), secret("node key of two")));
             assertThat(machines.tried(two, "status")).contains("was removed from its cluster");
             two.run("rm " + DATA + "/mine.backup");
         }

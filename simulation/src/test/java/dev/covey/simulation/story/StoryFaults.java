@@ -3,8 +3,11 @@ package dev.covey.simulation.story;
 import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.desired.DesiredStateLog;
 import dev.covey.agent.platform.time.ClusterTimeEstimate;
+import dev.covey.master.vpn.limits.UsageCounter;
 import dev.covey.model.Epoch;
 import dev.covey.model.Kind;
+import dev.covey.runtime.store.RowMutation;
+import dev.covey.runtime.store.StoreTransaction;
 import dev.covey.simulation.ClusterSimulation;
 import dev.covey.simulation.SimulatedMachine;
 import dev.covey.simulation.client.ScriptLine;
@@ -52,6 +55,7 @@ public final class StoryFaults {
             case "core" -> core(line);
             case "port" -> machine(line).core().take((int) line.number(2), line.has("taken"));
             case "traffic" -> traffic(line);
+            case "used" -> used(line);
             case "lead" -> simulation.group().lead(line.at(1));
             case "lose-answers" -> simulation.group().cluster().loseAnswers((int) line.number(1));
             case "remember" -> remember(machine(line), line.at(3));
@@ -130,6 +134,18 @@ public final class StoryFaults {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** {@code used USER BYTES}: the traffic of earlier weeks, which no worker could report in a moment. */
+    private void used(ScriptLine line) {
+        long bytes = line.number(2);
+        RowMutation row = new UsageCounter(bytes / 10, bytes - bytes / 10, bytes)
+                .put(simulation.names().number(line.at(1)));
+        var _ = simulation
+                .group()
+                .cluster()
+                .store(simulation.group().leader().orElseThrow())
+                .commit(StoreTransaction.of(List.of(), List.of(row), "seed", "earlier traffic"));
     }
 
     /** {@code traffic USER BYTES at MACHINE}. */
