@@ -13,6 +13,9 @@ public record TokenScope(List<String> kinds, List<Verb> verbs) {
     /** Narrows nothing. */
     public static final TokenScope ALL = new TokenScope(List.of(), List.of());
 
+    /** Stands for the requests that show resources of any kind, accounts included. */
+    public static final String ALL_KINDS = "watch";
+
     /** What a request does. */
     public enum Verb {
         READ,
@@ -32,6 +35,7 @@ public record TokenScope(List<String> kinds, List<Verb> verbs) {
     public boolean covers(String kind, Verb verb) {
         return equals(ALL)
                 || (!isAccounts(kind)
+                        && !kind.equals(ALL_KINDS)
                         && (kinds.isEmpty() || kinds.contains(kind))
                         && (verbs.isEmpty() || verbs.contains(verb)));
     }

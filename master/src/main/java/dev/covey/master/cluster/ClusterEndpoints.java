@@ -16,6 +16,7 @@ import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.kinds.KindEndpoints;
 import dev.covey.model.Kind;
+import dev.covey.model.TokenScope;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +70,7 @@ public final class ClusterEndpoints {
                         SELF + "/watch",
                         AccessLevel.VIEWER,
                         EndpointDoc.reads(
-                                        "overview",
+                                        TokenScope.ALL_KINDS,
                                         "Watches several resource kinds in one stream.",
                                         "text/event-stream")
                                 .with(KINDS),

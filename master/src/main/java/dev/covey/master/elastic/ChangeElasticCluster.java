@@ -8,6 +8,7 @@ import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.model.AccessRole;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.ElasticClusterSpec;
@@ -61,6 +62,8 @@ public record ChangeElasticCluster(
         Resource<ClusterSpec, ClusterStatus> old = context.resources().require(Type.CLUSTER, cluster);
         CommandPreconditions.revision(old, revision);
         ElasticSpec was = old.spec().elastic().orElseThrow();
+        // Also a new value of one of its secrets comes through here.
+        was.vpn().ifPresent(_ -> context.actor().require(AccessRole.ADMIN));
         ElasticSpec asked = ElasticClusterInput.of(was)
                 .merged(fields.deepCopy().without(RolloutOverride.FIELD))
                 .spec(

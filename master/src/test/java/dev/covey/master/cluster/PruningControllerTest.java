@@ -110,7 +110,7 @@ class PruningControllerTest {
     }
 
     @Test
-    void aFloodOfOneActionDisplacesOnlyItsOwnEntries() {
+    void aFloodOfOneActionDisplacesNoRarerEntries() {
         Instant now = bench.clock.instant();
         CommandContext mallory =
                 new CommandContext(bench.resources(), now, ids, new CommandActor("mallory", AccessRole.ADMIN));

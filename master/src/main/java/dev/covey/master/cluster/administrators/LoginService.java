@@ -52,7 +52,7 @@ public final class LoginService {
         this.passwords = passwords;
         this.codes = codes;
         this.throttle = new LoginThrottle(clock);
-        this.codeGuesses = new LoginThrottle(clock);
+        this.codeGuesses = LoginThrottle.forCodes(clock);
         this.pool = pool;
         this.audit = audit;
         this.loggedIn = loggedIn;
@@ -108,15 +108,17 @@ public final class LoginService {
         String given = code.filter(text -> !text.isBlank())
                 .orElseThrow(() -> new ProblemException(new Problem.Forbidden(
                         "totp_required", "Enter the code from your authenticator app, or a recovery code.")));
+        // A new password or second factor starts a new count.
+        String account = admin.id() + " " + admin.meta().generation();
         // Guesses that are sent at the same time must not all pass the throttle.
         synchronized (codeGuesses) {
-            codeGuesses.check(admin.id(), EVERY_NETWORK);
+            codeGuesses.check(account, EVERY_NETWORK);
             Optional<AdminSpec.Totp> used = codes.use(admin, given);
             if (used.isPresent()) {
-                codeGuesses.succeeded(admin.id(), EVERY_NETWORK);
+                codeGuesses.succeeded(account, EVERY_NETWORK);
                 return used;
             }
-            codeGuesses.failed(admin.id(), EVERY_NETWORK);
+            codeGuesses.failed(account, EVERY_NETWORK);
         }
         audit.record(ClientNetwork.of(ForwardedHeaders.origin(request, reader.local())), Optional.of(admin.name()));
         throw TotpCodes.wrongCode();

@@ -64,6 +64,7 @@ public record ChangeInstance(String instance, UpdateInstanceRequest request, Sto
     @Override
     public CommandPlan plan(CommandContext context) {
         var old = context.resources().find(Type.INSTANCE, instance);
+        MemberRequests.requireAdminForNode(context.resources(), old.spec(), context.actor());
         TransactionBuilder builder = context.newTransaction();
         if (request.settings().running().isPresent()) {
             WorkerInstanceCheck.expect(old);

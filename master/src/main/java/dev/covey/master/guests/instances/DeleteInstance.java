@@ -34,6 +34,7 @@ public record DeleteInstance(String instance) implements Command {
     @Override
     public CommandPlan plan(CommandContext context) {
         var old = context.resources().find(Type.INSTANCE, instance);
+        MemberRequests.requireAdminForNode(context.resources(), old.spec(), context.actor());
         if (MemberRequests.cluster(context.resources(), old.spec()).isPresent()) {
             InstanceSpec marked = MemberRequests.requesting(old.spec(), MemberRequest.MemberAction.DELETE, context);
             return CommandPlan.of(context.newTransaction().update(old, marked), old.key(), "name " + old.name());

@@ -309,6 +309,7 @@ public final class InstanceConsoleEndpoints {
     private ApiResponse restart(ApiCall call) {
         Resources resources = executor.reader().local();
         Resource<InstanceSpec, InstanceStatus> instance = resources.find(Type.INSTANCE, call.variable("instance"));
+        requireAdminForNode(call);
         MemberRequests.requireNoRelease(instance);
         if (MemberRequests.isBalanced(resources, instance.spec())) {
             return executor.finish(call, new RestartMember(instance.id()));

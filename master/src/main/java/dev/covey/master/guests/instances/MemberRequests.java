@@ -37,7 +37,7 @@ final class MemberRequests {
                 .isPresent();
     }
 
-    /** Refuses access to the inside of an instance that is a node, unless the actor has the role admin. */
+    /** Refuses to change or enter an instance that is a node, unless the actor has the role admin. */
     static void requireAdminForNode(Resources resources, InstanceSpec instance, CommandActor actor) {
         if (cluster(resources, instance).flatMap(ElasticSpec::vpn).isPresent()) {
             actor.require(AccessRole.ADMIN);

@@ -9,6 +9,7 @@ import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.kinds.KindEndpoints;
 import dev.covey.master.platform.kinds.ResourceKind;
+import dev.covey.master.platform.operations.OperationView;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Kind;
 import dev.covey.model.KindDescription.Column;
@@ -51,17 +52,19 @@ public record PoolEndpoints(CommandExecutor executor, KindEndpoints kinds, IdGen
                         RequestMethod.POST,
                         ALL,
                         AccessLevel.ADMIN,
-                        VolumeEndpoints.starts(
-                                "Creates a pool on the workers that can use it.",
-                                EndpointDoc.Payload.of(CreatePoolRequest.class)),
+                        starts("Creates a pool on the workers that can use it.", CreatePoolRequest.class),
                         this::create),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
                         ONE + ":extend",
                         AccessLevel.ADMIN,
-                        VolumeEndpoints.starts(
-                                "Adds workers to a pool.", EndpointDoc.Payload.of(ExtendPoolRequest.class)),
+                        starts("Adds workers to a pool.", ExtendPoolRequest.class),
                         this::extend));
+    }
+
+    private static EndpointDoc starts(String summary, Class<?> request) {
+        return new EndpointDoc(
+                TAG, summary, EndpointDoc.Payload.of(request), 202, EndpointDoc.Payload.of(OperationView.class));
     }
 
     private ApiResponse create(ApiCall call) {

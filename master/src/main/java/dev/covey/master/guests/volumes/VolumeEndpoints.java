@@ -128,7 +128,7 @@ public record VolumeEndpoints(CommandExecutor executor, KindEndpoints kinds, IdG
         return starts(summary, EndpointDoc.Payload.NONE);
     }
 
-    static EndpointDoc starts(String summary, EndpointDoc.Payload request) {
+    private static EndpointDoc starts(String summary, EndpointDoc.Payload request) {
         return new EndpointDoc(TAG, summary, request, 202, EndpointDoc.Payload.of(OperationView.class));
     }
 

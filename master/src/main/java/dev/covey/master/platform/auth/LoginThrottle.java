@@ -19,11 +19,11 @@ public final class LoginThrottle {
     private static final int MAX_ENTRIES = 5_000;
 
     private static final int FREE_FAILURES = 5;
-    private static final int MAX_DOUBLINGS = 9;
     private static final Duration FIRST_WAIT = Duration.ofSeconds(1);
-    private static final Duration EXPIRY = Duration.ofMinutes(15);
 
     private final Clock clock;
+    private final int maxDoublings;
+    private final Duration expiry;
     private final SequencedMap<Source, Failures> bySource = new LinkedHashMap<>();
     private final SequencedMap<ClientNetwork, Failures> byNetwork = new LinkedHashMap<>();
     private final SequencedMap<Source, Boolean> succeeded = new LinkedHashMap<>();
@@ -34,7 +34,18 @@ public final class LoginThrottle {
 
     /** Measures waits with the monotonic clock. */
     public LoginThrottle(Clock clock) {
+        this(clock, 9, Duration.ofMinutes(15));
+    }
+
+    private LoginThrottle(Clock clock, int maxDoublings, Duration expiry) {
         this.clock = clock;
+        this.maxDoublings = maxDoublings;
+        this.expiry = expiry;
+    }
+
+    /** Returns a throttle for codes of six digits, which allows some twenty guesses a week. */
+    public static LoginThrottle forCodes(Clock clock) {
+        return new LoginThrottle(clock, 16, Duration.ofDays(7));
     }
 
     /** Refuses an attempt that comes too early after failures, with {@code too_many_logins}. */
@@ -43,7 +54,7 @@ public final class LoginThrottle {
         if (failures.count() < FREE_FAILURES) {
             return;
         }
-        int doublings = Math.min(failures.count() - FREE_FAILURES, MAX_DOUBLINGS);
+        int doublings = Math.min(failures.count() - FREE_FAILURES, maxDoublings);
         Duration left = FIRST_WAIT.multipliedBy(1L << doublings).minus(clock.since(failures.lastNanos()));
         if (left.isPositive()) {
             throw new ProblemException(new Problem.LimitReached(
@@ -80,7 +91,7 @@ public final class LoginThrottle {
 
     private <K> Failures recent(SequencedMap<K, Failures> table, K key) {
         Failures known = table.get(key);
-        return known == null || clock.since(known.lastNanos()).compareTo(EXPIRY) > 0 ? new Failures(0, 0) : known;
+        return known == null || clock.since(known.lastNanos()).compareTo(expiry) > 0 ? new Failures(0, 0) : known;
     }
 
     private static <K, V> void remember(SequencedMap<K, V> table, K key, V value) {

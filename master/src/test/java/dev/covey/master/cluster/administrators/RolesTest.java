@@ -13,10 +13,13 @@ import dev.covey.master.wiring.MasterApi;
 import dev.covey.master.wiring.TestApiClient;
 import dev.covey.model.AccessRole;
 import dev.covey.model.ElasticClusterSpec;
+import dev.covey.model.ElasticSpec;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.LaunchSettings;
+import dev.covey.model.PublishedPort;
 import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.ResourceSeeder;
 import java.io.IOException;
 import java.util.List;
@@ -24,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What each role and each token may do, and when that ends. */
 final class RolesTest {
@@ -108,6 +112,31 @@ final class RolesTest {
     }
 
     @Test
+    void anOperatorCannotTouchAClusterWhoseInstancesAreNodes() {
+        ObjectNode spec = Json.tree(ElasticFixture.specOf(member()));
+        spec.set("vpn", Json.tree(new ElasticSpec.Vpn("route", "www.example.org", false)));
+        InstanceSpec instance =
+                member().ownedBy(new InstanceSpec.MemberOwner("pool", 1), new PublishedPort(20000, 443), "");
+        new ResourceSeeder(fixture.store)
+                .create("pool", new ElasticClusterSpec(Json.read(spec, ElasticSpec.class)))
+                .create("pool-1", instance);
+        TestApiClient operator = token(root, "olga", "'role':'operator'");
+        String one = SELF + "instances/pool-1";
+
+        assertThat(List.of(
+                        operator.patch("/v1/clusters/pool/pool", "{\"minSize\":2}"),
+                        operator.delete("/v1/clusters/pool/pool"),
+                        operator.patch(one, "{\"name\":\"master-1\"}"),
+                        operator.delete(one),
+                        operator.post(one + ":restart", "{}"),
+                        operator.post(one + "/commands", "{\"command\":[\"sh\"]}"),
+                        operator.post(one + "/console", "{\"type\":\"serial\"}"),
+                        operator.post(one + "/snapshots", "{\"name\":\"copy\"}")))
+                .extracting(TestApiClient.Answer::code)
+                .containsOnly("insufficient_role");
+    }
+
+    @Test
     void aScopeLimitsKindsAndVerbsAlsoInBulk() {
         TestApiClient shop = token(root, "shop", "'role':'admin','kinds':['users'],'verbs':['read','create']");
         String bulk = "{\"action\":\"%s\",\"items\":[{\"name\":\"b\"}]}";
@@ -123,7 +152,9 @@ final class RolesTest {
                         shop.post(USERS + ":bulk", bulk.formatted("delete")),
                         shop.post(USERS + ":bulk", bulk.formatted("reset")),
                         shop.get(SELF + "nodes"),
-                        shop.get(SELF + "watch?kinds=nodes"),
+                        token(root, "reader", "'role':'admin','verbs':['read']").get(SELF + "watch?kinds=tokens"),
+                        token(root, "disks", "'role':'admin','kinds':['volumes']")
+                                .post(SELF + "pools", "{}"),
                         token(root, "maker", "'role':'admin','verbs':['create']")
                                 .post("/v1/tokens", "{\"name\":\"wide\"}")))
                 .extracting(TestApiClient.Answer::code)
