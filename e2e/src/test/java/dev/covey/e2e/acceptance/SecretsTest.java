@@ -14,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -118,13 +117,7 @@ final class SecretsTest {
             String inbound = "inbound create in1 --node one --port 443 --masquerade 10.77.0.9:443";
             machines.covey(one, inbound + " --route west --force");
             machines.covey(one, "inbound update in1 --no-probes"); // That site does not exist.
-            Pattern link = Pattern.compile("vless://([0-9a-f-]{36})@");
-            VpnTestCluster.until("a link", () -> {
-                Matcher found = link.matcher(machines.covey(one, "user link anna --direct"));
-                assertThat(found.find()).isTrue();
-                secrets.put("user's credential", found.group(1));
-                return true;
-            });
+            secrets.put("user's credential", credential("anna", "in1"));
             secrets.put("user's key for the node", nodeKey(one, secret("user's credential")));
             remember(
                     one,
@@ -191,15 +184,16 @@ final class SecretsTest {
         }
 
         private void deletedSecretsLeaveTheWorker() {
-            String inbound = "inbound create '🇩🇪 Frankfurt | 1' --masquerade 10.77.0.9:443 --route west"
+            String inbound = "inbound create '🇩🇪 Frankfurt | 1' --masquerade 10.77.0.9:443 --route east"
                     + " --force --port 443 --node=";
+            machines.covey(one, "route create east");
             machines.covey(one, inbound + ShellWords.quote(NODE));
             machines.covey(one, "inbound update '🇩🇪 Frankfurt | 1' --no-probes");
             machines.covey(one, "user create 'bob (phone)'");
-            List<String> revoked = secretsOnTheWorker("'bob (phone)'");
+            List<String> revoked = secretsOnTheWorkers("'bob (phone)'");
             machines.covey(one, "user revoke 'bob (phone)' --yes");
             revoked.forEach(this::awaitErased);
-            List<String> deleted = secretsOnTheWorker("'bob (phone)'");
+            List<String> deleted = secretsOnTheWorkers("'bob (phone)'");
             machines.covey(one, "user delete 'bob (phone)' --yes");
             deleted.forEach(this::awaitErased);
 
@@ -209,14 +203,27 @@ final class SecretsTest {
             machines.covey(one, "inbound delete '🇩🇪 Frankfurt | 1' --yes");
             awaitErased(key);
             machines.covey(one, inbound + ShellWords.quote(NODE));
+            machines.covey(one, "inbound update '🇩🇪 Frankfurt | 1' --no-probes");
         }
 
-        /** Returns the user's credential, and the key that the worker derives it from. */
-        private List<String> secretsOnTheWorker(String user) {
-            Matcher link = Pattern.compile("vless://([0-9a-f-]{36})@")
-                    .matcher(machines.covey(one, "user link --direct " + user));
-            assertThat(link.find()).isTrue();
-            return List.of(link.group(1), nodeKey(two, link.group(1)));
+        /** Returns the user's credentials on both workers, and the keys that those derive them from. */
+        private List<String> secretsOnTheWorkers(String user) {
+            String first = credential(user, "in1");
+            String second = credential(user, "Frankfurt");
+            assertThat(first).isNotEqualTo(second);
+            return List.of(first, nodeKey(one, first), second, nodeKey(two, second));
+        }
+
+        private String credential(String user, String inbound) {
+            Pattern link = Pattern.compile("vless://([0-9a-f-]{36})@.*#.*" + inbound);
+            List<String> found = new ArrayList<>();
+            VpnTestCluster.until(
+                    "a link to " + inbound,
+                    () -> found.addAll(link.matcher(machines.covey(one, "user link --direct " + user))
+                            .results()
+                            .map(each -> each.group(1))
+                            .toList()));
+            return found.getFirst();
         }
 
         /** The worker's assignments hold both the key and the inbound's id, in the form of UUIDs. */
@@ -252,12 +259,13 @@ final class SecretsTest {
         }
 
         private void aRemovedWorkerErasesItself() {
-            List<String> annas = secretsOnTheWorker("anna");
+            List<String> erased = new ArrayList<>(secretsOnTheWorkers("anna"));
+            erased.add(secret("node key of two"));
             VpnTestCluster.until("its core runs", () -> two.run("ps -eo args").contains("xray"));
             two.run("touch " + DATA + "/mine.backup");
             machines.covey(one, "node remove --yes " + ShellWords.lastArgument(NODE));
 
-            awaitRetired(List.of(annas.getFirst(), annas.getLast(), secret("node key of two")));
+            awaitRetired(erased);
             assertThat(machines.tried(two, "status")).contains("was removed from its cluster");
             two.run("rm " + DATA + "/mine.backup");
         }
