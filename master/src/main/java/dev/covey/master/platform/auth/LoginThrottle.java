@@ -43,7 +43,7 @@ public final class LoginThrottle {
         this.expiry = expiry;
     }
 
-    /** Returns a throttle for codes of six digits, which allows some twenty guesses a week. */
+    /** Returns a throttle for codes of six digits, which allows some thirty guesses a week. */
     public static LoginThrottle forCodes(Clock clock) {
         return new LoginThrottle(clock, 16, Duration.ofDays(7));
     }
