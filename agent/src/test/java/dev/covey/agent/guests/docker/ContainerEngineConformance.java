@@ -232,7 +232,8 @@ abstract class ContainerEngineConformance {
 
         loadImage("b".repeat(64), name, "{}");
 
-        assertThat(images().toString()).contains("b".repeat(64)).doesNotContain(other);
+        assertThat(engine().roots().access().call("to list", DockerConnection::imageNames))
+                .containsOnlyKeys(name.replace(other, IMAGE), name.replace(other, "b".repeat(64)));
     }
 
     @Test
