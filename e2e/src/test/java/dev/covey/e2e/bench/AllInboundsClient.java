@@ -33,21 +33,17 @@ final class AllInboundsClient implements AutoCloseable {
     private final List<Socket> connections;
 
     /** Fetches the subscription, starts the app, and returns when a request has succeeded through each server. */
-    AllInboundsClient(LabHost host, String subscriptionUrl, int servers) throws IOException {
+    AllInboundsClient(LabHost host, String subscriptionUrl) throws IOException {
         String profile = host.run("curl -fsSk -A sing-box '%s'".formatted(subscriptionUrl));
         List<JsonNode> outbounds = Json.readTree(Json.utf8(profile))
                 .path("outbounds")
                 .valueStream()
                 .filter(outbound -> outbound.path("type").asString("").equals("vless"))
                 .toList();
-        if (outbounds.size() != servers) {
-            throw new IllegalStateException(
-                    "The subscription has %d of %d servers.".formatted(outbounds.size(), servers));
-        }
         Files.write(host.path("/root/client.json"), Json.bytes(onePortEach(outbounds)));
         app = host.start("app", System.getenv("COVEY_SING_BOX") + " run -c /root/client.json");
         threads = Executors.newCachedThreadPool(host.threads());
-        connections = IntStream.range(0, servers)
+        connections = IntStream.range(0, outbounds.size())
                 .mapToObj(i -> CompletableFuture.supplyAsync(() -> connect(FIRST_PORT + i), threads))
                 .toList()
                 .stream()
@@ -100,6 +96,11 @@ final class AllInboundsClient implements AutoCloseable {
             socket.close();
             throw e;
         }
+    }
+
+    /** Returns how many servers the subscription offered. */
+    int servers() {
+        return connections.size();
     }
 
     /** Returns when every connection has been closed from the other side. */

@@ -1,5 +1,7 @@
 package dev.covey.e2e.bench;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.covey.e2e.lab.LabHost;
 import java.io.IOException;
 import java.net.URI;
@@ -33,7 +35,8 @@ record SubscriptionBench(BenchReport report) {
                 String size = "/" + users / 1000 + "k";
                 long began = System.nanoTime();
                 cluster.addUsers(users);
-                try (AllInboundsClient _ = new AllInboundsClient(laptop, cluster.subscription("user-" + users), 3)) {
+                try (AllInboundsClient client = new AllInboundsClient(laptop, cluster.subscription("user-" + users))) {
+                    assertThat(client.servers()).isEqualTo(3);
                     seconds += (System.nanoTime() - began) / 1e9;
                 }
                 report.publish(BenchResult.free("users/all-work" + size, seconds, "s"));

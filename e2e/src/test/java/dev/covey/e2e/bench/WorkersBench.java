@@ -102,7 +102,9 @@ final class WorkersBench {
         List<Double> existing = new ArrayList<>();
         List<Double> added = new ArrayList<>();
         List<Double> cut = new ArrayList<>();
+        int offered = cluster.workers().size();
         for (int round = 0; round < 3; round++) {
+            cluster.awaitInbounds();
             long began = System.nanoTime();
             try (AllInboundsClient _ = connect("user-1")) {
                 existing.add(secondsSince(began));
@@ -111,20 +113,25 @@ final class WorkersBench {
             api.post(ScaleCluster.SELF + "users", Json.object().put("name", "new"));
             try (AllInboundsClient client = connect("new")) {
                 added.add(secondsSince(began));
+                offered = Math.min(offered, client.servers());
                 began = System.nanoTime();
                 api.delete(ScaleCluster.SELF + "users/new");
                 client.awaitCut();
                 cut.add(secondsSince(began));
             }
         }
+        publish(
+                "servers-offered",
+                offered,
+                "",
+                BenchTarget.atLeast(cluster.workers().size()));
         publish("existing-user", BenchReport.middle(existing), "s", null);
         publish("new-user", BenchReport.middle(added), "s", BenchTarget.atMost(1));
         publish("deleted-user", BenchReport.middle(cut), "s", BenchTarget.atMost(2));
     }
 
     private AllInboundsClient connect(String user) throws IOException {
-        return new AllInboundsClient(
-                laptop, cluster.subscription(user), cluster.workers().size());
+        return new AllInboundsClient(laptop, cluster.subscription(user));
     }
 
     private void map() throws IOException {
