@@ -30,11 +30,24 @@ const STATES = {
   revoked: "Revoked",
 };
 
+const ROTATIONS = {
+  authority: {
+    title: "Rotate the CA",
+    description: "Every node gets a certificate from a new CA, without downtime.",
+    notice: "Existing join strings stop working.",
+  },
+  database: {
+    title: "Rotate the database key",
+    description: "The masters encrypt all rows with a new key, without downtime.",
+    notice: "All masters must be up.",
+  },
+};
+
 /** Lists the certificates with their expiry, and starts rotations. */
 export function Certificates() {
   const { items, error } = useList(apiPath("certificates"));
   const rotate = useAction(start, () => showToast("The nodes replace their keys"));
-  const [rotating, setRotating] = useState(false);
+  const [rotating, setRotating] = useState<keyof typeof ROTATIONS>();
   const reason = useWriteReason();
   return (
     <Card>
@@ -43,7 +56,10 @@ export function Certificates() {
         text="Certificates renew automatically."
         action={
           <div className={styles["buttons"]}>
-            <Button reason={reason} onClick={() => setRotating(true)}>
+            <Button reason={reason} onClick={() => setRotating("database")}>
+              Rotate the database key…
+            </Button>
+            <Button reason={reason} onClick={() => setRotating("authority")}>
               Rotate the CA…
             </Button>
             <Button
@@ -57,7 +73,7 @@ export function Certificates() {
           </div>
         }
       />
-      {rotating ? <RotateAuthority onClose={() => setRotating(false)} /> : null}
+      {rotating ? <Rotate what={rotating} onClose={() => setRotating(undefined)} /> : null}
       <FormProblem problem={rotate.problem} fields={[]} onAgain={() => void rotate.again()} />
       <ListState items={items} error={error} empty="No node has shown its certificate yet.">
         {(all) => (
@@ -85,19 +101,20 @@ export function Certificates() {
   );
 }
 
-function RotateAuthority({ onClose }: { onClose(): void }) {
+function Rotate({ what, onClose }: { what: keyof typeof ROTATIONS; onClose(): void }) {
+  const { title, description, notice } = ROTATIONS[what];
   const action = useOperation(sender("POST", apiPath("certificates:rotate")), onClose);
   return (
     <FormDialog
-      title="Rotate the CA"
-      description="Every node gets a certificate from a new CA, without downtime."
+      title={title}
+      description={description}
       submit="Rotate"
       action={action}
       fields={[]}
-      onSubmit={() => void action.run({ what: "authority" })}
+      onSubmit={() => void action.run({ what })}
       onClose={onClose}
     >
-      <Notice tone="warn">Existing join strings stop working.</Notice>
+      <Notice tone="warn">{notice}</Notice>
     </FormDialog>
   );
 }

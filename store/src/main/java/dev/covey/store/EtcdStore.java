@@ -67,6 +67,7 @@ public final class EtcdStore implements Store, AutoCloseable {
     private final StepLoop mirroring;
     private final DiskWatchdog disk;
     private final StepLoop checking;
+    private final RowMaintenance rows;
     private long settledAt;
     private long changedAt;
     private CompletableFuture<?> change = CompletableFuture.completedFuture(true);
@@ -85,8 +86,8 @@ public final class EtcdStore implements Store, AutoCloseable {
         sockets = new SocketDirectory(files.sockets());
         MemberRecord record =
                 new MemberRecord(files.root(), config.electionTimeout().apply(new KeySpaceView(KeySpace.EMPTY)));
-        EtcdClient client =
-                new EtcdClient(sockets, () -> record.electionTimeout().multipliedBy(3));
+        EtcdClient client = new EtcdClient(
+                sockets, config.cipher(), () -> record.electionTimeout().multipliedBy(3));
         local = new LocalMember(config, ids.id(), record, client, new EtcdMirror(client, this::advancedFrom));
         control = new StepLoop("store", this::control, clock);
         mirroring = new StepLoop("store-mirror", _ -> mirror(), clock);
@@ -97,12 +98,14 @@ public final class EtcdStore implements Store, AutoCloseable {
         leadership = new LeadershipTracker(local, peers, reader, tasks);
         quorum = new EtcdQuorum(local, peers, directory, leadership, tasks, clock);
         disk = new DiskWatchdog(local, this::diskChanged, clock);
+        rows = new RowMaintenance(local, leadership);
         // It writes to the disk, and a virtual thread that waits for one blocks others.
         ReplicaChecker checker = new ReplicaChecker(local, peers, quorum, clock);
         checking = new StepLoop(
                 "store-checker",
                 _ -> {
                     checker.check().ifPresent(ended::complete);
+                    rows.deleteForged();
                     return Duration.ofSeconds(1);
                 },
                 clock);
@@ -294,6 +297,39 @@ public final class EtcdStore implements Store, AutoCloseable {
     /** Says why this copy must be replaced; empty if it is sound. */
     public Optional<String> damage() {
         return Optional.of(local.status().getDamage()).filter(why -> !why.isEmpty());
+    }
+
+    /** Describes the forged rows that this master has deleted since it started; empty if there were none. */
+    public Optional<String> forgeries() {
+        return rows.forgeries();
+    }
+
+    /** Returns whether a member, which may be this one, has reported the same keys as this one has. */
+    public boolean hasSameKeys(String node) {
+        return node.equals(local.node())
+                || peers.state(node)
+                        .status()
+                        .getKeysVersion()
+                        .equals(local.config.cipher().version());
+    }
+
+    /** Returns whether the active master has other keys than this member, which then must ask for them. */
+    public boolean areKeysOutdated() {
+        return leadership
+                .leadershipState()
+                .leader()
+                .filter(node -> peers.state(node).isConnected() && !hasSameKeys(node))
+                .isPresent();
+    }
+
+    /**
+     * Writes all rows again, with the current key. Blocks.
+     *
+     * @return a revision after which no write uses an earlier key
+     * @throws UnavailableException if this master is not active throughout
+     */
+    public long reencrypt() {
+        return rows.reencrypt();
     }
 
     /** Completes with the reason if this process must end because it is a copy of another. */

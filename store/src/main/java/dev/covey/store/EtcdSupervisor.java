@@ -207,8 +207,9 @@ final class EtcdSupervisor {
 
     /** etcd reads its timeouts at the start. Voters restart in the order of their ids, leader last. */
     private void applyElectionTimeout() {
-        Duration wanted = local.config.electionTimeout().apply(new KeySpaceView(local.mirror.keys()));
-        if (!local.mirror.isLoaded() || wanted.equals(local.record.electionTimeout())) {
+        Duration wanted = wantedTimeout();
+        local.setWantedTimeout(wanted);
+        if (wanted.isZero() || wanted.equals(local.record.electionTimeout())) {
             return;
         }
         boolean ownTurn = local.voters().stream()
@@ -222,6 +223,18 @@ final class EtcdSupervisor {
             stop();
             local.record.setElectionTimeout(wanted);
         }
+    }
+
+    /** Returns zero if it is not known. */
+    private Duration wantedTimeout() {
+        if (local.config.mode() == StoreConfig.Mode.WITNESS) {
+            return Duration.ofMillis(peers.leader()
+                    .map(MemberStatus::getWantedElectionTimeoutMillis)
+                    .orElse(0));
+        }
+        return local.mirror.isLoaded()
+                ? local.config.electionTimeout().apply(new KeySpaceView(local.mirror.keys()))
+                : Duration.ZERO;
     }
 
     private void stop() {

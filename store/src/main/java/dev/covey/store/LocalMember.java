@@ -7,6 +7,7 @@ import dev.covey.store.peer.PeerNetwork;
 import dev.covey.store.proto.MemberEntry;
 import dev.covey.store.proto.MemberStatus;
 import dev.covey.store.proto.Rpc;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,7 @@ final class LocalMember implements PeerNetwork.Owner {
     private volatile Rpc.StatusResponse answered = Rpc.StatusResponse.getDefaultInstance();
     private volatile String crashLoop = "";
     private volatile boolean diskStalled;
+    private volatile int wantedTimeoutMillis;
 
     LocalMember(StoreConfig config, String process, MemberRecord record, EtcdClient client, EtcdMirror mirror) {
         this.config = config;
@@ -54,6 +56,9 @@ final class LocalMember implements PeerNetwork.Owner {
                 .setElectionTimeoutMillis((int) record.electionTimeout().toMillis())
                 .setRevision(loaded ? keys.revision() : 0)
                 .setHash(keys.hash())
+                .setKeyHash(keys.keyHash())
+                .setKeysVersion(config.cipher().version())
+                .setWantedElectionTimeoutMillis(wantedTimeoutMillis)
                 .build();
     }
 
@@ -72,6 +77,10 @@ final class LocalMember implements PeerNetwork.Owner {
                         .clearLeader()
                         .build()
                 : raft;
+    }
+
+    void setWantedTimeout(Duration wanted) {
+        wantedTimeoutMillis = (int) wanted.toMillis();
     }
 
     boolean isDiskStalled() {

@@ -3,6 +3,7 @@ package dev.covey.store;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.disk.DurableFiles;
+import dev.covey.pki.seal.SealKeys;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.keyspace.KeyRange;
 import dev.covey.runtime.keyspace.KeySpace;
@@ -16,6 +17,7 @@ import dev.covey.store.etcd.CorruptValueException;
 import dev.covey.store.etcd.EtcdClient;
 import dev.covey.store.etcd.EtcdMirror;
 import dev.covey.store.etcd.EtcdProcess;
+import dev.covey.store.etcd.RowCipher;
 import dev.covey.store.etcd.StoreDirectory;
 import dev.covey.store.proto.MemberEntry;
 import dev.covey.store.proto.Rpc;
@@ -42,8 +44,9 @@ import org.slf4j.LoggerFactory;
  *
  * @param program the executable that {@code go/etcd} builds
  * @param node the id of the member
+ * @param keys the masters' keys, which encrypt the rows
  */
-public record OfflineStore(Path program, String node) {
+public record OfflineStore(Path program, String node, SealKeys keys) {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final Duration POLL = Duration.ofMillis(20);
@@ -148,7 +151,8 @@ public record OfflineStore(Path program, String node) {
             this.owner = owner;
             process = new EtcdProcess(owner.program, directory);
             sockets = new SocketDirectory(directory.sockets());
-            client = new EtcdClient(sockets, () -> TIMEOUT);
+            RowCipher cipher = new RowCipher(() -> Optional.of(owner.keys), IdGenerator.secure()::secret);
+            client = new EtcdClient(sockets, cipher, () -> TIMEOUT);
             keepAlive.every(Duration.ofSeconds(5), this::status);
         }
 

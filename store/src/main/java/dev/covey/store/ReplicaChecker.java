@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -89,10 +90,14 @@ final class ReplicaChecker {
         idleChecks = own.getRunning() && own.getApplied() == applied ? idleChecks + 1 : 0;
         applied = own.getApplied();
         List<String> voters = local.voters();
+        Function<MemberStatus, Long> hash =
+                own.getWitness() || others.values().stream().anyMatch(MemberStatus::getWitness)
+                        ? MemberStatus::getKeyHash
+                        : MemberStatus::getHash;
         Map<Long, Long> votes = voters.stream()
                 .flatMap(node -> Stream.ofNullable(others.get(node)))
-                .filter(peer -> differs(own, peer))
-                .collect(Collectors.groupingBy(MemberStatus::getHash, Collectors.counting()));
+                .filter(peer -> isComparable(own, peer) && !hash.apply(peer).equals(hash.apply(own)))
+                .collect(Collectors.groupingBy(hash, Collectors.counting()));
         boolean outvoted = votes.values().stream().anyMatch(count -> count > voters.size() / 2);
         mismatches = outvoted ? mismatches + 1 : 0;
         return mismatches >= CHECKS_TO_BE_SURE;
@@ -103,10 +108,10 @@ final class ReplicaChecker {
      * other entries in the same term, which Raft cannot notice. A report's index and revision are read at different
      * times, so this counts only while nothing is written.
      */
-    private boolean differs(MemberStatus own, MemberStatus peer) {
+    private boolean isComparable(MemberStatus own, MemberStatus peer) {
         boolean comparable = peer.getRevision() == own.getRevision()
                 || (idleChecks > 0 && peer.getRunning() && peer.getApplied() == own.getApplied());
-        return comparable && own.getRevision() > 0 && peer.getRevision() > 0 && peer.getHash() != own.getHash();
+        return comparable && own.getRevision() > 0 && peer.getRevision() > 0;
     }
 
     /** Reads the file again, so that damage shows while the other members can still repair it. */

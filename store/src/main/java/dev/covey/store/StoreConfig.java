@@ -2,6 +2,7 @@ package dev.covey.store;
 
 import dev.covey.model.HostPort;
 import dev.covey.runtime.store.StoreView;
+import dev.covey.store.etcd.RowCipher;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Function;
@@ -13,6 +14,7 @@ import java.util.function.Function;
  * @param listen the address to bind for other members
  * @param directory absolute; holds this member's files and nothing else
  * @param program the executable that {@code go/etcd} builds
+ * @param cipher has the keys on a master, and none on a witness
  * @param electionTimeout reads the wanted timeout from the rows; members restart one by one to apply a change
  */
 public record StoreConfig(
@@ -21,6 +23,7 @@ public record StoreConfig(
         HostPort listen,
         Path directory,
         Path program,
+        RowCipher cipher,
         Function<StoreView, Duration> electionTimeout) {
 
     /** What a member may do. */

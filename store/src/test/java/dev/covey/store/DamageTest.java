@@ -28,6 +28,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DamageTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
+
+    /** A row that is stored without encryption, so that a test can find its value in the file. */
+    private static final String PLAIN = "k/1";
+
     private static final String FLIP = "LC_ALL=C sed -i s/precious/precioux/g etcd/member/snap/db";
 
     @TempDir
@@ -42,9 +46,8 @@ class DamageTest {
     @ValueSource(
             strings = {
                 FLIP,
-                // This also destroys the checksum's marker, so only the comparison of members finds
-                // it.
-                "LC_ALL=C sed -i s/precious./precious!/g etcd/member/snap/db",
+                // This changes the row's key.
+                "LC_ALL=C sed -i s,k/1,k/2,g etcd/member/snap/db",
                 "rm -r ./*",
                 "truncate -s 9000 etcd/member/snap/db",
                 "head -c 9000 /dev/urandom >etcd/member/snap/db"
@@ -52,14 +55,14 @@ class DamageTest {
     void aDamagedMinorityIsReplacedAndLosesNothing(String damage) {
         try (TestCluster cluster = new TestCluster(root, TIMEOUT).withMasters("b", "c")) {
             TestMember c = cluster.member("c");
-            cluster.write("k", "precious");
+            cluster.write(PLAIN, "precious");
             StoreView _ = cluster.confirmed("c");
             c.stop();
             inDirectory(c, damage);
             c.start();
             cluster.awaitRemoval("c");
             cluster.promote("c");
-            assertThat(text(cluster.confirmed("c"), "k")).isEqualTo("precious");
+            assertThat(text(cluster.confirmed("c"), PLAIN)).isEqualTo("precious");
         }
     }
 
@@ -117,11 +120,11 @@ class DamageTest {
     void theOnlyCopyRefusesToServeDamagedRows() {
         try (TestCluster cluster = new TestCluster(root, TIMEOUT)) {
             TestMember a = cluster.member("a");
-            cluster.write("k", "precious");
+            cluster.write(PLAIN, "precious");
             a.stop();
             a.mode = StoreConfig.Mode.ONLY_MASTER;
             inDirectory(a, FLIP);
-            assertThatThrownBy(a::start).hasMessageContainingAll("'k'", "checksum", "backup restore");
+            assertThatThrownBy(a::start).hasMessageContainingAll("'k/1'", "checksum", "backup restore");
 
             a.stop();
             inDirectory(a, "rm -r ./*");
@@ -148,7 +151,7 @@ class DamageTest {
             inDirectory(cluster.member("learner"), "truncate -s 10 etcd/member/wal/*.wal");
 
             Map.of("a", "2", "b", "2", "learner", "1", "removed", "1").forEach((node, value) -> {
-                KeySpace keys = new OfflineStore(TestMember.PROGRAM, node)
+                KeySpace keys = new OfflineStore(TestMember.PROGRAM, node, cluster.keys)
                         .read(cluster.member(node).directory.root(), before)
                         .keys();
                 assertThat(text(new KeySpaceView(keys), "k")).as(node).isEqualTo(value);
@@ -164,7 +167,8 @@ class DamageTest {
             cluster.write("k", "1");
             KeySpace next = StoreIncarnation.next(a.store().view().keys(), 2);
             a.stop();
-            new OfflineStore(TestMember.PROGRAM, "a").create(a.directory.root(), next, IdGenerator.secure());
+            new OfflineStore(TestMember.PROGRAM, "a", cluster.keys)
+                    .create(a.directory.root(), next, IdGenerator.secure());
             a.start();
             StoreView view = cluster.withMasters("b").confirmed("b");
             assertThat(view.incarnation()).isEqualTo(2);

@@ -24,7 +24,7 @@ class HistoryCompactorTest {
         try (TestCluster cluster = new TestCluster(root, Duration.ofSeconds(10));
                 SocketDirectory sockets =
                         new SocketDirectory(cluster.member("a").directory.sockets());
-                EtcdClient etcd = new EtcdClient(sockets, () -> Duration.ofMinutes(1))) {
+                EtcdClient etcd = new EtcdClient(sockets, cluster.member("a").cipher(), () -> Duration.ofMinutes(1))) {
             EtcdStore store = cluster.active();
             long first = store.view().revision();
             IntStream.range(0, 70_000)

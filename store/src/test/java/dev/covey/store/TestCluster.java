@@ -6,6 +6,7 @@ import dev.covey.pki.ca.CertificateAuthority;
 import dev.covey.pki.ca.CertificateTemplate;
 import dev.covey.pki.identity.MasterKeys;
 import dev.covey.pki.identity.TlsCredentials;
+import dev.covey.pki.seal.SealKeys;
 import dev.covey.pki.tls.ExpectedPeer;
 import dev.covey.pki.tls.MemberPolicy;
 import dev.covey.pki.tls.MemberTrustManager;
@@ -49,6 +50,7 @@ final class TestCluster implements AutoCloseable {
     private final Path root;
     private final IdGenerator ids = IdGenerator.secure();
     private final String id = ids.id();
+    final SealKeys keys = SealKeys.generate(ids::secret);
     private final CertificateAuthority authority =
             MasterKeys.generate(id, Instant.now(), ids::secret).authority();
     private final List<TestMember> members = new CopyOnWriteArrayList<>();

@@ -1,12 +1,14 @@
 package dev.covey.store;
 
 import dev.covey.model.HostPort;
+import dev.covey.pki.seal.SealKeys;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.store.EtcdProgram;
 import dev.covey.runtime.store.StoreTestDsl;
 import dev.covey.runtime.store.StoreView;
 import dev.covey.runtime.time.Clock;
 import dev.covey.store.etcd.EtcdProcess;
+import dev.covey.store.etcd.RowCipher;
 import dev.covey.store.etcd.StoreDirectory;
 import dev.covey.store.peer.PeerDirectory;
 import java.nio.file.Path;
@@ -29,6 +31,7 @@ final class TestMember implements PeerDirectory {
     final HostPort address;
     private final TestCluster cluster;
     StoreConfig.Mode mode;
+    volatile SealKeys keys;
     private final SSLContext tls;
     private volatile @Nullable EtcdStore store;
 
@@ -36,17 +39,24 @@ final class TestMember implements PeerDirectory {
         this.cluster = cluster;
         this.node = node;
         this.mode = mode;
+        this.keys = cluster.keys;
         this.directory = new StoreDirectory(directory);
         this.address = address;
         this.tls = cluster.tls(node);
     }
 
     TestMember start() {
-        StoreConfig config = new StoreConfig(node, mode, address, directory.root(), PROGRAM, this::timeout);
+        StoreConfig config = new StoreConfig(node, mode, address, directory.root(), PROGRAM, cipher(), this::timeout);
         EtcdStore started = new EtcdStore(config, this, Clock.system(), IdGenerator.secure());
         store = started;
         started.start();
         return this;
+    }
+
+    RowCipher cipher() {
+        return new RowCipher(
+                () -> mode == StoreConfig.Mode.WITNESS ? Optional.empty() : Optional.of(keys),
+                IdGenerator.secure()::secret);
     }
 
     private Duration timeout(StoreView view) {

@@ -102,7 +102,7 @@ public final class CertCommands {
 
     @Command(
             name = "rotate",
-            description = {"Rotates node keys or the cluster CA without downtime."})
+            description = {"Rotates node keys, the cluster CA or the database's key without downtime."})
     void rotate(
             @Mixin GlobalOptions options,
             @Mixin OperationFollower follow,
@@ -110,13 +110,17 @@ public final class CertCommands {
                     String node,
             @Option(names = "--all", description = "Rotate the certificates of all nodes.") boolean all,
             @Option(names = "--ca", description = "Rotate the cluster CA. This invalidates existing join" + " strings.")
-                    boolean authority) {
-        int chosen = (node == null ? 0 : 1) + (all ? 1 : 0) + (authority ? 1 : 0);
+                    boolean authority,
+            @Option(names = "--database", description = "Rotate the key that encrypts the database and its secrets.")
+                    boolean database) {
+        int chosen = (node == null ? 0 : 1) + (all ? 1 : 0) + (authority ? 1 : 0) + (database ? 1 : 0);
         if (chosen != 1) {
             throw new CliException(
-                    ExitCode.USAGE, "Give exactly one of NODE, --all and --ca, not %d of them.".formatted(chosen));
+                    ExitCode.USAGE,
+                    "Give exactly one of NODE, --all, --ca and --database, not %d of them.".formatted(chosen));
         }
-        ObjectNode body = ApiRequests.body("what", authority ? "authority" : "nodes", "node", node);
+        String shared = authority ? "authority" : "database";
+        ObjectNode body = ApiRequests.body("what", authority || database ? shared : "nodes", "node", node);
         JsonNode started =
                 options.client().post(ApiRequests.of(ALL) + ":rotate", body).json();
         follow.await(options, started, clock);

@@ -99,6 +99,9 @@ final class AvailabilityTest {
         void loseAMaster() {
             until("three vote again", () -> masters().at("/quorum/reached").asInt() == 3);
             assertThat(machines.covey(two, "status")).contains("2 masters, 1 witness");
+            assertThat(machines.covey(two, "cert rotate --database")).contains("the database's key is now");
+            assertThat(witness.run("grep -rlE 'after-the-swap|argon2' /var/lib/covey/store || true"))
+                    .isBlank();
             spare.powerOff();
             until("a master and the witness write", () -> machines.writes(two, "with-the-witness"));
         }

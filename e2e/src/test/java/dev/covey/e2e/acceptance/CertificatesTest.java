@@ -65,6 +65,9 @@ final class CertificatesTest {
 
             machines.covey(two, "route create forwarded-with-the-new-key");
 
+            assertThat(machines.covey(two, "cert rotate --database")).contains("the database's key is now");
+            assertThat(lines()).as("no connection ended").containsAll(lines);
+
             String string = machines.value(one, "join-info");
             machines.covey(one, "cert rotate --ca");
             assertThat(lines()).as("no connection ended").containsAll(lines);

@@ -55,7 +55,7 @@ final class DivergedCommand implements Runnable {
         NodeFile node = NodeRunner.requireNode(directory);
         ReplicaPosition.ForcedRecovery recovery = new ExclusionCheck(directory, clock).find(node.nodeId());
         try (DirectoryLock _ = lock(directory)) {
-            show(recovery, DivergedChanges.of(directory.store(), node.nodeId(), recovery.had()));
+            show(recovery, DivergedChanges.of(directory, node.nodeId(), recovery.had()));
         }
     }
 

@@ -12,10 +12,9 @@ import dev.covey.node.contact.PendingAddresses;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.DirectoryLock;
 import dev.covey.node.directory.NodeFile;
-import dev.covey.node.program.InstallDirectory;
+import dev.covey.node.recovery.StoppedMaster;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.KeySpaceView;
-import dev.covey.store.OfflineStore;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Set;
@@ -94,7 +93,7 @@ final class OfflineReaddressCommand extends ReaddressCommand {
     private static List<KnownNode> fromDisk(DataDirectory directory) {
         try (DirectoryLock _ = directory.lock()) {
             String self = NodeRunner.requireNode(directory).nodeId();
-            var contents = new OfflineStore(InstallDirectory.etcd(), self).read(directory.store());
+            var contents = new StoppedMaster(directory, self).store().read(directory.store());
             return new Resources(new KeySpaceView(contents.keys()))
                     .list(Type.NODE).stream()
                             .map(each -> new KnownNode(

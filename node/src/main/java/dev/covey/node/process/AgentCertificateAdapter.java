@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class AgentCertificateAdapter implements AgentCertificates {
 
     private final NodeContext context;
-    private final BooleanSupplier toBeMaster;
+    private final BooleanSupplier needsMasterKeys;
     private volatile String replaced = "";
     private volatile @Nullable Schedule schedule;
     private volatile CachedMessage last = new CachedMessage(null, List.of(), HeldCertificates.getDefaultInstance());
@@ -36,11 +36,11 @@ final class AgentCertificateAdapter implements AgentCertificates {
     /**
      * The certificates of a node.
      *
-     * @param toBeMaster whether the cluster wants this node to be a master
+     * @param needsMasterKeys whether this node is to be a master and lacks the current keys
      */
-    AgentCertificateAdapter(NodeContext context, BooleanSupplier toBeMaster) {
+    AgentCertificateAdapter(NodeContext context, BooleanSupplier needsMasterKeys) {
         this.context = context;
-        this.toBeMaster = toBeMaster;
+        this.needsMasterKeys = needsMasterKeys;
     }
 
     private NodeKeyStore identity() {
@@ -70,7 +70,7 @@ final class AgentCertificateAdapter implements AgentCertificates {
 
     @Override
     public boolean masterKeysDue() {
-        return toBeMaster.getAsBoolean() && !identity().holdsMasterKeys();
+        return needsMasterKeys.getAsBoolean();
     }
 
     @Override
@@ -82,7 +82,7 @@ final class AgentCertificateAdapter implements AgentCertificates {
     @Override
     public void renewed(List<byte[]> chain, List<byte[]> authorities, Optional<byte[]> masterKeys) {
         identity().renewed(chain.stream().map(PemCodec::certificate).toList(), authorities(authorities));
-        masterKeys.filter(_ -> masterKeysDue()).ifPresent(identity()::becomeMaster);
+        masterKeys.filter(_ -> masterKeysDue()).ifPresent(identity()::receiveMasterKeys);
     }
 
     @Override

@@ -91,7 +91,7 @@ final class AgentComponent implements AutoCloseable {
         ClusterTimeEstimate time = context.clusterTime();
         driver = new DriverFactory(context).vpn();
         TrafficMeter meter = new TrafficMeter(driver, journal, metrics, hostMetricsSource(), report);
-        AgentCertificateAdapter certificates = new AgentCertificateAdapter(context, manager::shouldBeMaster);
+        AgentCertificateAdapter certificates = new AgentCertificateAdapter(context, manager::needsMasterKeys);
         guests = stack.add(new GuestComponent(context, desired, report, time));
         leases = createLeases();
         proxy = haproxy(directory);

@@ -4,6 +4,7 @@ import dev.covey.master.cluster.addresses.ZoneServer;
 import dev.covey.master.cluster.backups.BackupJob;
 import dev.covey.master.cluster.certificates.AcmeOrderJob;
 import dev.covey.master.cluster.certificates.AuthorityRotation;
+import dev.covey.master.cluster.certificates.DatabaseKeyRotation;
 import dev.covey.master.cluster.certificates.KeyRotation;
 import dev.covey.master.cluster.certificates.NextKeys;
 import dev.covey.master.cluster.certificates.RotationDependencies;
@@ -219,6 +220,8 @@ final class MasterComponent implements MemberComponent {
                         SwapJob.standIn(swaps()),
                         upgradeJob(),
                         new KeyRotation(rotations()),
+                        new DatabaseKeyRotation(
+                                rotations(), new DatabaseKeys(context.store(), store), context.ids()::secret),
                         new AuthorityRotation(
                                 rotations(),
                                 new SuccessorCaFactory(keys::authority, keys, time::now, context.ids()::secret)),

@@ -46,7 +46,7 @@ final class MasterKeyOperations implements StoreSealer, NodeCertificateIssuer {
         this.store = store;
         this.clock = context.clock();
         this.ids = context.ids();
-        this.sealer = new SecretSealer(keyStore.masterKeys().sealKeys(), ids::secret);
+        this.sealer = new SecretSealer(() -> keyStore.masterKeys().sealKeys(), ids::secret);
         this.chosen = new IssuingCaSelector(keyStore, store, this);
     }
 

@@ -13,6 +13,7 @@ import dev.covey.pki.identity.MasterKeys;
 import dev.covey.pki.identity.NodeIdentity;
 import dev.covey.pki.identity.RenewalSchedule;
 import dev.covey.pki.identity.TlsCredentials;
+import dev.covey.pki.seal.SealKeys;
 import dev.covey.pki.tls.ReloadableCredentials;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PeerName;
@@ -27,6 +28,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -97,9 +99,22 @@ final class NodeKeyStore {
         return masterKeys.isPresent();
     }
 
-    /** Stores the master keys, which arrive encrypted to this node's key. */
-    synchronized void becomeMaster(byte[] box) {
+    /** Stores the master keys, which arrive encrypted to this node's key. A master takes only the sealing keys. */
+    synchronized void receiveMasterKeys(byte[] box) {
         MasterKeys keys = MasterKeys.unwrap(box, current.key(), current.authorities());
+        if (masterKeys.isPresent()) {
+            changeSealKeys(own -> own.replacedBy(keys.sealKeys()));
+        } else {
+            store(keys);
+        }
+    }
+
+    /** Replaces a master's sealing keys. They are on the disk before they are used. */
+    synchronized void changeSealKeys(UnaryOperator<SealKeys> change) {
+        store(new MasterKeys(masterKeys().authority(), change.apply(masterKeys().sealKeys())));
+    }
+
+    private void store(MasterKeys keys) {
         masterKeyFiles.store(keys, current.key());
         masterKeys = Optional.of(keys);
     }
@@ -147,8 +162,7 @@ final class NodeKeyStore {
         MasterKeys keys = new MasterKeys(next, masterKeys().sealKeys());
         // This order ensures that the key on disk always belongs to a trusted CA.
         take(current.renewed(current.chain(), current.authorities().with(next.certificate())));
-        masterKeyFiles.store(keys, current.key());
-        masterKeys = Optional.of(keys);
+        store(keys);
         trust(lastBundle);
     }
 

@@ -15,13 +15,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Starts and stops this node's master component as its role changes. Becomes one, or a mere worker, while the agent's
  * work goes on. A witness is and stays a member without being a master. {@link #onRoleAssigned},
- * {@link #shouldBeMaster} and what ends the database may come from any thread; all else is for one.
+ * {@link #needsMasterKeys} and what ends the database may come from any thread; all else is for one.
  */
 final class NodeRoleManager implements AutoCloseable {
 
@@ -38,6 +39,7 @@ final class NodeRoleManager implements AutoCloseable {
         WORKER
     }
 
+    private final NodeKeyStore keyStore;
     private final MasterLinks links;
     private final Path home;
     private final Consumer<Problem> end;
@@ -46,7 +48,7 @@ final class NodeRoleManager implements AutoCloseable {
     private volatile Consumer<List<String>> warningListener = _ -> {};
     private NodeContext context;
     private Optional<AgentComponent> agent = Optional.empty();
-    private Optional<String> damage = Optional.empty();
+    private List<String> storeWarnings = List.of();
     private volatile Optional<MemberComponent> part = Optional.empty();
     private Optional<WorkerHttpsPort> workerPort = Optional.empty();
     private Optional<TaskRunner> tasks = Optional.empty();
@@ -60,6 +62,7 @@ final class NodeRoleManager implements AutoCloseable {
      */
     NodeRoleManager(NodeContext context, MasterLinks links, Path home, Consumer<Problem> end) {
         this.context = context;
+        this.keyStore = context.store();
         this.links = links;
         this.home = home;
         this.end = end;
@@ -96,9 +99,16 @@ final class NodeRoleManager implements AutoCloseable {
         return role == AssignedRole.MASTER;
     }
 
+    /** Returns true if this node should be a master, and has no keys or others than the active master. */
+    boolean needsMasterKeys() {
+        return shouldBeMaster()
+                && (!keyStore.holdsMasterKeys()
+                        || store().filter(EtcdStore::areKeysOutdated).isPresent());
+    }
+
     /** Applies the assigned role. Blocks while the master components start or stop. */
     void reconcile() {
-        reportDamage();
+        reportStoreWarnings();
         if (part.isEmpty()) {
             // A master or witness already has a database, which must never be overwritten.
             boolean becomes = shouldBeMaster() && !context.node().mayVote();
@@ -110,13 +120,18 @@ final class NodeRoleManager implements AutoCloseable {
         }
     }
 
-    /** The others replace a damaged copy by themselves, but operators must hear of a failing disk. */
-    private void reportDamage() {
-        Optional<String> now = store().flatMap(EtcdStore::damage);
-        if (!now.equals(damage)) {
-            damage = now;
-            warningListener.accept(now.map(why -> "Its copy of the database is unusable: " + why).stream()
-                    .toList());
+    /** A damaged copy is replaced and forged rows are deleted without help, but operators must hear of both. */
+    private void reportStoreWarnings() {
+        List<String> now = Stream.concat(
+                        store()
+                                .flatMap(EtcdStore::damage)
+                                .map(why -> "Its copy of the database is unusable: " + why)
+                                .stream(),
+                        store().flatMap(EtcdStore::forgeries).stream())
+                .toList();
+        if (!now.equals(storeWarnings)) {
+            storeWarnings = now;
+            warningListener.accept(now);
         }
     }
 

@@ -7,6 +7,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.node.directory.NodeFile;
 import dev.covey.node.program.InstallDirectory;
+import dev.covey.pki.identity.MasterKeys;
 import dev.covey.pki.tls.ExpectedPeer;
 import dev.covey.pki.tls.MemberPolicy;
 import dev.covey.pki.tls.MemberTrustManager;
@@ -18,6 +19,7 @@ import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.store.EtcdStore;
 import dev.covey.store.StoreConfig;
+import dev.covey.store.etcd.RowCipher;
 import dev.covey.store.peer.PeerDirectory;
 import dev.covey.wire.link.ForwardedService;
 import java.util.List;
@@ -37,6 +39,9 @@ final class StoreComponent implements MemberComponent {
     StoreComponent(NodeContext context, MasterLinks links) {
         NodeFile node = context.node();
         this.links = links;
+        if (!node.witness()) {
+            MasterKeys _ = context.store().masterKeys(); // refuses to start without them
+        }
         listed = new ListedMasters(context.directory().masters());
         members = new MembershipVerifier(() -> store().view(), this::isVouchedFor);
         tls = TlsContexts.context(
@@ -53,6 +58,11 @@ final class StoreComponent implements MemberComponent {
                 new HostPort(node.listen(), node.ports().raft()),
                 context.directory().store(),
                 InstallDirectory.etcd(),
+                new RowCipher(
+                        () -> node.witness()
+                                ? Optional.empty()
+                                : Optional.of(context.store().masterKeys().sealKeys()),
+                        context.ids()::secret),
                 view -> new Resources(view, cache)
                         .get(Type.OWN_CLUSTER, node.clusterId())
                         .map(cluster -> cluster.spec().electionTimeout())

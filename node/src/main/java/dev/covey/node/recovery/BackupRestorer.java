@@ -59,7 +59,11 @@ public record BackupRestorer(DataDirectory directory, InstantSource clock, IdGen
             NodeFile node = node(archive, old, plan);
             P256Key key = identity(archive, node);
             KeySpace state = state(archive, node, key.pin());
-            new OfflineStore(InstallDirectory.etcd(), node.nodeId()).create(directory.store(), state, ids);
+            new OfflineStore(
+                            InstallDirectory.etcd(),
+                            node.nodeId(),
+                            archive.keys().sealKeys())
+                    .create(directory.store(), state, ids);
             directory.write(node);
             return node;
         } catch (RuntimeException e) {

@@ -2,14 +2,12 @@ package dev.covey.node.recovery;
 
 import dev.covey.master.cluster.membership.RecoveryRecord;
 import dev.covey.master.cluster.recovery.LostChange;
-import dev.covey.node.program.InstallDirectory;
+import dev.covey.node.directory.DataDirectory;
 import dev.covey.runtime.keyspace.KeyEvent;
 import dev.covey.runtime.keyspace.KeyRange;
 import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.runtime.keyspace.KeySpaceCommit;
 import dev.covey.runtime.keyspace.KeyValue;
-import dev.covey.store.OfflineStore;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,10 +26,11 @@ public record DivergedChanges(List<LostChange> changes, boolean exact) {
     }
 
     /** Compares a stopped master's database with what the survivor had. */
-    public static DivergedChanges of(Path store, String node, RecoveryRecord.LogPosition position) {
+    public static DivergedChanges of(DataDirectory directory, String node, RecoveryRecord.LogPosition position) {
         long shared = position.committed();
-        KeySpace keys = new OfflineStore(InstallDirectory.etcd(), node)
-                .read(store, shared)
+        KeySpace keys = new StoppedMaster(directory, node)
+                .store()
+                .read(directory.store(), shared)
                 .keys();
         if (shared >= keys.floor()) {
             return new DivergedChanges(

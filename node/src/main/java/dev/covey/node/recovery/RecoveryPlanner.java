@@ -10,7 +10,6 @@ import dev.covey.node.contact.EpochClient.EpochReply;
 import dev.covey.node.contact.ReplicaPosition;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.NodeFile;
-import dev.covey.node.program.InstallDirectory;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.KeySpaceView;
 import dev.covey.store.OfflineStore;
@@ -83,7 +82,7 @@ public record RecoveryPlanner(DataDirectory directory, NodeFile node, EpochClien
 
     /** Reads the database from disk; it must be intact. */
     public OfflineStore.Contents survivor() {
-        return new OfflineStore(InstallDirectory.etcd(), node.nodeId()).read(directory.store());
+        return new StoppedMaster(directory, node.nodeId()).store().read(directory.store());
     }
 
     private RecoveryPlan plan(LocalReplica own, List<RecoveryPeer> candidates) {

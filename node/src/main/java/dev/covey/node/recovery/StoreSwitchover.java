@@ -8,7 +8,6 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.disk.DurableFiles;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.NodeFile;
-import dev.covey.node.program.InstallDirectory;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.keyspace.KeySpace;
@@ -52,7 +51,7 @@ public record StoreSwitchover(DataDirectory directory) {
             long incarnation = StoreIncarnation.choose(survivor.keys(), now, ids);
             KeySpace state =
                     epoch(recovery(plan, survivor, incarnation, now), ids).after(survivor.keys());
-            new OfflineStore(InstallDirectory.etcd(), node.nodeId()).create(fresh(), state, ids);
+            new StoppedMaster(directory, node.nodeId()).store().create(fresh(), state, ids);
             Path kept = directory.root().resolve("store-before-epoch-" + Epoch.name(incarnation));
             SecretFile.write(marker(), kept.getFileName() + "\n");
             exchange();

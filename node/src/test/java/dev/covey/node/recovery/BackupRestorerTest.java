@@ -51,7 +51,7 @@ class BackupRestorerTest {
     Path disk;
 
     private static BackupArchive archive() {
-        MasterKeys keys = MasterKeys.generate(RecoveryFixture.CLUSTER, RecoveryFixture.NOW, IDS::secret);
+        MasterKeys keys = RecoveryFixture.KEYS;
         return new BackupArchive(
                 new BackupArchive.Origin(RecoveryFixture.CLUSTER, "m3", RecoveryFixture.NOW, "0.1.0"),
                 TrustBundle.of(keys.authority().certificate()),

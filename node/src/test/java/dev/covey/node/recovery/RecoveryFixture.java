@@ -7,7 +7,16 @@ import dev.covey.model.NodeRole;
 import dev.covey.model.SessionSpec;
 import dev.covey.node.contact.EpochClient.EpochReply;
 import dev.covey.node.contact.ReplicaPosition;
+import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.NodeFile;
+import dev.covey.pki.ca.CertificateTemplate;
+import dev.covey.pki.identity.IdentityDirectory;
+import dev.covey.pki.identity.MasterKeyFiles;
+import dev.covey.pki.identity.MasterKeys;
+import dev.covey.pki.identity.NodeIdentity;
+import dev.covey.pki.x509.P256Key;
+import dev.covey.pki.x509.TrustBundle;
+import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.store.EtcdProgram;
@@ -29,6 +38,7 @@ final class RecoveryFixture {
 
     static final Instant NOW = Instant.parse("2031-01-01T03:00:00Z");
     static final String CLUSTER = "c0ffee00-0000-4000-8000-000000000001";
+    static final MasterKeys KEYS = MasterKeys.generate(CLUSTER, NOW, IdGenerator.secure()::secret);
 
     /** The database of a cluster in use. */
     static KeySpace state() {
@@ -91,6 +101,17 @@ final class RecoveryFixture {
     private RecoveryFixture() {}
 
     static OfflineStore offline() {
-        return new OfflineStore(EtcdProgram.find(), "m3");
+        return new OfflineStore(EtcdProgram.find(), "m3", KEYS.sealKeys());
+    }
+
+    /** Gives a data directory the identity and the keys of m3. */
+    static void storeKeys(DataDirectory directory) {
+        IdentityDirectory files = new IdentityDirectory(directory.pki());
+        P256Key key = files.key();
+        var order = CertificateTemplate.node(CLUSTER, "m3", key.publicKey(), Set.of(), Set.of());
+        var chain = KEYS.authority().issue(order, NOW, IdGenerator.secure()::secret);
+        files.store(new NodeIdentity(
+                        key, chain, TrustBundle.of(KEYS.authority().certificate())));
+        new MasterKeyFiles(directory.pki()).store(KEYS, key);
     }
 }

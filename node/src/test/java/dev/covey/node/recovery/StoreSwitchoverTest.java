@@ -34,6 +34,7 @@ class StoreSwitchoverTest {
     void founded() throws IOException {
         directory = new DataDirectory(root.resolve("data"));
         Files.createDirectories(directory.root());
+        RecoveryFixture.storeKeys(directory);
         RecoveryFixture.offline().create(directory.store(), RecoveryFixture.state(), IdGenerator.secure());
     }
 

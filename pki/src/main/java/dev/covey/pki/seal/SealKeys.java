@@ -4,7 +4,7 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.RandomSource;
 import dev.covey.pki.x509.PemCodec;
-import java.util.Arrays;
+import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -13,15 +13,16 @@ import java.util.stream.Stream;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The keys that encrypt secrets in the store, newest first; older keys only decrypt. {@code toString} omits the key
- * material.
+ * The keys that encrypt the database's rows and the secrets in them. The first encrypts; the others only decrypt.
+ * {@code toString} omits the key material.
  *
- * @param keys 1-16 keys with distinct ids
+ * @param keys 1-60 keys with distinct ids
  */
 public record SealKeys(List<SealKey> keys) {
 
     private static final String LABEL = "COVEY SEAL KEY";
-    private static final int MAX_KEYS = 16;
+    private static final int MAX_KEYS = 60;
+    private static final int STORED_BYTES = SealKey.ID_BYTES + SealKey.KEY_BYTES + Long.BYTES;
 
     public SealKeys {
         keys = List.copyOf(keys);
@@ -33,20 +34,29 @@ public record SealKeys(List<SealKey> keys) {
     /**
      * One AES-256 key, which is never printed and is compared in constant time.
      *
-     * @param id 8 hexadecimal digits, stored with each sealed secret
+     * @param id 8 hexadecimal digits, stored with what it encrypts
+     * @param lastRevision rows that were written after this revision of the database must not use the key
      */
-    public record SealKey(String id, SecretKeySpec secret) {
+    public record SealKey(String id, SecretKeySpec secret, long lastRevision) {
 
-        static final int ID_BYTES = 4;
+        /** The length of an id in binary form. */
+        public static final int ID_BYTES = 4;
+
         static final int KEY_BYTES = 32;
 
-        static SealKey of(String id, byte[] bytes) {
-            return new SealKey(id, new SecretKeySpec(bytes, "AES"));
+        /** Creates a key that is not retired. */
+        public SealKey(String id, SecretKeySpec secret) {
+            this(id, secret, Long.MAX_VALUE);
         }
 
-        /** A fresh key. */
-        static SealKey generate(RandomSource random) {
-            return of(HexFormat.of().formatHex(random.bytes(ID_BYTES)), random.bytes(KEY_BYTES));
+        /** Returns a new random key. */
+        public static SealKey generate(RandomSource random) {
+            String id = HexFormat.of().formatHex(random.bytes(ID_BYTES));
+            return new SealKey(id, new SecretKeySpec(random.bytes(KEY_BYTES), "AES"));
+        }
+
+        private SealKey retiredAt(long revision) {
+            return new SealKey(id, secret, Math.min(lastRevision, revision));
         }
 
         @Override
@@ -60,24 +70,55 @@ public record SealKeys(List<SealKey> keys) {
         return new SealKeys(List.of(SealKey.generate(random)));
     }
 
-    /** Returns a copy with a new key in front, which seals all new secrets. */
-    public SealKeys rotated(RandomSource random) {
-        return new SealKeys(Stream.concat(Stream.of(SealKey.generate(random)), keys.stream())
+    /**
+     * Returns a copy that also decrypts with a key. This is the first step of a rotation.
+     *
+     * @throws ProblemException if there is no room for another key
+     */
+    public SealKeys with(SealKey next) {
+        if (keys.size() == MAX_KEYS) {
+            throw new ProblemException(new Problem.Conflict(
+                    "too_many_keys",
+                    "The database's key cannot be rotated more than %d times.".formatted(MAX_KEYS - 1)));
+        }
+        return new SealKeys(Stream.concat(keys.stream(), Stream.of(next)).toList());
+    }
+
+    /** Returns a copy that encrypts with one of its keys. This is the second step of a rotation. */
+    public SealKeys encryptingWith(SealKey next) {
+        return new SealKeys(
+                Stream.concat(Stream.of(next), keys.stream()).distinct().toList());
+    }
+
+    /** Returns a copy in which only the current key is valid for rows after a revision. This ends a rotation. */
+    public SealKeys retiredAt(long revision) {
+        return new SealKeys(keys.stream()
+                .map(key -> key.equals(current()) ? key : key.retiredAt(revision))
                 .toList());
     }
 
-    /** The newest key alone, when nothing is sealed with the older ones any more. */
-    public SealKeys newestOnly() {
-        return new SealKeys(List.of(newest()));
+    /** Returns another master's keys, followed by those that only this one has, retired: no key is ever lost. */
+    public SealKeys replacedBy(SealKeys other) {
+        Stream<SealKey> missing =
+                keys.stream().filter(key -> other.named(key.id()).isEmpty()).map(key -> key.retiredAt(0));
+        return new SealKeys(Stream.concat(other.keys.stream(), missing).toList());
     }
 
-    /** The key that seals. */
-    public SealKey newest() {
+    /** Returns a text without secrets that is equal on masters that encrypt with, and accept, the same keys. */
+    public String version() {
+        return keys.stream()
+                .filter(key -> key.lastRevision() == Long.MAX_VALUE)
+                .map(SealKey::id)
+                .collect(Collectors.joining(" "));
+    }
+
+    /** The key that encrypts. */
+    public SealKey current() {
         return keys.getFirst();
     }
 
     /** The key with an id. */
-    Optional<SealKey> named(String id) {
+    public Optional<SealKey> named(String id) {
         return keys.stream().filter(key -> key.id().equals(id)).findFirst();
     }
 
@@ -93,18 +134,21 @@ public record SealKeys(List<SealKey> keys) {
     }
 
     private static String block(SealKey key) {
-        byte[] content = Arrays.copyOf(HexFormat.of().parseHex(key.id()), 36);
-        System.arraycopy(key.secret().getEncoded(), 0, content, SealKey.ID_BYTES, SealKey.KEY_BYTES);
-        return PemCodec.text(LABEL, content);
+        ByteBuffer content = ByteBuffer.allocate(STORED_BYTES)
+                .put(HexFormat.of().parseHex(key.id()))
+                .put(key.secret().getEncoded())
+                .putLong(key.lastRevision());
+        return PemCodec.text(LABEL, content.array());
     }
 
     private static SealKey key(byte[] content) {
-        if (content.length != SealKey.ID_BYTES + SealKey.KEY_BYTES) {
+        if (content.length != STORED_BYTES) {
             throw unreadable();
         }
-        return SealKey.of(
+        return new SealKey(
                 HexFormat.of().formatHex(content, 0, SealKey.ID_BYTES),
-                Arrays.copyOfRange(content, SealKey.ID_BYTES, content.length));
+                new SecretKeySpec(content, SealKey.ID_BYTES, SealKey.KEY_BYTES, "AES"),
+                ByteBuffer.wrap(content).getLong(STORED_BYTES - Long.BYTES));
     }
 
     private static long distinctIds(List<SealKey> keys) {

@@ -11,6 +11,7 @@ import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.function.Supplier;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 
@@ -27,11 +28,16 @@ public final class SecretSealer {
     private static final int TAG_BYTES = 16;
     private static final int HEAD_BYTES = SealKey.ID_BYTES + NONCE_BYTES;
 
-    private final SealKeys keys;
+    private final Supplier<SealKeys> keys;
     private final RandomSource random;
 
-    /** Seals with the newest of these keys and opens with all. */
+    /** Seals with the current one of these keys and opens with all. */
     public SecretSealer(SealKeys keys, RandomSource random) {
+        this(() -> keys, random);
+    }
+
+    /** Creates a sealer for keys that a rotation may replace. */
+    public SecretSealer(Supplier<SealKeys> keys, RandomSource random) {
         this.keys = keys;
         this.random = random;
     }
@@ -45,7 +51,7 @@ public final class SecretSealer {
         if (secret.length > MAX_BYTES) {
             throw new IllegalArgumentException("more than " + MAX_BYTES + " bytes to seal");
         }
-        SealKey key = keys.newest();
+        SealKey key = keys.get().current();
         byte[] nonce = random.bytes(NONCE_BYTES);
         try {
             byte[] sealed = cipher(Cipher.ENCRYPT_MODE, key, nonce, place).doFinal(secret);
@@ -68,7 +74,7 @@ public final class SecretSealer {
     /** Decrypts a secret; throws if it was modified, moved or sealed with an unknown key. */
     public byte[] open(String place, SealedSecret sealed) {
         byte[] box = decode(place, sealed);
-        SealKey key = keys.named(keyId(box)).orElseThrow(() -> refused(place));
+        SealKey key = keys.get().named(keyId(box)).orElseThrow(() -> refused(place));
         byte[] nonce = Arrays.copyOfRange(box, SealKey.ID_BYTES, HEAD_BYTES);
         try {
             return cipher(Cipher.DECRYPT_MODE, key, nonce, place).doFinal(box, HEAD_BYTES, box.length - HEAD_BYTES);
@@ -80,11 +86,6 @@ public final class SecretSealer {
     /** Decrypts a secret as UTF-8 text. */
     public String openText(String place, SealedSecret sealed) {
         return new String(open(place, sealed), StandardCharsets.UTF_8);
-    }
-
-    /** Returns whether a secret is sealed with the newest key; if not, it should be resealed. */
-    public boolean newest(String place, SealedSecret sealed) {
-        return keyId(decode(place, sealed)).equals(keys.newest().id());
     }
 
     private static byte[] decode(String place, SealedSecret sealed) {

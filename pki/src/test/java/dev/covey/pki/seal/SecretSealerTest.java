@@ -52,23 +52,31 @@ class SecretSealerTest {
     @Test
     void oldCiphertextsStillOpenAfterAKeyRotation() {
         SealedSecret old = sealer.seal(PLACE, "secret");
-        SealKeys two = keys.rotated(RANDOM);
-        SecretSealer next = new SecretSealer(two, RANDOM);
+        SealKeys.SealKey key = SealKeys.SealKey.generate(RANDOM);
+        SealedSecret meanwhile = new SecretSealer(keys.with(key), RANDOM).seal(PLACE, "secret");
+        assertThat(sealer.openText(PLACE, meanwhile)).isEqualTo("secret");
+        SecretSealer next = new SecretSealer(keys.with(key).encryptingWith(key).retiredAt(7), RANDOM);
         assertThat(next.openText(PLACE, old)).isEqualTo("secret");
-        assertThat(next.newest(PLACE, old)).isFalse();
         SealedSecret again = next.seal(PLACE, next.open(PLACE, old));
-        assertThat(next.newest(PLACE, again)).isTrue();
-        SecretSealer last = new SecretSealer(two.newestOnly(), RANDOM);
-        assertThat(last.openText(PLACE, again)).isEqualTo("secret");
-        assertThat(ProblemAssertions.code(() -> last.open(PLACE, old))).isEqualTo("seal_broken");
+        assertThat(next.openText(PLACE, again)).isEqualTo("secret");
+        assertThat(ProblemAssertions.code(() -> sealer.open(PLACE, again))).isEqualTo("seal_broken");
+    }
+
+    @Test
+    void takingAnotherMastersKeysLosesNone() {
+        SealKeys.SealKey unused = SealKeys.SealKey.generate(RANDOM);
+        SealKeys other = keys.with(SealKeys.SealKey.generate(RANDOM));
+        SealKeys taken = keys.with(unused).replacedBy(other);
+        assertThat(taken.version()).isEqualTo(other.version());
+        assertThat(taken.named(unused.id())).isPresent();
     }
 
     @Test
     void keysSurviveARoundTripAndToStringHidesThem() {
-        SealKeys two = keys.rotated(RANDOM);
+        SealKeys two = keys.with(SealKeys.SealKey.generate(RANDOM)).retiredAt(7);
         assertThat(SealKeys.parse("other text\n" + two.pem())).isEqualTo(two);
         String secret =
-                Base64.getEncoder().encodeToString(keys.newest().secret().getEncoded());
+                Base64.getEncoder().encodeToString(keys.current().secret().getEncoded());
         assertThat(two.toString()).doesNotContain(secret.substring(0, 12));
         for (String text : List.of("", keys.pem() + keys.pem(), keys.pem().substring(40))) {
             assertThat(ProblemAssertions.code(() -> SealKeys.parse(text))).isEqualTo("seal_keys_unreadable");

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * All keys at one revision, and the commits that led there. Immutable and thread-safe; successive instances share most
  * of their memory.
+ *
+ * <p>A key whose value is {@link KeyValue#UNREADABLE} counts as absent, except for {@link #modRevision} and the hashes.
  */
 public final class KeySpace {
 
@@ -25,14 +27,16 @@ public final class KeySpace {
     private final Totals totals;
     private final History history;
 
-    private record Totals(long bytes, long cost, long hash) {
+    private record Totals(long bytes, long cost, long hash, long keyHash, int unreadable) {
         Totals plus(int sign, @Nullable KeyValue kv) {
             return kv == null
                     ? this
                     : new Totals(
                             bytes + sign * kv.heapBytes(),
                             cost + sign * RowCost.bytes(kv.key(), kv.value()),
-                            hash + sign * kv.hash());
+                            hash + sign * kv.hash(),
+                            keyHash + sign * kv.keyHash(),
+                            unreadable + (kv.isReadable() ? 0 : sign));
         }
     }
 
@@ -61,7 +65,7 @@ public final class KeySpace {
     public static KeySpace of(long revision, List<KeyValue> keys) {
         TreeEditor<Bytes, KeyValue> index =
                 PersistentTree.<Bytes, KeyValue>empty().edit();
-        Totals totals = new Totals(0, 0, 0);
+        Totals totals = new Totals(0, 0, 0, 0, 0);
         for (KeyValue kv : keys) {
             index.put(kv.key(), kv);
             totals = totals.plus(1, kv);
@@ -94,9 +98,27 @@ public final class KeySpace {
         return totals.hash();
     }
 
+    /** Like {@link #hash}, without the values, so that it is equal on a member that cannot read them. */
+    public long keyHash() {
+        return totals.keyHash();
+    }
+
     /** Returns a key, or null if it does not exist. */
     public @Nullable KeyValue get(Bytes key) {
-        return index.get(key);
+        return readable(index.get(key));
+    }
+
+    private static @Nullable KeyValue readable(@Nullable KeyValue kv) {
+        return kv != null && kv.isReadable() ? kv : null;
+    }
+
+    /** Returns the first keys whose values are unreadable, in constant time if there is none. */
+    public List<KeyValue> unreadable(int limit) {
+        List<KeyValue> found = new ArrayList<>();
+        if (totals.unreadable() > 0) {
+            index.walk(Bytes.EMPTY, null, (_, kv) -> kv.isReadable() || (found.add(kv) && found.size() < limit));
+        }
+        return found;
     }
 
     /** Returns the keys of a range in order. */
@@ -111,7 +133,10 @@ public final class KeySpace {
             return one == null ? List.of() : List.of(one);
         }
         List<KeyValue> found = new ArrayList<>();
-        index.walk(range.key(), range.isOpen() ? null : range.end(), (_, kv) -> found.add(kv) && found.size() < limit);
+        index.walk(
+                range.key(),
+                range.isOpen() ? null : range.end(),
+                (_, kv) -> !kv.isReadable() || (found.add(kv) && found.size() < limit));
         return found;
     }
 
@@ -151,7 +176,7 @@ public final class KeySpace {
 
     /** Returns the revision that last wrote a key, or 0 if the key does not exist. */
     public long modRevision(Bytes key) {
-        KeyValue kv = get(key);
+        KeyValue kv = index.get(key);
         return kv == null ? 0 : kv.modRevision();
     }
 
@@ -168,24 +193,28 @@ public final class KeySpace {
         TreeEditor<Bytes, KeyValue> next = index.edit();
         Totals sums = totals;
         List<KeyEvent> events = new ArrayList<>();
+        boolean changed = false;
         for (KvTransaction.Write write : writes) {
             KeyValue old = next.get(write.key());
             Bytes value = write.value();
-            sums = sums.plus(-1, old);
+            KeyValue kv = null;
             if (value != null) {
-                KeyValue kv = old == null
+                kv = old == null
                         ? new KeyValue(write.key(), value, at, at, 1)
                         : new KeyValue(old.key(), value, old.createRevision(), at, old.version() + 1);
                 next.put(kv.key(), kv);
-                sums = sums.plus(1, kv);
-                events.add(new KeyEvent(KeyEvent.Kind.PUT, kv, old));
             } else if (old != null) {
                 next.remove(old.key());
-                events.add(new KeyEvent(KeyEvent.Kind.DELETE, KeyValue.deleted(old.key(), at), old));
+            }
+            changed |= kv != null || old != null;
+            sums = sums.plus(-1, old).plus(1, kv);
+            KeyValue before = readable(old);
+            if (kv != null && kv.isReadable()) {
+                events.add(new KeyEvent(KeyEvent.Kind.PUT, kv, before));
+            } else if (before != null) {
+                events.add(new KeyEvent(KeyEvent.Kind.DELETE, KeyValue.deleted(before.key(), at), before));
             }
         }
-        return events.isEmpty()
-                ? this
-                : new KeySpace(at, next.tree(), sums, history.with(new KeySpaceCommit(at, events)));
+        return !changed ? this : new KeySpace(at, next.tree(), sums, history.with(new KeySpaceCommit(at, events)));
     }
 }

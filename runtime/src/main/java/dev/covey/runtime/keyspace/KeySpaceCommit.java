@@ -16,6 +16,6 @@ public record KeySpaceCommit(long revision, List<KeyEvent> events) {
             KeyValue previous = event.previous();
             bytes += Math.max(event.current().heapBytes(), previous == null ? 0 : previous.heapBytes());
         }
-        return bytes;
+        return Math.max(bytes, KeyValue.OBJECT_BYTES);
     }
 }

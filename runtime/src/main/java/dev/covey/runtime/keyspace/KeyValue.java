@@ -11,6 +11,9 @@ import java.util.zip.CRC32C;
  */
 public record KeyValue(Bytes key, Bytes value, long createRevision, long modRevision, long version) {
 
+    /** Stands for a value that this member cannot decrypt or that is forged. It is compared by identity. */
+    public static final Bytes UNREADABLE = Bytes.of("unreadable");
+
     static final int OBJECT_BYTES = 128;
 
     /** Returns what the event of a deletion carries: the key and the revision. */
@@ -26,12 +29,22 @@ public record KeyValue(Bytes key, Bytes value, long createRevision, long modRevi
         return (int) crc.getValue();
     }
 
+    /** Returns false if the value is {@link #UNREADABLE}. */
+    @SuppressWarnings("ReferenceEquality")
+    public boolean isReadable() {
+        return value != UNREADABLE;
+    }
+
     long heapBytes() {
         return (long) OBJECT_BYTES + key.length() + value.length();
     }
 
     long hash() {
         return modRevision * Integer.toUnsignedLong(checksum(key, value));
+    }
+
+    long keyHash() {
+        return modRevision * Integer.toUnsignedLong(checksum(key, Bytes.EMPTY));
     }
 
     /** Key, revision and length; never the value, which may be secret. */

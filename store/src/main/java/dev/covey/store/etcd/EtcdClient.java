@@ -51,12 +51,15 @@ public final class EtcdClient implements AutoCloseable {
             1, new DefaultThreadFactory("etcd-client", true), NioIoHandler.newFactory());
     private final ManagedChannel channel;
     private final Supplier<Duration> timeout;
+    final EtcdCodec codec;
+    private CompletableFuture<?> written = CompletableFuture.completedFuture(true);
 
     /** Calls under way. Their deadlines run on the channel's thread, so they would never end once that has stopped. */
     private final Set<CompletableFuture<?>> pending = ConcurrentHashMap.newKeySet();
 
     /** Creates a client whose calls fail after a timeout; etcd need not run yet. */
-    public EtcdClient(SocketDirectory sockets, Supplier<Duration> timeout) {
+    public EtcdClient(SocketDirectory sockets, RowCipher cipher, Supplier<Duration> timeout) {
+        this.codec = new EtcdCodec(cipher);
         this.timeout = timeout;
         this.channel = NettyChannelBuilder.forAddress(sockets.address("client"))
                 .channelType(NioDomainSocketChannel.class)
@@ -139,8 +142,15 @@ public final class EtcdClient implements AutoCloseable {
     }
 
     /** Executes a transaction. */
-    public CompletableFuture<Rpc.TxnResponse> txn(KvTransaction transaction) {
-        return call(KVGrpc.getTxnMethod(), EtcdCodec.encode(transaction));
+    public synchronized CompletableFuture<Rpc.TxnResponse> txn(KvTransaction transaction) {
+        CompletableFuture<Rpc.TxnResponse> response = call(KVGrpc.getTxnMethod(), codec.encode(transaction));
+        written = CompletableFuture.allOf(written, response).handle((_, _) -> true);
+        return response;
+    }
+
+    /** Completes when every transaction that was begun before this call has ended, however. */
+    public synchronized CompletableFuture<?> earlierWrites() {
+        return written;
     }
 
     /** Drops the history before a revision on all members. */
@@ -174,7 +184,7 @@ public final class EtcdClient implements AutoCloseable {
                 .setLimit(PAGE_KEYS);
         while (true) {
             Rpc.RangeResponse page = page(request);
-            page.getKvsList().forEach(kv -> consumer.accept(EtcdCodec.decode(kv)));
+            page.getKvsList().forEach(kv -> consumer.accept(codec.decode(kv)));
             if (!page.getMore()) {
                 return;
             }

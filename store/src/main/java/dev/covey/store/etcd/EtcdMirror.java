@@ -106,7 +106,7 @@ public final class EtcdMirror {
         Map<Long, List<KvTransaction.Write>> commits = new LinkedHashMap<>();
         for (Rpc.Event event : response.getEventsList()) {
             commits.computeIfAbsent(event.getKv().getModRevision(), _ -> new ArrayList<>())
-                    .add(EtcdCodec.decode(event));
+                    .add(client.codec.decode(event));
         }
         commits.forEach((revision, writes) -> {
             KeySpace next = keys.apply(writes);

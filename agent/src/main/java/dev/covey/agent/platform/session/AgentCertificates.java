@@ -10,7 +10,7 @@ public interface AgentCertificates {
     /** Returns whether the certificate is due for renewal. */
     boolean renewalDue();
 
-    /** Returns whether this node is to become a master but lacks the master keys. */
+    /** Returns whether this node is to be a master and lacks the master keys, or has outdated ones. */
     boolean masterKeysDue();
 
     /** Returns a signing request for the node's key, as PKCS#10 in DER. */

@@ -59,6 +59,10 @@ public final class MasterSessionHandler {
     private static final Duration REPEAT_REPORT = Duration.ofSeconds(5);
     private static final Duration REPEAT_ASK = Duration.ofSeconds(2);
     private static final Duration REPEAT_RENEWAL = Duration.ofMinutes(1);
+
+    /** A rotation changes the masters' keys three times in a row. */
+    private static final Duration NEXT_KEYS = Duration.ofSeconds(2);
+
     private static final int MAX_UNANSWERED = 60;
     private static final int MIN_HEARTBEAT_MILLIS = 50;
     private static final int MAX_HEARTBEAT_MILLIS = 10_000;
@@ -124,6 +128,7 @@ public final class MasterSessionHandler {
     private long reportSent = -1;
     private long askAt = Long.MIN_VALUE;
     private long renewalAt = Long.MIN_VALUE;
+    private boolean renewalAnswered;
     private HeldCertificates held = HeldCertificates.getDefaultInstance();
     private String usageCore = "";
     private long usageSent;
@@ -377,13 +382,15 @@ public final class MasterSessionHandler {
     }
 
     private void askForRenewal(long now) {
-        boolean recent = renewalAt != Long.MIN_VALUE && now - renewalAt < REPEAT_RENEWAL.toNanos();
         AgentCertificates certificates = dependencies.certificates();
         boolean keys = certificates.masterKeysDue();
+        Duration pause = keys && renewalAnswered ? NEXT_KEYS : REPEAT_RENEWAL;
+        boolean recent = renewalAt != Long.MIN_VALUE && now - renewalAt < pause.toNanos();
         if (recent || !(keys || certificates.renewalDue())) {
             return;
         }
         renewalAt = now;
+        renewalAnswered = false;
         ByteString request = ByteString.copyFrom(certificates.signingRequest());
         stream.send(FromAgent.newBuilder()
                 .setRenewal(Renewal.newBuilder().setSigningRequest(request).setMasterKeys(keys))
@@ -415,6 +422,7 @@ public final class MasterSessionHandler {
     }
 
     private void renewed(Renewed renewed) {
+        renewalAnswered = true;
         try {
             dependencies
                     .certificates()

@@ -32,7 +32,8 @@ public final class CertificateEndpoints {
 
     private enum What {
         NODES,
-        AUTHORITY
+        AUTHORITY,
+        DATABASE
     }
 
     private final CommandExecutor executor;
@@ -74,7 +75,7 @@ public final class CertificateEndpoints {
                         AccessLevel.ADMIN,
                         new EndpointDoc(
                                 TAG,
-                                "Rotates node keys and certificates, or the CA, without downtime.",
+                                "Rotates node keys and certificates, the CA, or the database's key, without downtime.",
                                 EndpointDoc.Payload.of(StartRotationRequest.class),
                                 202,
                                 EndpointDoc.Payload.of(OperationView.class)),
@@ -130,8 +131,12 @@ public final class CertificateEndpoints {
         What what = body.what();
         Optional<String> node = body.node();
         FieldChecks.require(
-                what == What.NODES || node.isEmpty(), "node", "cannot be given, because all nodes share the CA.");
-        String type = what == What.NODES ? StartRotation.KEYS : StartRotation.AUTHORITY;
+                what == What.NODES || node.isEmpty(), "node", "can be given only to rotate the keys of nodes.");
+        String type = switch (what) {
+            case NODES -> StartRotation.KEYS;
+            case AUTHORITY -> StartRotation.AUTHORITY;
+            case DATABASE -> StartRotation.DATABASE;
+        };
         String from = X509Fingerprint.of(authorities.get().current());
         return executor.accept(call, new StartRotation(ids.id(), type, node, from));
     }
@@ -148,7 +153,7 @@ public final class CertificateEndpoints {
     /**
      * The request to start the rotation.
      *
-     * @param what The nodes' keys, or the CA.
+     * @param what The nodes' keys, the CA, or the key that encrypts the database and its secrets.
      * @param node Only this node's key. Default: all.
      */
     record StartRotationRequest(What what, Optional<String> node) {}

@@ -13,10 +13,11 @@ import dev.covey.model.OperationSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
+import java.util.List;
 import java.util.Optional;
 
 /**
- * Starts a rotation of node keys and certificates, or of the CA. Only one runs at a time.
+ * Starts a rotation of node keys and certificates, of the CA, or of the database's key. Only one runs at a time.
  *
  * @param id the new operation's id
  * @param type the operation type
@@ -30,6 +31,9 @@ public record StartRotation(String id, String type, Optional<String> node, Strin
 
     /** The type of operation that replaces the cluster's authority. */
     public static final String AUTHORITY = "authority-rotation";
+
+    /** The type of operation that replaces the key that encrypts the database. */
+    public static final String DATABASE = "database-key-rotation";
 
     /** The digest of the authority that is to be replaced, and the id of the only node to rotate. */
     record Parameters(String from, Optional<String> node) {}
@@ -66,13 +70,15 @@ public record StartRotation(String id, String type, Optional<String> node, Strin
     }
 
     private String subject(Optional<Resource<NodeSpec, NodeStatus>> only) {
-        return type.equals(AUTHORITY)
-                ? "the cluster's authority"
-                : only.map(Resource::name).orElse("all nodes");
+        return switch (type) {
+            case AUTHORITY -> "the cluster's authority";
+            case DATABASE -> "the database's key";
+            default -> only.map(Resource::name).orElse("all nodes");
+        };
     }
 
     private static boolean isRotation(OperationSpec operation) {
-        return operation.type().equals(KEYS) || operation.type().equals(AUTHORITY);
+        return List.of(KEYS, AUTHORITY, DATABASE).contains(operation.type());
     }
 
     private static void mustBeReady(Resource<NodeSpec, NodeStatus> node) {
