@@ -239,7 +239,7 @@ test.describe.serial("the console's own cluster", () => {
       await request.post(`${OFFICE}/v1/masters:locate`, { data: "nonsense" }),
     ];
     for (const answer of answers) {
-      expect([answer.status(), await answer.text()]).toEqual([404, "Not found.\n"]);
+      expect([answer.status(), await answer.text()]).toEqual([404, ""]);
     }
   });
 });

@@ -231,6 +231,10 @@ export interface Cluster {
   supportUrl: string;
   electionTimeoutMillis?: number;
   nodeTimeoutMillis?: number;
+  subscriptionUrls?: string[];
+  subscriptionPort?: number;
+  consoleNetworks?: string[];
+  trustedProxies?: string[];
   firewallPorts: number[];
   caDigest: string;
   mail?: Mail;
@@ -2109,6 +2113,9 @@ export interface UpdateClusterRequest {
   supportUrl?: string | null;
   electionTimeoutMillis?: number | null;
   nodeTimeoutMillis?: number | null;
+  subscriptionUrls?: string[] | null;
+  subscriptionPort?: number | null;
+  consoleNetworks?: string[] | null;
 }
 
 export interface UpdateDomainRequest {
@@ -2202,6 +2209,10 @@ export interface UpdateOwnClusterRequest {
   supportUrl?: string | null;
   electionTimeoutMillis?: number | null;
   nodeTimeoutMillis?: number | null;
+  subscriptionUrls?: string[] | null;
+  subscriptionPort?: number | null;
+  consoleNetworks?: string[] | null;
+  trustedProxies?: string[] | null;
   labels?: Record<string, string | null>;
 }
 
@@ -3215,13 +3226,13 @@ export interface Paths {
     GET: { answer: Blob };
   };
   "/install.sh": {
-    GET: { answer: Blob };
+    GET: { query: { ticket?: string }; answer: Blob };
   };
   "/package/covey-linux-amd64.tar.gz": {
-    GET: { answer: Blob };
+    GET: { query: { ticket?: string }; answer: Blob };
   };
   "/package/covey-linux-arm64.tar.gz": {
-    GET: { answer: Blob };
+    GET: { query: { ticket?: string }; answer: Blob };
   };
   "/v1/openapi.json": {
     GET: { answer: Record<string, unknown> };

@@ -16,6 +16,42 @@ import { FieldFrame, TextField } from "~/ui/Field";
 import { Skeleton } from "~/ui/Skeleton";
 import styles from "./SettingsPage.module.css";
 
+const EXPOSURE = [
+  {
+    key: "subscriptionUrls",
+    label: "Subscription URLs",
+    hint: "The only addresses that users get, separated by commas. New links use the first.",
+    placeholder: "https://news.example.org/feed",
+  },
+  {
+    key: "subscriptionPort",
+    label: "Subscription port",
+    hint: "Masters serve nothing but subscriptions on it.",
+    placeholder: "443",
+  },
+  {
+    key: "consoleNetworks",
+    label: "Console networks",
+    hint: "Only these see the console and the API. Leave it empty to allow all.",
+    placeholder: "198.51.100.0/24, 2001:db8::/48",
+  },
+  {
+    key: "trustedProxies",
+    label: "Trusted proxies",
+    hint: "Networks whose X-Forwarded-For header gives the client's address.",
+    placeholder: "192.0.2.0/24",
+  },
+] as const;
+
+function list(text: string): string[] {
+  return text.split(/[\s,]+/).filter((entry) => entry !== "");
+}
+
+/** Empty means no port. Text that is no number becomes one that the API refuses. */
+function port(text: string): number {
+  return /^\s*\d*\s*$/.test(text) ? Number(text) : -1;
+}
+
 export function ClusterSettings() {
   const self = useItems("clusters").items.find((c) => c.self);
   return self === undefined ? (
@@ -32,6 +68,10 @@ function Form(props: { self: Cluster }) {
     name: self.name,
     profileTitle: self.profileTitle ?? "",
     supportUrl: self.supportUrl ?? "",
+    subscriptionUrls: (self.subscriptionUrls ?? []).join(", "),
+    subscriptionPort: String(self.subscriptionPort || ""),
+    consoleNetworks: (self.consoleNetworks ?? []).join(", "),
+    trustedProxies: (self.trustedProxies ?? []).join(", "),
     electionTimeout: String(self.electionTimeoutMillis ?? ""),
     nodeTimeout: String(self.nodeTimeoutMillis ?? ""),
   }));
@@ -44,9 +84,14 @@ function Form(props: { self: Cluster }) {
 
   function submit(event: FormEvent) {
     event.preventDefault();
-    const { electionTimeout, nodeTimeout, ...rest } = patch;
+    const { electionTimeout, nodeTimeout, subscriptionPort, ...others } = patch;
+    const { subscriptionUrls, consoleNetworks, trustedProxies, ...rest } = others;
     edit.save({
       ...rest,
+      ...(subscriptionUrls !== undefined && { subscriptionUrls: list(subscriptionUrls) }),
+      ...(subscriptionPort !== undefined && { subscriptionPort: port(subscriptionPort) }),
+      ...(consoleNetworks !== undefined && { consoleNetworks: list(consoleNetworks) }),
+      ...(trustedProxies !== undefined && { trustedProxies: list(trustedProxies) }),
       ...(electionTimeout !== undefined && { electionTimeoutMillis: Number(electionTimeout) || 0 }),
       ...(nodeTimeout !== undefined && { nodeTimeoutMillis: Number(nodeTimeout) || 0 }),
     });
@@ -80,6 +125,16 @@ function Form(props: { self: Cluster }) {
           onChange={set("supportUrl")}
           error={fieldError(problem, "supportUrl")}
         />
+        {EXPOSURE.map(({ key, ...text }) => (
+          <TextField
+            key={key}
+            {...text}
+            optional
+            value={fields[key]}
+            onChange={set(key)}
+            error={fieldError(problem, key)}
+          />
+        ))}
         <TextField
           label="Election timeout (ms)"
           hint="How long the active master may be silent. Raise it for slow networks or disks."
@@ -101,6 +156,7 @@ function Form(props: { self: Cluster }) {
             "name",
             "profileTitle",
             "supportUrl",
+            ...EXPOSURE.map((field) => field.key),
             "electionTimeoutMillis",
             "nodeTimeoutMillis",
           ]}

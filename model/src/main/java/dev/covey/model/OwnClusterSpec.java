@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param acme the issuer of the masters' public certificate
  * @param electionTimeoutMillis 500 to 30,000, if it was changed; see {@link #electionTimeout}
  * @param nodeTimeoutMillis 12,000 to 300,000, if it was changed; see {@link #nodeTimeout}
+ * @param exposure what the cluster shows to whom, if that was changed; see {@link #exposureSettings}
  * @param requireTotp whether every administrator needs a second factor, if that was changed; see {@link #requiresTotp}
  */
 public record OwnClusterSpec(
@@ -30,6 +31,7 @@ public record OwnClusterSpec(
         Optional<AcmeSettings> acme,
         Optional<Long> electionTimeoutMillis,
         Optional<Long> nodeTimeoutMillis,
+        Optional<ExposureSettings> exposure,
         Optional<Boolean> requireTotp)
         implements ClusterSpec {
 
@@ -64,6 +66,7 @@ public record OwnClusterSpec(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -81,6 +84,7 @@ public record OwnClusterSpec(
                 acme,
                 electionMillis,
                 nodeMillis,
+                exposure,
                 requireTotp);
     }
 
@@ -97,7 +101,30 @@ public record OwnClusterSpec(
                 acme,
                 electionTimeoutMillis,
                 nodeTimeoutMillis,
+                exposure,
                 Optional.of(required));
+    }
+
+    /** Returns a copy that shows other things, or to others. */
+    public OwnClusterSpec withExposure(ExposureSettings other) {
+        return new OwnClusterSpec(
+                profileTitle,
+                supportUrl,
+                firewallPorts,
+                backups,
+                mail,
+                webhook,
+                address,
+                acme,
+                electionTimeoutMillis,
+                nodeTimeoutMillis,
+                Optional.of(other).filter(settings -> !settings.equals(ExposureSettings.DEFAULT)),
+                requireTotp);
+    }
+
+    /** Returns what the cluster shows to whom. */
+    public ExposureSettings exposureSettings() {
+        return exposure.orElse(ExposureSettings.DEFAULT);
     }
 
     /** Returns whether every administrator needs a second factor. */
@@ -157,6 +184,7 @@ public record OwnClusterSpec(
                 newAcme,
                 electionTimeoutMillis,
                 nodeTimeoutMillis,
+                exposure,
                 requireTotp);
     }
 

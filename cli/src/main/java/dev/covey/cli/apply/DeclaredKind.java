@@ -141,6 +141,10 @@ enum DeclaredKind {
                         "rolloutOverride",
                         "profileTitle",
                         "supportUrl",
+                        "subscriptionUrls",
+                        "subscriptionPort",
+                        "consoleNetworks",
+                        "trustedProxies",
                         "electionTimeoutMillis",
                         "nodeTimeoutMillis");
             default -> Set.of();

@@ -305,6 +305,12 @@ public final class ApiClient {
 
     private static CliException refusal(int status, byte[] content) {
         ExitCode exit = ExitCode.ofStatus(status);
+        if (status == 404 && content.length == 0) {
+            return new CliException(
+                    ExitCode.ofStatus(403),
+                    "The server shows no API to this address. If it is a master, add the address with"
+                            + " 'covey cluster update --console-networks' there.");
+        }
         try {
             JsonNode problem = Json.readTree(content);
             String detail = problem.path("detail").asString("");

@@ -288,6 +288,7 @@ public final class ClusterCommands {
     void update(
             @Mixin GlobalOptions options,
             @Mixin ElasticOptions elastic,
+            @Mixin ExposureOptions exposure,
             @Parameters(
                             paramLabel = "CLUSTER",
                             arity = "0..1",
@@ -317,6 +318,7 @@ public final class ClusterCommands {
                     @Nullable
                     String nodeTimeout) {
         ObjectNode body = elastic.body("name", name, "profileTitle", profileTitle, "supportUrl", supportUrl);
+        exposure.addTo(body);
         if (electionTimeout != null) {
             body.put(
                     "electionTimeoutMillis",

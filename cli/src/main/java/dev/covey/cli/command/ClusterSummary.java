@@ -38,6 +38,10 @@ final class ClusterSummary {
                 Column.of("Webhook", "webhook.host"),
                 Column.of("Profile title", "profileTitle"),
                 Column.of("Support URL", "supportUrl"),
+                Column.of("Subscription URLs", "subscriptionUrls"),
+                Column.of("Subscription port", "subscriptionPort"),
+                Column.of("Console networks", "consoleNetworks"),
+                Column.of("Trusted proxies", "trustedProxies"),
                 Column.text("Timeouts", "election {electionTimeoutMillis} ms, node {nodeTimeoutMillis} ms"));
     }
 

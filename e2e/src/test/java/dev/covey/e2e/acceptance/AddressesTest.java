@@ -163,7 +163,7 @@ final class AddressesTest {
                         "https://[2001:db8:77::1]:8443\n",
                         "@[2001:db8:77::1]:443",
                         "https://[2001:db8:77::1]:8443/sub/",
-                        "'https://[2001:db8:77::1]:8443/install.sh'");
+                        "'https://[2001:db8:77::1]:8443/install.sh?ticket=");
 
         run(machines, two, "join " + joinString(machines, one, "master"));
         until("it forwards", () -> machines.writes(two, "forwarded"));

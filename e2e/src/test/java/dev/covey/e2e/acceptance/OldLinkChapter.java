@@ -35,7 +35,7 @@ final class OldLinkChapter {
         String link = createUser("loyal");
         String revoked = createUser("revoked");
         assertThat(link).startsWith("https://" + first.address() + ":8443/");
-        VpnTestCluster.until("any worker answers", () -> status(link.replace(first.address(), third.address())) == 200);
+        aWorkerListensOnlyWhileALinkNamesIt(link);
         String oldServer = new VpnSubscriber(phone, link).worker();
 
         machines.swap(first, second);
@@ -52,7 +52,75 @@ final class OldLinkChapter {
 
         nothingElseIsPublic();
         theCopyOutlivesARestart(link, revoked);
+        aRestrictedConsoleIsHiddenFromStrangersAndVpnUsers(link);
         aFloodIsLimited();
+    }
+
+    private void aWorkerListensOnlyWhileALinkNamesIt(String link) {
+        String token = link.substring(link.lastIndexOf('/') + 1);
+        String usual = "https://%s:8443/feed".formatted(third.address());
+        String own = "https://%s:2053/feed".formatted(third.address());
+        assertThat(publicPorts(third)).isEmpty();
+
+        machines.covey(
+                first, "cluster update --subscription-urls %s,%s --subscription-port 2053".formatted(own, usual));
+        assertThat(machines.value(first, "user link loyal")).isEqualTo(own + "/" + token);
+        VpnTestCluster.until(
+                "the named worker answers",
+                () -> status(own + "/" + token) == 200 && status(usual + "/" + token) == 200);
+        VpnTestCluster.until(
+                "the master answers", () -> status(own.replace(third.address(), first.address()) + "/" + token) == 200);
+        assertBare404(phone, "", "https://%s:2053/".formatted(first.address()));
+        assertThat(publicPorts(second)).isEmpty();
+
+        machines.covey(first, "cluster update --subscription-urls '' --subscription-port 0");
+        VpnTestCluster.until(
+                "the worker closes its ports", () -> publicPorts(third).isEmpty());
+    }
+
+    private static String publicPorts(LabHost host) {
+        return host.run("ss -Hltn '( sport = :8443 or sport = :2053 )' | grep -v 127.0.0.1 || true")
+                .strip();
+    }
+
+    private void aRestrictedConsoleIsHiddenFromStrangersAndVpnUsers(String link) {
+        LabHost master = third;
+        String origin = "https://%s:8443".formatted(master.address());
+        String vpn = "--socks5-hostname 127.0.0.1:2080";
+        // The nodes' addresses are private here. A range opens only their public ports, as if they were not.
+        String inbound = VpnTestCluster.inbound(cluster.worker(new VpnSubscriber(phone, link).worker()));
+        machines.covey(master, "inbound update %s --allow-network 10.77.0.0/24".formatted(inbound));
+        VpnTestCluster.until(
+                "the VPN leads to the console",
+                () -> response(phone, vpn, origin + "/healthz").contains("\"ok\""));
+
+        // The phone is 10.77.0.12, and the range holds every node.
+        machines.covey(master, "cluster update --console-networks 10.77.0.0/29,10.77.0.20");
+        for (String path : List.of("/", "/install.sh", "/v1/openapi.json", "/v1/epoch")) {
+            assertBare404(phone, "", origin + path);
+        }
+        assertBare404(phone, vpn, origin + "/");
+        assertThat(response(cluster.site(), "", origin + "/healthz")).contains("\"ok\"");
+        assertThat(status(link.replace(first.address(), master.address()))).isEqualTo(200);
+        assertThat(status(link.replace(first.address(), second.address())))
+                .as("relayed")
+                .isEqualTo(200);
+
+        String command =
+                machines.tried(master, "join-info").replaceFirst("(?s).*?(covey=\\$\\(.*?\\)) && echo covey1-.*", "$1");
+        LabHost late = machines.host("late", 13);
+        assertThat(late.run(command + " && echo \"$covey\"")).containsPattern("folder='https://.*/package\\?ticket=");
+        TestMachines.ready(late, machines.start(late, "join", "join " + machines.value(master, "join-info")));
+    }
+
+    private static String response(LabHost from, String options, String url) {
+        return from.run("curl -ski --http1.1 -m 25 %s '%s'".formatted(options, url));
+    }
+
+    private static void assertBare404(LabHost from, String options, String url) {
+        assertThat(response(from, options, url).strip().lines().filter(line -> !line.startsWith("Date: ")))
+                .as(url)
+                .containsExactly("HTTP/1.1 404 Not Found", "Content-Length: 0");
     }
 
     private String createUser(String name) {
@@ -64,6 +132,7 @@ final class OldLinkChapter {
         String origin = "https://" + first.address() + ":8443";
         for (String path : List.of("/", "/healthz", "/readyz", "/metrics", "/v1/status", "/install.sh", "/sub/x")) {
             assertThat(status(origin + path)).as(path).isEqualTo(404);
+            assertBare404(phone, "", origin + path);
         }
         assertThat(machines.tried(phone, "login --token x --ca /root/ca.crt --server " + origin))
                 .contains("not a master");
@@ -86,9 +155,9 @@ final class OldLinkChapter {
     }
 
     private void aFloodIsLimited() {
-        String flood = "curl -skN --http1.1 -X POST 'https://" + second.address() + ":8443/[1-5000]'";
-        String untilRefused = "exec 3< <(exec " + flood + "); grep -m1 -o too_many_requests <&3; kill $!";
-        assertThat(phone.tried(Duration.ofMinutes(2), untilRefused)).startsWith("too_many_requests");
+        String flood = "curl -skNi --http1.1 -X POST 'https://" + second.address() + ":8443/[1-5000]'";
+        String untilRefused = "exec 3< <(exec " + flood + "); grep -m1 -o 'HTTP/1.1 429' <&3; kill $!";
+        assertThat(phone.tried(Duration.ofMinutes(2), untilRefused)).startsWith("HTTP/1.1 429");
     }
 
     /** Verifies the certificate and its address, as an app does; returns 0 if that fails. */

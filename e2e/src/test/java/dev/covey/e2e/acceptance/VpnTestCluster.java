@@ -212,6 +212,10 @@ final class VpnTestCluster {
         return machines;
     }
 
+    LabHost site() {
+        return site;
+    }
+
     List<LabHost> workers() {
         return workers;
     }

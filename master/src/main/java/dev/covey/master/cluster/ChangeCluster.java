@@ -1,5 +1,6 @@
 package dev.covey.master.cluster;
 
+import dev.covey.master.cluster.exposure.ExposureChange;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
@@ -32,7 +33,8 @@ public record ChangeCluster(
         Optional<String> supportUrl,
         Optional<Long> electionTimeoutMillis,
         Optional<Long> nodeTimeoutMillis,
-        LabelPatch labels)
+        LabelPatch labels,
+        ExposureChange exposure)
         implements Command {
 
     @Override
@@ -53,10 +55,11 @@ public record ChangeCluster(
         ClusterSpec spec = switch (was) {
             case OwnClusterSpec own ->
                 own.withSettings(
-                        profileTitle.orElse(own.profileTitle()),
-                        supportUrl.orElse(own.supportUrl()),
-                        electionTimeoutMillis.or(own::electionTimeoutMillis),
-                        nodeTimeoutMillis.or(own::nodeTimeoutMillis));
+                                profileTitle.orElse(own.profileTitle()),
+                                supportUrl.orElse(own.supportUrl()),
+                                electionTimeoutMillis.or(own::electionTimeoutMillis),
+                                nodeTimeoutMillis.or(own::nodeTimeoutMillis))
+                        .withExposure(exposure.applyTo(own.exposureSettings(), context.resources()));
             case LinkedClusterSpec _, ElasticClusterSpec _ -> was;
         };
         ResourceMeta next = labels.of(old.meta().named(name.orElse(old.name())));

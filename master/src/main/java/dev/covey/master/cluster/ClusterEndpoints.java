@@ -2,6 +2,7 @@ package dev.covey.master.cluster;
 
 import static dev.covey.master.platform.api.ApiEndpoint.SELF;
 
+import dev.covey.master.cluster.exposure.ExposureChange;
 import dev.covey.master.cluster.watch.WatchStreams;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
@@ -13,6 +14,7 @@ import dev.covey.master.platform.api.QueryParameter;
 import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.IntRange;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.kinds.KindEndpoints;
 import dev.covey.model.Kind;
@@ -92,7 +94,13 @@ public final class ClusterEndpoints {
                 body.supportUrl(),
                 body.electionTimeoutMillis(),
                 body.nodeTimeoutMillis(),
-                new LabelPatch(body.labels()));
+                new LabelPatch(body.labels()),
+                new ExposureChange(
+                        body.subscriptionUrls(),
+                        body.subscriptionPort(),
+                        body.consoleNetworks(),
+                        body.trustedProxies(),
+                        ExposureChange.addressesOf(call, executor.reader().local())));
         return executor.change(call, change);
     }
 
@@ -116,6 +124,12 @@ public final class ClusterEndpoints {
      *     30000.
      * @param nodeTimeoutMillis How long a node may be silent before it is lost: 12000 to 300000. A slow node gets five
      *     times as long.
+     * @param subscriptionUrls The only addresses that users are given, such as https://example.org/path. New links name
+     *     the first. Empty for the masters' own address.
+     * @param subscriptionPort A port that serves nothing but subscriptions, on masters and on the nodes that a
+     *     subscription URL names; 0 for none.
+     * @param consoleNetworks The only networks that masters serve the console and the API to; empty for all.
+     * @param trustedProxies The networks of proxies whose X-Forwarded-For header names the client.
      * @param labels Labels to set; null removes one.
      */
     record UpdateOwnClusterRequest(
@@ -124,5 +138,9 @@ public final class ClusterEndpoints {
             Optional<String> supportUrl,
             Optional<Long> electionTimeoutMillis,
             Optional<Long> nodeTimeoutMillis,
+            Optional<List<String>> subscriptionUrls,
+            @IntRange(min = 0, max = 65_535) Optional<Integer> subscriptionPort,
+            Optional<List<String>> consoleNetworks,
+            Optional<List<String>> trustedProxies,
             Map<String, Optional<String>> labels) {}
 }

@@ -20,6 +20,7 @@ import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.ClusterTombstone;
 import dev.covey.model.ElasticClusterSpec;
+import dev.covey.model.ExposureSettings;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.LinkedClusterSpec;
@@ -41,6 +42,12 @@ import java.util.Optional;
  *     30000.
  * @param nodeTimeoutMillis How long a node may be silent before it is lost: 12000 to 300000. A slow node gets five
  *     times as long.
+ * @param subscriptionUrls The only addresses that users are given, such as https://example.org/path. New links name the
+ *     first. Empty for the masters' own address.
+ * @param subscriptionPort A port that serves nothing but subscriptions, on masters and on the nodes that a subscription
+ *     URL names; 0 for none.
+ * @param consoleNetworks The only networks that masters serve the console and the API to; empty for all.
+ * @param trustedProxies The networks of proxies whose X-Forwarded-For header names the client.
  */
 public record ClusterView(
         @JsonUnwrapped ResourceHeader header,
@@ -49,6 +56,10 @@ public record ClusterView(
         String supportUrl,
         @OmittedIfEmpty Optional<Long> electionTimeoutMillis,
         @OmittedIfEmpty Optional<Long> nodeTimeoutMillis,
+        @OmittedIfEmpty Optional<List<String>> subscriptionUrls,
+        @OmittedIfEmpty Optional<Integer> subscriptionPort,
+        @OmittedIfEmpty Optional<List<String>> consoleNetworks,
+        @OmittedIfEmpty Optional<List<String>> trustedProxies,
         List<Integer> firewallPorts,
         String caDigest,
         @OmittedIfEmpty Optional<MailView> mail,
@@ -105,6 +116,8 @@ public record ClusterView(
         };
         Optional<ClusterTombstone> tombstone =
                 self ? DeletionRecord.committed(view) : spec.remote().flatMap(RemoteCluster::tombstone);
+        Optional<ExposureSettings> exposure =
+                Optional.of(settings.exposureSettings()).filter(_ -> self);
         return new ClusterView(
                 ResourceHeader.of(resource),
                 self,
@@ -112,6 +125,10 @@ public record ClusterView(
                 settings.supportUrl(),
                 Optional.of(settings.electionTimeout().toMillis()).filter(_ -> self),
                 Optional.of(settings.nodeTimeout().toMillis()).filter(_ -> self),
+                exposure.map(ExposureSettings::subscriptionUrls),
+                exposure.map(ExposureSettings::subscriptionPort),
+                exposure.map(ExposureSettings::consoleNetworks),
+                exposure.map(ExposureSettings::trustedProxies),
                 settings.firewallPorts(),
                 spec.remote().map(RemoteCluster::caDigest).orElseGet(context::caDigest),
                 settings.mail().map(MailView::of),

@@ -1,6 +1,7 @@
 package dev.covey.master.cluster;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.cluster.exposure.ExposureChange;
 import dev.covey.master.cluster.fleet.ClusterLinkHandler;
 import dev.covey.master.cluster.fleet.UnlinkCluster;
 import dev.covey.master.cluster.membership.SshConnectHandler;
@@ -153,7 +154,8 @@ public final class FleetEndpoints {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                new LabelPatch(body.labels()));
+                new LabelPatch(body.labels()),
+                ExposureChange.NONE);
         return executor.change(call, change);
     }
 

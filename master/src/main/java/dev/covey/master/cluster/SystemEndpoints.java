@@ -11,6 +11,7 @@ import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.model.HostPort;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.pki.join.AccessTicket;
 import dev.covey.runtime.quorum.QuorumView;
 import dev.covey.runtime.store.LeadershipState;
 import java.io.IOException;
@@ -28,6 +29,9 @@ public final class SystemEndpoints {
     private static final String PACKAGES = "/package";
     private static final QueryParameter ACTIVE =
             QueryParameter.flag("active", "Answers 200 only on the active master.");
+
+    private static final QueryParameter TICKET = QueryParameter.text(
+            AccessTicket.PARAMETER, "From the command of 'covey join-info'. Needed outside the console's networks.");
 
     private static final String TEXT = "text/plain; charset=utf-8";
 
@@ -81,7 +85,8 @@ public final class SystemEndpoints {
                 ApiEndpoint.reads(
                         "/install.sh",
                         AccessLevel.PUBLIC,
-                        EndpointDoc.reads(TAG, "Returns the script that installs Covey on a new server.", TEXT),
+                        EndpointDoc.reads(TAG, "Returns the script that installs Covey on a new server.", TEXT)
+                                .with(TICKET),
                         this::script),
                 archive("amd64"),
                 archive("arm64"));
@@ -91,7 +96,8 @@ public final class SystemEndpoints {
         return ApiEndpoint.reads(
                 PACKAGES + "/covey-linux-" + architecture + ".tar.gz",
                 AccessLevel.PUBLIC,
-                EndpointDoc.reads(TAG, "Downloads the Covey package.", "application/gzip"),
+                EndpointDoc.reads(TAG, "Downloads the Covey package.", "application/gzip")
+                        .with(TICKET),
                 call -> send(packages.archive(architecture)));
     }
 
@@ -117,7 +123,11 @@ public final class SystemEndpoints {
                 .filter(address -> address.toString().equals(asked))
                 .findFirst()
                 .orElse(addresses.getFirst());
-        String script = packages.installScript("https://" + reached + PACKAGES);
+        String query = TICKET.of(call)
+                .filter(ticket -> ticket.matches("[0-9a-f]{1,64}"))
+                .map(AccessTicket::query)
+                .orElse("");
+        String script = packages.installScript("https://" + reached + PACKAGES + query);
         return ApiResponse.of(200, TEXT, script.getBytes(StandardCharsets.UTF_8));
     }
 

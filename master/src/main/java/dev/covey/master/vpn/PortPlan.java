@@ -1,6 +1,7 @@
 package dev.covey.master.vpn;
 
 import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.model.ExposureSettings;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
@@ -16,6 +17,7 @@ import dev.covey.runtime.resource.Resources;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /** Tracks the ports that Covey uses on a node, to find free ones. It does not know about other programs. */
@@ -25,6 +27,7 @@ public final class PortPlan {
     private final Map<Integer, String> taken = new HashMap<>();
     private final Set<Integer> shared = new HashSet<>();
     private final Set<Integer> ofInbounds = new HashSet<>();
+    private final OptionalInt subscriptions;
 
     /**
      * The ports of a node.
@@ -52,6 +55,18 @@ public final class PortPlan {
                 .map(Resource::spec)
                 .filter(balancer -> balancer.node().equals(node.id()))
                 .forEach(this::add);
+        ExposureSettings exposure = resources.exposure();
+        boolean opens = exposure.needsSubscriptionPort(node.spec()) && !taken.containsKey(exposure.subscriptionPort());
+        subscriptions = opens ? OptionalInt.of(exposure.subscriptionPort()) : OptionalInt.empty();
+        subscriptions.ifPresent(port -> taken.put(port, "subscriptions"));
+    }
+
+    /**
+     * Returns the subscription port if this node opens it. A node that becomes a master leaves the port to an inbound
+     * or a load balancer that already has it.
+     */
+    public OptionalInt subscriptionPort() {
+        return subscriptions;
     }
 
     private void add(LoadBalancerSpec balancer) {

@@ -4,6 +4,7 @@ import dev.covey.master.cluster.certificates.ClusterTrust;
 import dev.covey.master.cluster.certificates.NodeCertificateIssuer;
 import dev.covey.master.cluster.certificates.NodeCertificateSessions;
 import dev.covey.master.cluster.deletion.WorkerDismissal;
+import dev.covey.master.cluster.exposure.SubscriptionAssigner;
 import dev.covey.master.cluster.files.ConfigRevisionSender;
 import dev.covey.master.cluster.firewall.FirewallAssigner;
 import dev.covey.master.cluster.membership.MemberAdmission;
@@ -55,6 +56,7 @@ public final class DispatchWiring {
                     new MigrationWatcher(context),
                     new ProbeCoordinator(context),
                     new FirewallAssigner(context),
+                    new SubscriptionAssigner(context),
                     new ConfigRevisionSender(context),
                     new WorkerDismissal(context));
         });

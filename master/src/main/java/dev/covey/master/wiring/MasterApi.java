@@ -18,6 +18,9 @@ import dev.covey.master.cluster.backups.BackupLister;
 import dev.covey.master.cluster.backups.BackupTargetResolver;
 import dev.covey.master.cluster.certificates.CertificateEndpoints;
 import dev.covey.master.cluster.deletion.ClusterDeletionEndpoints;
+import dev.covey.master.cluster.exposure.ConsoleAccess;
+import dev.covey.master.cluster.exposure.ConsoleGate;
+import dev.covey.master.cluster.exposure.SubscriptionListener;
 import dev.covey.master.cluster.files.ConfigEndpoints;
 import dev.covey.master.cluster.firewall.FirewallEndpoints;
 import dev.covey.master.cluster.firewall.FirewallInspector;
@@ -86,19 +89,26 @@ import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.kinds.KindEndpoints;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.server.EmbeddedHttpServer;
+import dev.covey.master.platform.server.ListenerPolicy;
+import dev.covey.master.platform.server.ListenerSet;
 import dev.covey.master.vpn.InboundKind;
 import dev.covey.master.vpn.RouteKind;
 import dev.covey.master.vpn.UserKind;
 import dev.covey.master.vpn.UserLinkEndpoints;
 import dev.covey.master.vpn.subscription.SubscriptionEndpoint;
+import dev.covey.master.vpn.subscription.SubscriptionRequest;
+import dev.covey.master.vpn.subscription.SubscriptionResponse;
+import dev.covey.master.vpn.subscription.SubscriptionRoute;
 import dev.covey.master.vpn.subscription.SubscriptionService;
 import dev.covey.master.vpn.subscription.choice.RoutingSnapshotCache;
 import dev.covey.master.vpn.subscription.relay.SubscriptionRelayEndpoints;
+import dev.covey.model.HostPort;
 import dev.covey.pki.token.BearerTokens;
 import dev.covey.pki.x509.X509Fingerprint;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.task.TaskRunner;
+import dev.covey.runtime.time.Clock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -116,11 +126,14 @@ public final class MasterApi implements AutoCloseable {
     /** Short enough to answer before the client times out. */
     private static final Duration MAIL_TESTED_WITHIN = Duration.ofSeconds(15);
 
+    private static final Duration PORT_CHECK_INTERVAL = Duration.ofSeconds(2);
+
     private static final Logger LOG = LoggerFactory.getLogger(MasterApi.class);
 
     private final Function<ApiRequest, ApiResponse> handler;
     private final EmbeddedHttpServer server;
     private final Optional<EmbeddedHttpServer> local;
+    private final SubscriptionListener subscriptionPort;
     private final List<TaskRunner.Cancel> backgroundTasks;
 
     /**
@@ -130,17 +143,31 @@ public final class MasterApi implements AutoCloseable {
      */
     public MasterApi(ApiDependencies dependencies, EmbeddedHttpServer.Listen listen, Optional<Path> socket) {
         Wiring wiring = new Wiring(dependencies);
-        ApiRouter router = wiring.router();
-        handler = request -> {
-            ApiResponse response = router.apply(request);
-            wiring.exporter.answered(response.status());
-            return response;
-        };
         TaskRunner tasks = dependencies.machine().tasks();
-        server =
-                EmbeddedHttpServer.start(listen, handler, dependencies.machine().clock(), tasks);
+        Clock clock = dependencies.machine().clock();
+        var access = new ConsoleAccess(
+                wiring.reader::local,
+                dependencies.self(),
+                dependencies.machine().time());
+        var links = new SubscriptionRoute(access::publishedPaths, wiring::subscription);
+        handler = wiring.counted(new ConsoleGate(
+                access,
+                links,
+                wiring.reader::local,
+                Optional.ofNullable(dependencies.trust().root()),
+                wiring.router()));
+        var policy = new ListenerPolicy(access::trustedProxies, access::admits);
+        server = EmbeddedHttpServer.start(listen.with(listen.port(), policy), handler, clock, tasks);
+        Function<HostPort, EmbeddedHttpServer> onlyLinks = at -> EmbeddedHttpServer.start(
+                listen.with(at.port(), ListenerPolicy.terse(access::trustedProxies)),
+                wiring.counted(links::onOwnPort),
+                clock,
+                tasks);
+        subscriptionPort = new SubscriptionListener(
+                wiring.reader::local, dependencies.self(), listen.host(), new ListenerSet(onlyLinks, clock));
         local = socket.flatMap(path -> listenLocally(path, handler, dependencies.machine()));
         backgroundTasks = List.of(
+                tasks.every(PORT_CHECK_INTERVAL, subscriptionPort::reconcile),
                 wiring.mirror().start(tasks),
                 wiring.linkedClusters.startPolling(tasks, wiring.commands),
                 wiring.failedLogins.start(tasks));
@@ -178,6 +205,11 @@ public final class MasterApi implements AutoCloseable {
         return server.port();
     }
 
+    /** Says what an operator must fix on this master. */
+    public List<String> warnings() {
+        return subscriptionPort.warnings();
+    }
+
     /** Closes the connections of removed nodes; see {@link EmbeddedHttpServer#disconnectNodes}. */
     public void disconnectNodes(Predicate<String> gone) {
         server.disconnectNodes(gone);
@@ -187,6 +219,7 @@ public final class MasterApi implements AutoCloseable {
     public void close() {
         backgroundTasks.forEach(TaskRunner.Cancel::cancel);
         local.ifPresent(EmbeddedHttpServer::close);
+        subscriptionPort.close();
         server.close();
     }
 
@@ -205,6 +238,7 @@ public final class MasterApi implements AutoCloseable {
         private final ActiveMasterForwarder forwarder;
         private final LinkedClusterWiring linkedClusters;
         private final FailedLoginAudit failedLogins;
+        private final SubscriptionService subscriptions;
 
         Wiring(ApiDependencies dependencies) {
             this.dependencies = dependencies;
@@ -232,6 +266,24 @@ public final class MasterApi implements AutoCloseable {
             this.forwarder = dependencies.outside().forwarder().apply(reader);
             this.formatter = new JoinCommandFormatter(
                     dependencies.trust().authorities(), dependencies.trust().serverPin(), dependencies.self());
+            this.subscriptions = new SubscriptionService(
+                    state.store()::view,
+                    dependencies.trust().seals()::open,
+                    machine.time(),
+                    new RoutingSnapshotCache(live.metrics(), machine.clock(), dependencies.self()));
+        }
+
+        /** Only an up-to-date master may say that a link does not exist. */
+        SubscriptionResponse subscription(SubscriptionRequest request) {
+            return reader.confirmingDenial(() -> subscriptions.answer(request), response -> response.status() == 404);
+        }
+
+        Function<ApiRequest, ApiResponse> counted(Function<ApiRequest, ApiResponse> handler) {
+            return request -> {
+                ApiResponse response = handler.apply(request);
+                exporter.answered(response.status());
+                return response;
+            };
         }
 
         MetricsMirror mirror() {
@@ -413,12 +465,6 @@ public final class MasterApi implements AutoCloseable {
 
         private List<ApiEndpoint> vpn() {
             ApiDependencies.Trust trust = dependencies.trust();
-            ApiDependencies.Machine machine = dependencies.machine();
-            SubscriptionService subscriptions = new SubscriptionService(
-                    dependencies.state().store()::view,
-                    trust.seals()::open,
-                    machine.time(),
-                    new RoutingSnapshotCache(live.metrics(), machine.clock(), dependencies.self()));
             List<ApiEndpoint> all = new ArrayList<>();
             all.addAll(kinds.of(
                     new InboundKind(trust.seals(), dependencies.outside().probe()).declare()));

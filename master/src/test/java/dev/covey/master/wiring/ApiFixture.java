@@ -11,6 +11,8 @@ import dev.covey.master.platform.api.ActiveMasterForwarder;
 import dev.covey.master.platform.api.StoreReader;
 import dev.covey.master.platform.auth.LocalRoot;
 import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.http.ApiRequest;
+import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.server.EmbeddedHttpServer;
 import dev.covey.master.platform.server.HttpLimits;
@@ -47,6 +49,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -281,6 +284,11 @@ public final class ApiFixture implements AutoCloseable {
     /** Calls it as nobody, once it has started over plain HTTP. */
     public TestApiClient caller() {
         return new TestApiClient("http://" + address());
+    }
+
+    /** Answers a request from any address, once it has started. */
+    public ApiResponse answer(ApiRequest request) {
+        return Objects.requireNonNull(api).answer(request);
     }
 
     /** Where this machine is dialled. */

@@ -5,6 +5,8 @@ import dev.covey.model.HostPort;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
+import dev.covey.pki.join.AccessTicket;
+import dev.covey.pki.join.JoinAttempt;
 import dev.covey.pki.join.JoinString;
 import dev.covey.pki.tls.NodeHttpsClient;
 import dev.covey.pki.tls.PinnedTrustManager;
@@ -121,7 +123,13 @@ final class JoinClient {
 
     /** Sends a request. An {@code IOException} means that the outcome is unknown. */
     JsonNode ask(HostPort master, String path, JsonNode body) throws IOException {
-        HttpResponse<byte[]> answer = exchange(NodeHttpsClient.post(master, path, Json.bytes(body)), LONGEST);
+        String target = path
+                + AccessTicket.query(AccessTicket.forJoining(string.secret().hash()));
+        HttpResponse<byte[]> answer = exchange(NodeHttpsClient.post(master, target, Json.bytes(body)), LONGEST);
+        if (answer.body().length == 0) {
+            // A master with a restricted console explains nothing to a machine whose ticket it does not know.
+            throw answer.statusCode() == 404 ? JoinAttempt.unknown() : refused(answer.statusCode(), Json.object());
+        }
         JsonNode reply = Json.readTree(answer.body());
         if (answer.statusCode() >= 400) {
             throw refused(answer.statusCode(), reply);

@@ -37,7 +37,7 @@ public final class PackageBuilder {
     private static final long ROOM_TO_PREPARE = 1L << 30;
 
     /** URLs that are safe inside the script's single quotes. */
-    private static final Pattern URL = Pattern.compile("https?://[A-Za-z0-9._~:/\\[\\]-]+");
+    private static final Pattern URL = Pattern.compile("https?://[A-Za-z0-9._~:/\\[\\]-]+(\\?\\w+=\\w+)?");
 
     private final Path home;
     private final Path folder;
@@ -131,7 +131,8 @@ public final class PackageBuilder {
      * Returns the install script for a new machine. It embeds the package digest, so the package can be downloaded over
      * an untrusted connection.
      *
-     * @param folderUrl the URL of the folder with {@code covey-linux-ARCHITECTURE.tar.gz}
+     * @param folderUrl the URL of the folder with {@code covey-linux-ARCHITECTURE.tar.gz}; its query goes with each
+     *     download
      */
     public String installScript(String folderUrl) {
         if (!URL.matcher(folderUrl).matches()) {

@@ -3,6 +3,7 @@ package dev.covey.node.contact;
 import dev.covey.model.HostPort;
 import dev.covey.model.json.Json;
 import dev.covey.pki.identity.NodeIdentity;
+import dev.covey.pki.join.AccessTicket;
 import dev.covey.pki.tls.MasterTrustManager;
 import dev.covey.pki.tls.NodeHttpsClient;
 import dev.covey.pki.tls.TlsContexts;
@@ -87,7 +88,7 @@ public final class EpochClient {
         }
     }
 
-    private static CompletableFuture<EpochReply> ask(
+    private CompletableFuture<EpochReply> ask(
             NodeHttpsClient client, MasterAddress masterAddress, int index, List<String> why) {
         if (index >= masterAddress.endpoints().size()) {
             return CompletableFuture.completedFuture(
@@ -116,10 +117,10 @@ public final class EpochClient {
         return NodeHttpsClient.reason(cause);
     }
 
-    private static CompletableFuture<HttpResponse<byte[]>> get(NodeHttpsClient client, HostPort at) {
+    private CompletableFuture<HttpResponse<byte[]>> get(NodeHttpsClient client, HostPort at) {
+        String target = "/v1/epoch" + AccessTicket.query(AccessTicket.forEpoch(identity.clusterId()));
         try {
-            return client.start(
-                    NodeHttpsClient.request(at, "/v1/epoch").timeout(ANSWER), NodeHttpsClient.atMost(LARGEST));
+            return client.start(NodeHttpsClient.request(at, target).timeout(ANSWER), NodeHttpsClient.atMost(LARGEST));
         } catch (IOException e) {
             return CompletableFuture.failedFuture(e);
         }

@@ -6,6 +6,7 @@ import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.server.EmbeddedHttpServer;
 import dev.covey.master.platform.server.HttpLimits;
+import dev.covey.master.platform.server.ListenerPolicy;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.node.preflight.PreflightChecks;
@@ -59,7 +60,8 @@ final class AcmeChallengeListener implements AutoCloseable {
         String listen = context.node().listen();
         if (PreflightChecks.free(listen, HTTP)) {
             server = EmbeddedHttpServer.start(
-                    new EmbeddedHttpServer.Listen(listen, HTTP, Optional.empty(), BOUNDS),
+                    new EmbeddedHttpServer.Listen(
+                            listen, HTTP, Optional.empty(), BOUNDS, ListenerPolicy.terse(List::of)),
                     request -> answer(request, thumbprint()),
                     context.clock(),
                     context.tasks());
@@ -80,7 +82,7 @@ final class AcmeChallengeListener implements AutoCloseable {
         return thumbprint
                 .filter(_ -> asked)
                 .map(account -> text(200, segments.getLast() + "." + account))
-                .orElseGet(() -> text(404, "There is nothing here.\n"));
+                .orElseGet(() -> ApiResponse.bare(404));
     }
 
     private Optional<String> thumbprint() {

@@ -33,6 +33,7 @@ import dev.covey.agent.vpn.driver.VpnDriver;
 import dev.covey.agent.vpn.meter.HeartbeatMetrics;
 import dev.covey.agent.vpn.meter.TrafficMeter;
 import dev.covey.agent.vpn.meter.UsageJournal;
+import dev.covey.master.cluster.exposure.SubscriptionAssigner;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.node.directory.NodeFile;
@@ -43,9 +44,11 @@ import dev.covey.node.upgrade.UpgradeOrderHandler;
 import dev.covey.runtime.task.StepLoop;
 import dev.covey.store.EtcdStore;
 import dev.covey.wire.v1.Capacity;
+import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.Metrics;
 import dev.covey.wire.v1.NodeReply;
 import dev.covey.wire.v1.NodeRequest;
+import dev.covey.wire.v1.SubscriptionsItem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -61,6 +64,7 @@ final class AgentComponent implements AutoCloseable {
     private final MasterConnector connector;
     private final HeartbeatMetrics metrics = new HeartbeatMetrics();
     private final StatusReporter report = new StatusReporter();
+    private final DesiredState desired = new DesiredState();
     private final VpnDriver driver;
     private final SingletonLeases leases;
     private final GuestComponent guests;
@@ -85,7 +89,6 @@ final class AgentComponent implements AutoCloseable {
             throws IOException {
         this.context = context;
         Path directory = context.directory().agent();
-        DesiredState desired = new DesiredState();
         DesiredStateLog log = stack.add(new DesiredStateLog(context.directory().desiredState(), desired));
         UsageJournal journal = stack.add(new UsageJournal(directory.resolve("journal")));
         ClusterTimeEstimate time = context.clusterTime();
@@ -260,6 +263,13 @@ final class AgentComponent implements AutoCloseable {
     /** Replaces the node's warnings from one source. */
     void warn(String source, List<String> warnings) {
         report.warnings(source, warnings);
+    }
+
+    /** Returns how this node is to answer subscription links as a worker. It survives a restart. */
+    SubscriptionsItem subscriptions() {
+        return desired.get(SubscriptionAssigner.PREFIX + context.node().nodeId())
+                .map(Item::getSubscriptions)
+                .orElseGet(SubscriptionsItem::getDefaultInstance);
     }
 
     /** Why it is not ready. */

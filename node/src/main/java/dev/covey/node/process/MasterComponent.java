@@ -428,6 +428,11 @@ final class MasterComponent implements MemberComponent {
     }
 
     @Override
+    public List<String> warnings() {
+        return api.warnings();
+    }
+
+    @Override
     public void close() {
         context.store().consoleShows(List.of());
         context.images().release();

@@ -53,6 +53,7 @@ final class NodeRoleManager implements AutoCloseable {
     private Optional<WorkerHttpsPort> workerPort = Optional.empty();
     private Optional<TaskRunner> tasks = Optional.empty();
 
+    private List<String> portWarnings = List.of();
     private long notBefore;
 
     /**
@@ -109,6 +110,7 @@ final class NodeRoleManager implements AutoCloseable {
     /** Applies the assigned role. Blocks while the master components start or stop. */
     void reconcile() {
         reportStoreWarnings();
+        reportPorts();
         if (part.isEmpty()) {
             // A master or witness already has a database, which must never be overwritten.
             boolean becomes = shouldBeMaster() && !context.node().mayVote();
@@ -132,6 +134,17 @@ final class NodeRoleManager implements AutoCloseable {
         if (!now.equals(storeWarnings)) {
             storeWarnings = now;
             warningListener.accept(now);
+        }
+    }
+
+    private void reportPorts() {
+        List<String> now = Stream.concat(
+                        part.stream().flatMap(member -> member.warnings().stream()),
+                        workerPort.stream().flatMap(port -> port.warnings().stream()))
+                .toList();
+        if (agent.isPresent() && !now.equals(portWarnings)) {
+            portWarnings = now;
+            agent.get().warn("ports", now);
         }
     }
 
@@ -169,6 +182,7 @@ final class NodeRoleManager implements AutoCloseable {
     private void demote() {
         LOG.info("this node is no longer a master");
         store().ifPresent(store -> WorkerCertificates.inherit(context, store.view()));
+        WorkerHttpsPort.markFormerMaster(context);
         stop();
         Set<NodeRole> roles = new HashSet<>(context.node().roles());
         roles.remove(NodeRole.MASTER);

@@ -3,6 +3,7 @@ package dev.covey.node.process;
 import dev.covey.master.cluster.certificates.AcmeClient;
 import dev.covey.master.cluster.certificates.PublicCertificate;
 import dev.covey.master.platform.server.EmbeddedHttpServer;
+import dev.covey.master.platform.server.ListenerPolicy;
 import dev.covey.model.AcmeSettings;
 import dev.covey.model.HostLiterals;
 import dev.covey.model.ProblemException;
@@ -105,7 +106,11 @@ final class WorkerAcmeCertificate {
         SecretFile.write(account, key.pem());
         Optional<String> thumbprint = Optional.of(AcmeClient.thumbprint(key));
         var listen = new EmbeddedHttpServer.Listen(
-                context.node().listen(), AcmeChallengeListener.HTTP, Optional.empty(), AcmeChallengeListener.BOUNDS);
+                context.node().listen(),
+                AcmeChallengeListener.HTTP,
+                Optional.empty(),
+                AcmeChallengeListener.BOUNDS,
+                ListenerPolicy.terse(List::of));
         try (EmbeddedHttpServer _ = EmbeddedHttpServer.start(
                 listen,
                 request -> AcmeChallengeListener.answer(request, thumbprint),

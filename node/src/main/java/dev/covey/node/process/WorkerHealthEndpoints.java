@@ -28,7 +28,7 @@ final class WorkerHealthEndpoints {
             case "/healthz" -> ApiResponse.json(Json.object().put("status", "ok"));
             case "/readyz" -> ready(request);
             case "/metrics" -> ApiResponse.of(200, "text/plain; version=0.0.4; charset=utf-8", Json.utf8(metrics()));
-            default -> WorkerRoutes.notFound();
+            default -> ApiResponse.bare(404);
         };
     }
 

@@ -2,61 +2,90 @@ package dev.covey.node.process;
 
 import dev.covey.master.platform.server.EmbeddedHttpServer;
 import dev.covey.master.platform.server.HttpLimits;
+import dev.covey.master.platform.server.ListenerPolicy;
+import dev.covey.master.platform.server.ListenerSet;
+import dev.covey.master.vpn.subscription.SubscriptionRoute;
 import dev.covey.master.vpn.subscription.relay.ProfileCache;
 import dev.covey.master.vpn.subscription.relay.SubscriptionRelay;
+import dev.covey.model.CidrBlock;
+import dev.covey.model.ExposureSettings;
+import dev.covey.model.HostPort;
+import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.pki.tls.HttpsTrustManager;
 import dev.covey.pki.tls.ReloadingKeyManager;
 import dev.covey.pki.tls.TlsContexts;
 import dev.covey.runtime.task.TaskRunner;
-import java.io.UncheckedIOException;
+import dev.covey.wire.v1.SubscriptionsItem;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * The HTTPS port of a node that is not a master. It uses the masters' server and limits, and serves the
- * {@link WorkerRoutes}. Start and close it from one thread.
+ * The HTTPS ports of a node that is not a master, with the masters' server and limits. It serves the
+ * {@link WorkerRoutes} to this machine, and to others only if a subscription link can name this node: it has been a
+ * master, or a published URL has its address. Start and close it from one thread.
  */
 final class WorkerHttpsPort implements AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(WorkerHttpsPort.class);
     private static final String LOOPBACK = "127.0.0.1";
     private static final int MAX_COPIES = 20_000;
-    private static final Duration REVOCATION_CHECK = Duration.ofSeconds(2);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
 
     private final NodeContext context;
     private final AgentComponent agent;
     private final HttpsMasterChannel masters;
-    private final List<EmbeddedHttpServer> servers = new ArrayList<>();
+    private final boolean formerMaster;
+    private final ListenerSet listeners;
+    private volatile List<CidrBlock> proxies = List.of();
+    private volatile List<String> warnings = List.of();
 
-    /** Starts to listen. If the port is taken, the node logs that and runs without it. */
+    /** Starts to listen. If a port is taken, the node runs without it and tries again. */
     WorkerHttpsPort(NodeContext node, MasterLinks links, AgentComponent agent) {
         this.context = node.with(node.node(), new TaskRunner("worker-https"));
         this.agent = agent;
         this.masters = new HttpsMasterChannel(context, links);
         var relay = new SubscriptionRelay(masters, cache(context));
         var certificates = new WorkerCertificates(context, masters);
+        var subscriptions = new SubscriptionRoute(() -> agent.subscriptions().getPathsList(), relay::answer);
         var routes = new WorkerRoutes(
-                relay::answer, new WorkerHealthEndpoints(context, agent)::answer, new MasterReferral(masters));
+                subscriptions, new WorkerHealthEndpoints(context, agent)::answer, new MasterReferral(masters));
         SSLContext tls = TlsContexts.context(
                 new ReloadingKeyManager(context.store().member(), certificates.shown()),
                 HttpsTrustManager.ofServers(context.store()::authorities, context.clock()));
-        boolean listening = listen(context.node().listen(), tls, routes);
-        if (!listening || !context.node().localEndpoint(port()).host().equals(LOOPBACK)) {
-            listen(LOOPBACK, tls, routes);
-        }
-        context.tasks().every(REVOCATION_CHECK, relay::dropInvalidCopies);
+        ListenerPolicy policy = ListenerPolicy.terse(() -> proxies);
+        this.formerMaster = Files.exists(formerMasterFile(context));
+        this.listeners = new ListenerSet(
+                at -> EmbeddedHttpServer.start(
+                        new EmbeddedHttpServer.Listen(
+                                at.host(), at.port(), Optional.of(tls), HttpLimits.PUBLIC, policy),
+                        at.port() == port() ? routes : subscriptions::onOwnPort,
+                        context.clock(),
+                        context.tasks()),
+                context.clock());
+        reconcile();
+        context.tasks().every(CHECK_INTERVAL, this::reconcile);
+        context.tasks().every(CHECK_INTERVAL, relay::dropInvalidCopies);
         context.tasks().every(ReloadingTlsCertificate.POLL_INTERVAL, () -> certificates.refresh(this::warn));
     }
 
     /** Deletes the saved subscriptions. A master does not check them, so it must not keep them. */
     static void deleteCopies(NodeContext context) {
         cache(context).clear();
+    }
+
+    /** Records for good that users may hold links to this node. */
+    static void markFormerMaster(NodeContext context) {
+        SecretFile.write(formerMasterFile(context), "Subscription links may name this node.\n");
+    }
+
+    private static Path formerMasterFile(NodeContext context) {
+        return context.directory().agent().resolve("former-master");
     }
 
     private static ProfileCache cache(NodeContext context) {
@@ -68,19 +97,27 @@ final class WorkerHttpsPort implements AutoCloseable {
         return context.node().ports().https();
     }
 
-    private boolean listen(String host, SSLContext tls, WorkerRoutes routes) {
-        try {
-            var listen = new EmbeddedHttpServer.Listen(host, port(), Optional.of(tls), HttpLimits.PUBLIC);
-            servers.add(EmbeddedHttpServer.start(listen, routes, context.clock(), context.tasks()));
-            return true;
-        } catch (UncheckedIOException e) {
-            LOG.warn(
-                    "Cannot serve subscriptions and /healthz on {}:{}: {}. Free the port and restart the" + " node.",
-                    host,
-                    port(),
-                    e.getMessage());
-            return false;
+    private void reconcile() {
+        SubscriptionsItem assigned = agent.subscriptions();
+        proxies = ExposureSettings.blocks(assigned.getTrustedProxiesList());
+        boolean named = formerMaster || assigned.getOnHttpsPort();
+        List<HostPort> forUsers = IntStream.of(named ? port() : 0, assigned.getOwnPort())
+                .filter(port -> port != 0)
+                .mapToObj(port -> new HostPort(context.node().listen(), port))
+                .toList();
+        Set<HostPort> wanted = new HashSet<>(forUsers);
+        if (!named || !context.node().localEndpoint(port()).host().equals(LOOPBACK)) {
+            wanted.add(new HostPort(LOOPBACK, port()));
         }
+        listeners.reconcile(wanted);
+        warnings = forUsers.stream()
+                .flatMap(address -> listeners.warning(address).stream())
+                .toList();
+    }
+
+    /** Says which ports that links name are not open. */
+    List<String> warnings() {
+        return warnings;
     }
 
     private void warn(List<String> warnings) {
@@ -89,7 +126,7 @@ final class WorkerHttpsPort implements AutoCloseable {
 
     @Override
     public void close() {
-        servers.forEach(EmbeddedHttpServer::close);
+        listeners.close();
         masters.close();
         context.tasks().close();
         warn(List.of());

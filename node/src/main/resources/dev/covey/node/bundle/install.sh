@@ -21,14 +21,15 @@ install_covey() {
     prefix=${COVEY_PREFIX:-/opt}
     bin=${COVEY_BIN:-/usr/local/bin}
     check_machine
-    url=$folder/covey-linux-$machine.tar.gz
+    query=${folder#"${folder%%\?*}"}
+    url=${folder%%\?*}/covey-linux-$machine.tar.gz
     home=$prefix/covey-$(echo "$digest" | cut -c1-16)
     had=$(readlink "$prefix/covey" || true)
     if [ ! -e "$home/.complete" ]; then
         work=$(mktemp -d "$prefix/.covey-install-XXXXXX")
         trap 'rm -rf "$work"' EXIT INT TERM HUP
         echo "covey: getting the program ($url)" >&2
-        download "$url" "$work/package.tar.gz" ||
+        download "$url$query" "$work/package.tar.gz" ||
             fail "Cannot download $url. Is this machine allowed to reach it?"
         found=$(sha256sum "$work/package.tar.gz" | cut -d' ' -f1)
         [ "$found" = "$digest" ] ||

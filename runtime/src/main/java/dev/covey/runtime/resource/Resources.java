@@ -2,6 +2,7 @@ package dev.covey.runtime.resource;
 
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.DisplayNames;
+import dev.covey.model.ExposureSettings;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.OwnClusterSpec;
@@ -82,6 +83,11 @@ public final class Resources {
     /** Returns the cluster that this store belongs to; empty during bootstrap. */
     public Optional<Resource<OwnClusterSpec, ClusterStatus>> ownCluster() {
         return list(Type.OWN_CLUSTER).stream().findFirst();
+    }
+
+    /** Returns what the cluster shows to whom; the default until the cluster's row has arrived. */
+    public ExposureSettings exposure() {
+        return ownCluster().map(cluster -> cluster.spec().exposureSettings()).orElse(ExposureSettings.DEFAULT);
     }
 
     /** All resources of a kind, ordered by id. */

@@ -1,6 +1,7 @@
 package dev.covey.simulation.client;
 
 import dev.covey.master.cluster.ChangeCluster;
+import dev.covey.master.cluster.exposure.ExposureChange;
 import dev.covey.master.cluster.membership.AddMaster;
 import dev.covey.master.cluster.membership.ChangeNode;
 import dev.covey.master.cluster.membership.DeleteNode;
@@ -187,7 +188,8 @@ public final class ScriptCommandParser {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                LabelPatch.UNCHANGED);
+                LabelPatch.UNCHANGED,
+                ExposureChange.NONE);
     }
 
     private static ObjectNode user(ScriptLine line) {

@@ -77,7 +77,7 @@ record AdministratorSession(String protocol, String node, FirewallEvaluator.Pack
                 .map(node -> new AdministratorSession("SSH", node, packet, openedAt));
     }
 
-    private static FirewallEvaluator.Packet tcp(InetAddress client, InetAddress server, int port) {
+    static FirewallEvaluator.Packet tcp(InetAddress client, InetAddress server, int port) {
         return new FirewallEvaluator.Packet(client, server, IpProtocols.TCP, EPHEMERAL_PORT, port, "");
     }
 

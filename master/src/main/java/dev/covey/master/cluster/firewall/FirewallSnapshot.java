@@ -2,6 +2,7 @@ package dev.covey.master.cluster.firewall;
 
 import dev.covey.master.cluster.firewall.rules.FirewallCompiler;
 import dev.covey.master.cluster.firewall.rules.FirewallConfig;
+import dev.covey.master.cluster.firewall.rules.FirewallEvaluator;
 import dev.covey.master.cluster.firewall.rules.FirewallInventory;
 import dev.covey.model.JoinStringSpec;
 import dev.covey.model.JoinStringStatus;
@@ -13,6 +14,8 @@ import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.FirewallItem;
 import dev.covey.wire.v1.FirewallRuleset;
+import java.net.Inet4Address;
+import java.net.InetAddress;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -78,6 +81,31 @@ public record FirewallSnapshot(StoredFirewall stored, FirewallInventory inventor
                 .map(JoinStringSpec::expiresAt)
                 .min(Comparator.naturalOrder())
                 .orElse(Instant.MAX);
+    }
+
+    /**
+     * Returns whether the rules close a node's HTTPS port to the public. Other nodes get through regardless, and the
+     * temporary rules for joining do not count.
+     *
+     * @param like an address of the family to ask about
+     */
+    public boolean closesHttpsPort(String node, InetAddress like) {
+        // Addresses for benchmarks (RFC 2544, RFC 5180), which stand for any stranger.
+        InetAddress stranger = InetAddress.ofLiteral(like instanceof Inet4Address ? "198.18.0.1" : "2001:2::1");
+        InetAddress server = inventory.addressesOf(node).stream()
+                .map(InetAddress::ofLiteral)
+                .filter(stranger.getClass()::isInstance)
+                .findFirst()
+                .orElse(like);
+        try {
+            int port = resources().require(Type.NODE, node).spec().ports().https();
+            return new FirewallEvaluator(inventory, permanent(stored.inForce(now)))
+                    .incoming(node, AdministratorSession.tcp(stranger, server, port))
+                    .filter(decision -> !decision.accepts())
+                    .isPresent();
+        } catch (ProblemException e) {
+            return true; // the node keeps its last rules, which are unknown here
+        }
     }
 
     Resources resources() {

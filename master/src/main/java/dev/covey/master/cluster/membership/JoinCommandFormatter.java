@@ -1,12 +1,12 @@
 package dev.covey.master.cluster.membership;
 
-import dev.covey.model.HostLiterals;
 import dev.covey.model.HostPort;
 import dev.covey.model.JoinStringSpec;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
+import dev.covey.pki.join.AccessTicket;
 import dev.covey.pki.join.JoinSecret;
 import dev.covey.pki.join.JoinString;
 import dev.covey.pki.x509.TrustBundle;
@@ -60,19 +60,16 @@ public final class JoinCommandFormatter {
     /** Returns the install command that runs in the foreground. Options can be appended. */
     public String line(Resources resources, String text) {
         String pin = "--pinnedpubkey 'sha256//%s'".formatted(serverPin.get());
-        List<String> urls =
-                here(resources).stream().map(JoinCommandFormatter::scriptUrl).toList();
+        String query = AccessTicket.query(
+                AccessTicket.forJoining(JoinString.parse(text).secret().hash()));
+        List<String> urls = here(resources).stream()
+                .map(master -> "'https://%s/install.sh%s'".formatted(master, query))
+                .toList();
         String download = urls.size() == 1
                 ? "curl -kfsSL %1$s %2$s || wget -qO- --no-check-certificate %1$s %2$s".formatted(pin, urls.getFirst())
                 : "for u in %2$s; do curl -kfsL --connect-timeout 5 %1$s $u && exit; done; for u in %2$s; do wget -qO- -T 5 -t 1 --no-check-certificate %1$s $u && exit; done; echo covey: cannot download from %2$s >&2; exit 1"
                         .formatted(pin, String.join(" ", urls));
         return "covey=$(%s) && echo %s | sh -c \"$covey\" install.sh join -".formatted(download, text);
-    }
-
-    /** The brackets of an IPv6 address are a pattern to a shell. */
-    private static String scriptUrl(HostPort master) {
-        String url = "https://%s/install.sh".formatted(master);
-        return HostLiterals.isIpv6(master.host()) ? "'" + url + "'" : url;
     }
 
     /**

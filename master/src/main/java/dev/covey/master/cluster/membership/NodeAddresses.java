@@ -3,6 +3,7 @@ package dev.covey.master.cluster.membership;
 import dev.covey.master.platform.dispatch.AgentSession;
 import dev.covey.master.platform.dispatch.DispatchContext;
 import dev.covey.master.platform.dispatch.DispatchFeature;
+import dev.covey.model.ExposureSettings;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeSpec;
@@ -129,10 +130,14 @@ public final class NodeAddresses implements DispatchFeature {
                 .flatMap(cluster -> cluster.spec().address())
                 .flatMap(StableAddress::virtualIp)
                 .map(VirtualIp::address);
+        ExposureSettings exposure = resources.exposure();
         Map<String, Set<Integer>> byHost = new TreeMap<>();
         for (Resource<NodeSpec, NodeStatus> node : resources.list(Type.NODE)) {
             Set<Integer> open = ports(byNode, node.id());
             open.add(node.spec().ports().https());
+            if (exposure.needsSubscriptionPort(node.spec())) {
+                open.add(exposure.subscriptionPort());
+            }
             List<String> hosts = new ArrayList<>(ObservedAddresses.of(resources.view(), node.id()));
             hosts.addAll(node.spec().hosts());
             virtualIp.filter(_ -> node.spec().master()).ifPresent(hosts::add);

@@ -195,7 +195,7 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
     }
 
     private Optional<ApiCaller> authorize(ApiRequest request, AccessLevel access) {
-        boolean near = access == AccessLevel.NEARBY && request.peer().address().isLoopbackAddress();
+        boolean near = access == AccessLevel.NEARBY && request.peer().isLocal();
         boolean member = access == AccessLevel.MEMBER
                 && ForwardedHeaders.node(request, reader.local()).isPresent();
         if (access == AccessLevel.PUBLIC || near || member) {

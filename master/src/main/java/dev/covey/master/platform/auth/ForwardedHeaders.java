@@ -81,7 +81,7 @@ public final class ForwardedHeaders {
     public static InetAddress origin(ApiRequest request, Resources resources) {
         Optional<String> header = request.header(PEER);
         if (header.isEmpty()) {
-            return request.peer().address();
+            return request.peer().client();
         }
         check(request, resources);
         try {

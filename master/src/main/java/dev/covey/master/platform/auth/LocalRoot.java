@@ -17,12 +17,22 @@ import java.util.Optional;
  */
 public record LocalRoot(String token, String node, InetAddress listen) {
 
+    /** Begins root's name as an actor; the master's name follows. */
+    public static final String ACTOR_PREFIX = "root@";
+
     /** The actor, if this is root's token and it comes from this machine. */
     Optional<CommandActor> recognise(ApiRequest request, String given) {
         InetAddress from = request.peer().address();
         return Sha256Digests.constantTimeEquals(token, given) && (from.isLoopbackAddress() || from.equals(listen))
-                ? Optional.of(new CommandActor("root@" + node, AccessRole.ADMIN))
+                ? Optional.of(new CommandActor(ACTOR_PREFIX + node, AccessRole.ADMIN))
                 : Optional.empty();
+    }
+
+    /** Returns whether root on this machine has sent a request. */
+    public boolean hasSent(ApiRequest request) {
+        return request.header("Authorization")
+                .flatMap(header -> recognise(request, header.replaceFirst("^Bearer ", "")))
+                .isPresent();
     }
 
     /** Omits the token. */

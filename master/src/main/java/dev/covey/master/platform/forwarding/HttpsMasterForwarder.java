@@ -195,7 +195,7 @@ public final class HttpsMasterForwarder implements ActiveMasterForwarder {
             call.request().header(name).ifPresent(value -> request.header(name, value));
         }
         request.header(ApiCall.REQUEST_ID, call.requestId());
-        request.header(ForwardedHeaders.PEER, call.request().peer().address().getHostAddress());
+        request.header(ForwardedHeaders.PEER, call.request().peer().client().getHostAddress());
         request.header(
                 ForwardedHeaders.CONNECTION_AGE,
                 Long.toString(call.request().peer().connectionAge().get().toMillis()));

@@ -54,6 +54,11 @@ public record ApiResponse(int status, Map<String, String> headers, Content conte
         return new ApiResponse(204, Map.of(), new Content.Bytes(NOTHING));
     }
 
+    /** Returns a status without headers or content, which says nothing about this program. */
+    public static ApiResponse bare(int status) {
+        return new ApiResponse(status, Map.of(), new Content.Bytes(NOTHING));
+    }
+
     /** Bytes of a media type; empty for none. */
     public static ApiResponse of(int status, String type, byte[] bytes) {
         Map<String, String> headers = type.isEmpty() ? Map.of() : Map.of("Content-Type", type);

@@ -27,6 +27,7 @@ final class ClientConnection {
     private final SocketChannel channel;
     private final InetAddress address;
     private final boolean fromThisMachine;
+    private final boolean fromProxy;
     private final ClientLimits limits;
     private final Runnable evict;
     private final long acceptedAt;
@@ -46,10 +47,19 @@ final class ClientConnection {
         this.channel = channel;
         this.address = channel.socket().getInetAddress();
         this.fromThisMachine = address.equals(channel.socket().getLocalAddress());
+        this.fromProxy = limits.policy.isProxy(address);
         this.limits = limits;
         this.evict = evict;
         this.acceptedAt = limits.clock.nanos();
         this.nextRequestDeadline = after(limits.bounds.readTimeout());
+    }
+
+    InetAddress address() {
+        return address;
+    }
+
+    ListenerPolicy policy() {
+        return limits.policy;
     }
 
     Duration age() {
@@ -81,16 +91,27 @@ final class ClientConnection {
         }
     }
 
-    /** Counts a request that costs some tokens of the request rate; empty if it is refused. */
-    Optional<RequestPermit> beginRequest(int cost) {
+    /**
+     * Counts a request that costs some tokens of the request rate; empty if it is refused.
+     *
+     * @param client differs from the connection's address behind a trusted proxy
+     */
+    Optional<RequestPermit> beginRequest(int cost, InetAddress client) {
+        boolean anonymous = !authenticated.get();
+        // A proxy uses one connection for many clients, so one client's login exempts no other.
+        boolean proxied = !client.equals(address);
+        boolean rated = proxied || (anonymous && !fromThisMachine);
+        if (rated && !limits.requestRate.tryAcquire(client, cost)) {
+            return Optional.empty();
+        }
         ConnectionLimiter.Permit counted = null;
-        if (!authenticated.get()) {
-            if (!channel.isOpen() || !withinRate(limits.requestRate, cost) || !limits.handlers.tryAcquire()) {
+        if (anonymous) {
+            if (!channel.isOpen() || !limits.handlers.tryAcquire()) {
                 return Optional.empty();
             }
-            counted = limits.requests.admit(address, this::evictIfAnonymous);
+            counted = limits.requests.admit(client, this::evictIfAnonymous);
         }
-        ActiveRequest request = new ActiveRequest(counted, cost);
+        ActiveRequest request = new ActiveRequest(counted, client, rated ? cost : 0);
         requests.add(request);
         return Optional.of(request);
     }
@@ -133,9 +154,11 @@ final class ClientConnection {
         releaseFrames();
     }
 
-    /** A proxy on this machine speaks for many clients, so no rate applies to it. */
+    /**
+     * A trusted proxy, or one on this machine, speaks for many clients, so their connections and bytes have no rate.
+     */
     private boolean withinRate(RateLimiter rate, int tokens) {
-        return authenticated.get() || fromThisMachine || rate.tryAcquire(address, tokens);
+        return authenticated.get() || fromThisMachine || fromProxy || rate.tryAcquire(address, tokens);
     }
 
     private void moveTo(ConnectionLimiter group) {
@@ -168,12 +191,14 @@ final class ClientConnection {
     }
 
     private final class ActiveRequest implements RequestPermit {
-        private final int cost;
+        private final InetAddress client;
+        private int cost;
         private final long anonymousDeadline = after(ANONYMOUS_RESPONSE_TIME);
         private volatile OptionalLong bodyDeadline = OptionalLong.empty();
         private ConnectionLimiter.@Nullable Permit counted;
 
-        ActiveRequest(ConnectionLimiter.@Nullable Permit counted, int cost) {
+        ActiveRequest(ConnectionLimiter.@Nullable Permit counted, InetAddress client, int cost) {
+            this.client = client;
             this.counted = counted;
             this.cost = cost;
         }
@@ -186,10 +211,11 @@ final class ClientConnection {
         @Override
         public void authenticated() {
             ClientConnection.this.authenticated();
-            if (counted != null) {
-                limits.requestRate.refund(address, cost);
-                stopCounting();
+            if (cost > 0) {
+                limits.requestRate.refund(client, cost);
+                cost = 0;
             }
+            stopCounting();
         }
 
         @Override

@@ -9,6 +9,7 @@ import java.util.concurrent.Semaphore;
 final class ClientLimits {
 
     final HttpLimits bounds;
+    final ListenerPolicy policy;
     final Clock clock;
 
     // A connection moves through these three groups and can displace only those of its own group.
@@ -31,7 +32,8 @@ final class ClientLimits {
     /** Covers whatever no other limit counts, such as TLS key updates and window updates. */
     final RateLimiter byteRate;
 
-    ClientLimits(HttpLimits limits, Clock clock) {
+    ClientLimits(HttpLimits limits, ListenerPolicy policy, Clock clock) {
+        this.policy = policy;
         this.bounds = limits;
         this.clock = clock;
         int total = limits.connections();

@@ -45,7 +45,17 @@ public final class EmbeddedHttpServer implements AutoCloseable {
      * @param tls absent for plain HTTP/1.1; a context whose key manager reads the present certificate at each handshake
      *     renews it without a restart
      */
-    public record Listen(String host, int port, Optional<SSLContext> tls, HttpLimits bounds) {}
+    public record Listen(String host, int port, Optional<SSLContext> tls, HttpLimits bounds, ListenerPolicy policy) {
+        /** Listens with the default policy. */
+        public Listen(String host, int port, Optional<SSLContext> tls, HttpLimits bounds) {
+            this(host, port, tls, bounds, ListenerPolicy.DEFAULT);
+        }
+
+        /** Returns a copy with another port and policy. */
+        public Listen with(int otherPort, ListenerPolicy otherPolicy) {
+            return new Listen(host, otherPort, tls, bounds, otherPolicy);
+        }
+    }
 
     private EmbeddedHttpServer(Connector connector) throws IOException {
         server = connector.getServer();
@@ -69,7 +79,8 @@ public final class EmbeddedHttpServer implements AutoCloseable {
         HttpLimits limits = listen.bounds();
         ConnectionFactory[] protocols =
                 listen.tls().map(tls -> HttpProtocols.secure(tls, limits)).orElseGet(() -> HttpProtocols.plain(limits));
-        var connector = new LimitedConnector(server(handler, tasks), new ClientLimits(limits, clock), tasks, protocols);
+        var connector = new LimitedConnector(
+                server(handler, tasks), new ClientLimits(limits, listen.policy(), clock), tasks, protocols);
         connector.setHost(listen.host());
         connector.setPort(listen.port());
         connector.setAcceptQueueSize(BACKLOG);

@@ -13,7 +13,6 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -58,7 +57,7 @@ record JettyExchange(
     /** Answers in place of Jetty's error page, and repeats nothing that the client has sent. */
     boolean sendError() {
         boolean ours = response.getStatus() == 500;
-        ApiResponse error = ours ? ProblemResponses.internal() : ProblemResponses.response(MALFORMED);
+        ApiResponse error = explained(ours ? ProblemResponses.internal() : ProblemResponses.response(MALFORMED));
         admit().ifPresent(permit -> refuse(error, Callback.from(permit::release, callback)));
         return true;
     }
@@ -70,14 +69,36 @@ record JettyExchange(
                 .isPresent();
         EndPoint endPoint = endPoint();
         Optional<RequestPermit> permit = LimitedConnector.clientOf(endPoint)
-                .map(client -> client.beginRequest(reads ? 1 : WRITE_COST))
+                .map(client -> client.beginRequest(reads ? 1 : WRITE_COST, clientBehind(client)))
                 .orElse(Optional.of(RequestPermit.UNLIMITED));
         if (permit.isEmpty()) {
-            refuse(ProblemResponses.response(TOO_MANY), callback);
+            refuse(explained(ProblemResponses.response(TOO_MANY)), callback);
             // Waiting for the write would let a client that does not read hold uncounted requests.
-            endPoint.close();
+            // A trusted proxy does read, and its connection serves other clients too.
+            if (LimitedConnector.clientOf(endPoint).filter(this::isProxied).isEmpty()) {
+                endPoint.close();
+            }
         }
         return permit;
+    }
+
+    /** Reduces the server's own refusal to its status, unless the listener explains errors to this client. */
+    private ApiResponse explained(ApiResponse refusal) {
+        boolean explains = LimitedConnector.clientOf(endPoint())
+                .map(client -> client.policy()
+                        .explainsErrorsTo()
+                        .test(new RequestPeer(client.address(), clientBehind(client), List.of(), client::age)))
+                .orElse(true);
+        return explains ? refusal : ApiResponse.bare(refusal.status());
+    }
+
+    private boolean isProxied(ClientConnection connection) {
+        return !clientBehind(connection).equals(connection.address());
+    }
+
+    private InetAddress clientBehind(ClientConnection connection) {
+        List<String> forwardedFor = request.getHeaders().getValuesList(HttpHeader.X_FORWARDED_FOR);
+        return connection.policy().client(connection.address(), forwardedFor);
     }
 
     private void refuse(ApiResponse refusal, Callback sent) {
@@ -107,7 +128,7 @@ record JettyExchange(
             return handler.apply(
                     new ApiRequest(method(), target(), this::header, () -> body, peer(), permit::authenticated));
         } catch (ProblemException e) {
-            return ProblemResponses.response(e.problem());
+            return explained(ProblemResponses.response(e.problem()));
         }
     }
 
@@ -134,25 +155,16 @@ record JettyExchange(
     }
 
     private RequestPeer peer() {
-        InetAddress address =
-                request.getConnectionMetaData().getRemoteSocketAddress() instanceof InetSocketAddress remote
-                        ? remote.getAddress()
-                        : unixSocketAddress();
         EndPoint.SslSessionData tls = endPoint().getSslSessionData();
         boolean certified = tls != null && tls.peerCertificates() != null;
         Optional<ClientConnection> client = LimitedConnector.clientOf(endPoint());
+        // Only the Unix socket has no client connection.
+        InetAddress address = client.map(ClientConnection::address).orElseGet(InetAddress::getLoopbackAddress);
         return new RequestPeer(
                 address,
+                client.map(this::clientBehind).orElse(address),
                 certified ? List.of(tls.peerCertificates()) : List.of(),
                 () -> client.map(ClientConnection::age).orElse(Duration.ZERO));
-    }
-
-    /** A closed TCP connection has no address either, and must not pass as this machine. */
-    private InetAddress unixSocketAddress() {
-        if (request.getConnectionMetaData().getConnector() instanceof LimitedConnector) {
-            throw new ProblemException(MALFORMED);
-        }
-        return InetAddress.getLoopbackAddress();
     }
 
     private EndPoint endPoint() {

@@ -40,8 +40,8 @@ public final class SubscriptionEndpoint {
         return serve(call.request(), call.variable("token"), subscriptions::answer);
     }
 
-    /** Translates an HTTP request for a token, and its answer back. Workers use this too. */
-    public static ApiResponse serve(
+    /** Translates an HTTP request for a token, and its answer back. */
+    static ApiResponse serve(
             ApiRequest request, String token, Function<SubscriptionRequest, SubscriptionResponse> source) {
         SubscriptionResponse response = source.apply(new SubscriptionRequest(
                 token,

@@ -29,7 +29,12 @@ public record SubscriptionResponse(int status, Map<String, String> headers, byte
 
     /** The answer to a token that belongs to nobody. */
     public static SubscriptionResponse notFound() {
-        return refusal(404, "Not found.");
+        return bare(404);
+    }
+
+    /** Returns a status without headers or text, for a client that has shown no valid token. */
+    public static SubscriptionResponse bare(int status) {
+        return new SubscriptionResponse(status, Map.of(), new byte[0]);
     }
 
     /** Returns a one-line plain-text error response. */

@@ -101,7 +101,10 @@ public final class SubscriptionService {
     }
 
     /** Writes a profile in the format that a request asks for. */
-    public static SubscriptionResponse render(SubscriptionRequest request, SubscriptionProfile profile) {
+    public static SubscriptionResponse render(SubscriptionRequest request, SubscriptionProfile found) {
+        SubscriptionProfile profile = request.host()
+                .map(host -> found.withUrls(found.urls().requestedAt(host)))
+                .orElse(found);
         Optional<RequestedFormat> requested =
                 RequestedFormat.of(request.format(), request.accept(), request.userAgent());
         if (requested.isEmpty()) {
@@ -122,29 +125,23 @@ public final class SubscriptionService {
         return new SubscriptionProfile(
                 snapshot.topology().title(),
                 snapshot.topology().supportUrl(),
-                urls(snapshot.topology().origins(), token, entries),
+                urls(snapshot.topology().origins(), token),
                 user.name(),
                 account,
                 entries);
     }
 
-    private static ProfileUrls urls(LinkOrigins origins, String token, List<ProfileEntry> entries) {
-        List<String> hosts = new ArrayList<>();
-        for (ProfileEntry entry : entries) {
-            if (entry instanceof ProfileEntry.Server server) {
-                hosts.add(server.target().host());
-            }
-        }
+    private static ProfileUrls urls(LinkOrigins origins, String token) {
         return new ProfileUrls(
                 url(origins.primary(), token),
                 origins.stable(),
-                origins.alternatives(hosts).stream()
+                origins.alternatives().stream()
                         .map(origin -> url(origin, token))
                         .toList());
     }
 
     private static String url(String origin, String token) {
-        return origin + "/sub/" + token;
+        return origin + "/" + token;
     }
 
     private List<ProfileEntry> entries(

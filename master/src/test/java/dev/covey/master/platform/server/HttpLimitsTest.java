@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.model.CidrBlock;
+import dev.covey.model.HostLiterals;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.FakeClock;
 import java.io.IOException;
@@ -20,6 +22,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -36,11 +40,16 @@ final class HttpLimitsTest {
     private static final HttpLimits BOUNDS =
             new HttpLimits(ROOM, 16 << 10, 8, TIMEOUT.multipliedBy(10), TIMEOUT.multipliedBy(10), TIMEOUT);
 
+    private static final int PROXY = 250;
+    private static final ListenerPolicy POLICY = new ListenerPolicy(
+            () -> List.of(CidrBlock.parse("127.0.1." + PROXY), CidrBlock.parse("10.0.0.0/8")),
+            peer -> peer.client().isLoopbackAddress());
+
     private final TestTls tls = new TestTls();
     private final FakeClock clock = new FakeClock();
     private final TaskRunner tasks = new TaskRunner("crowd");
     private final EmbeddedHttpServer server = EmbeddedHttpServer.start(
-            new EmbeddedHttpServer.Listen("127.0.0.1", 0, Optional.of(tls.server()), BOUNDS),
+            new EmbeddedHttpServer.Listen("127.0.0.1", 0, Optional.of(tls.server()), BOUNDS, POLICY),
             this::answer,
             clock,
             tasks);
@@ -74,6 +83,12 @@ final class HttpLimitsTest {
             request.markAuthenticated();
         }
         var _ = request.body();
+        if (request.target().path().equals("/client")) {
+            return ApiResponse.of(
+                    200,
+                    "text/plain",
+                    bytes("<" + HostLiterals.text(request.peer().client()) + ">"));
+        }
         if (request.target().path().equals("/")) {
             return ApiResponse.of(200, "text/plain", bytes("well"));
         }
@@ -180,6 +195,44 @@ final class HttpLimitsTest {
         assertThat(ask(stranger, "/")).startsWith("HTTP/1.1 429").contains("too_many_requests");
         assertThat(ask(administrator, "/")).startsWith("HTTP/1.1 200");
         assertThat(ask(visitor(2), "/")).startsWith("HTTP/1.1 200");
+    }
+
+    private static String forwarded(Socket socket, String request, String... forwardedFor) throws IOException {
+        String headers = Stream.of(forwardedFor)
+                .map(value -> "X-Forwarded-For: " + value + "\r\n")
+                .collect(Collectors.joining());
+        socket.getOutputStream().write(bytes(request + " HTTP/1.1\r\nHost: a\r\n" + headers + "\r\n"));
+        String head = read(socket);
+        return head.endsWith("\r\n\r\n") && !head.contains("Content-Length: 0") ? head + read(socket) : head;
+    }
+
+    @Test
+    void onlyATrustedProxyNamesTheClient() throws IOException {
+        Socket proxy = visitor(PROXY);
+
+        assertThat(forwarded(visitor(1), "GET /client", "192.0.2.1")).endsWith("<127.0.1.1>");
+        assertThat(forwarded(proxy, "GET /client", "127.0.0.1, 192.0.2.1, 10.1.1.1"))
+                .endsWith("<192.0.2.1>");
+        assertThat(forwarded(proxy, "GET /client", "10.1.1.1", "2001:db8::1")).endsWith("<2001:db8::1>");
+        assertThat(forwarded(proxy, "GET /client", "192.0.2.1, localhost")).endsWith("<127.0.1.250>");
+    }
+
+    @Test
+    void eachClientOfATrustedProxyHasItsOwnRate() throws IOException {
+        Socket proxy = visitor(PROXY);
+        assertThat(forwarded(proxy, "GET /?login", "192.0.2.9")).startsWith("HTTP/1.1 200");
+        for (int i = 0; i < 200; i++) {
+            assertThat(forwarded(proxy, "POST /", "198.51.100." + i + ", 192.0.2.1"))
+                    .startsWith("HTTP/1.1 200");
+        }
+        assertThat(forwarded(proxy, "GET /", "192.0.2.2")).startsWith("HTTP/1.1 200");
+        assertThat(forwarded(proxy, "GET /", "192.0.2.1"))
+                .startsWith("HTTP/1.1 429")
+                .doesNotContain("Content-Type", "Retry-After", "too_many_requests");
+        for (int i = 0; i < 200; i++) {
+            silent(PROXY).close();
+        }
+        assertThat(forwarded(visitor(PROXY), "GET /", "192.0.2.2")).startsWith("HTTP/1.1 200");
     }
 
     @Test

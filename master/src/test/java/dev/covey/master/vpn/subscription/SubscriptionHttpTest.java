@@ -102,7 +102,7 @@ final class SubscriptionHttpTest {
         String now = path(links());
 
         assertThat(nobody.get(old).status()).isEqualTo(404);
-        assertThat(nobody.get(old).text()).isEqualTo("Not found.\n");
+        assertThat(nobody.get(old).text()).isEmpty();
         assertThat(now).isNotEqualTo(old);
         assertThat(nobody.get(now).status()).isEqualTo(200);
         assertThat(nobody.get("/sub/").status()).isEqualTo(404);

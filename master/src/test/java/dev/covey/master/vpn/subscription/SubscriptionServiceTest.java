@@ -283,7 +283,8 @@ class SubscriptionServiceTest {
             SubscriptionResponse response = fixture.subscriptions.answer(new SubscriptionRequest(
                     token, Optional.of("nonsense"), Optional.of("text/html"), Optional.empty()));
             assertThat(response.status()).isEqualTo(404);
-            assertThat(SubscriptionFixture.text(response)).isEqualTo("Not found.\n");
+            assertThat(SubscriptionFixture.text(response)).isEmpty();
+            assertThat(response.headers()).isEmpty();
         });
     }
 

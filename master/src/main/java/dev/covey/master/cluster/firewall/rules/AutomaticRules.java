@@ -1,5 +1,6 @@
 package dev.covey.master.cluster.firewall.rules;
 
+import dev.covey.model.ExposureSettings;
 import dev.covey.model.HostLiterals;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.JoinStringSpec;
@@ -52,10 +53,12 @@ final class AutomaticRules {
     private final List<InboundSpec> inbounds;
     private final List<LoadBalancerSpec> balancers;
     private final List<NodePorts> nodePorts;
+    private final ExposureSettings exposure;
 
     AutomaticRules(FirewallInventory inventory) {
         this.inventory = inventory;
         Resources resources = inventory.resources();
+        exposure = resources.exposure();
         inbounds = resources.list(Type.INBOUND).stream().map(Resource::spec).toList();
         balancers =
                 resources.list(Type.LOAD_BALANCER).stream().map(Resource::spec).toList();
@@ -118,6 +121,9 @@ final class AutomaticRules {
         }
         if (dropsByDefault && !inbounds.isEmpty()) {
             rules.add(tcp(SUBSCRIPTIONS, https));
+        }
+        if (exposure.needsSubscriptionPort(spec)) {
+            rules.add(tcp("Subscription port", List.of(exposure.subscriptionPort())));
         }
         // A former master keeps renewing the certificate for its own name.
         if (inventory.resources().needOwnCluster().spec().acme().isPresent()

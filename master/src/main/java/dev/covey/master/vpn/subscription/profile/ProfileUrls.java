@@ -8,8 +8,8 @@ import java.util.stream.Stream;
  * The URLs of one subscription. All of them contain its token and are secret.
  *
  * @param primary the one that users are given
- * @param stable whether that names the cluster's stable address
- * @param alternatives the same subscription on other nodes, best first
+ * @param stable whether the operator has published that, as a subscription URL or the cluster's stable address
+ * @param alternatives the same subscription at the other published URLs, best first
  */
 public record ProfileUrls(String primary, boolean stable, List<String> alternatives) {
 
@@ -18,10 +18,27 @@ public record ProfileUrls(String primary, boolean stable, List<String> alternati
         alternatives = List.copyOf(alternatives);
     }
 
+    /**
+     * Returns the URLs that a client may see. If none is published, it learns no address but the one that it has used.
+     *
+     * @param host the value of its Host header
+     */
+    public ProfileUrls requestedAt(String host) {
+        if (stable) {
+            return this;
+        }
+        String path = primary.replaceFirst("^https://[^/]*", "");
+        return new ProfileUrls("https://" + authority(host) + path, false, List.of());
+    }
+
+    private static String authority(String host) {
+        return host.replaceAll("[^\\w.:\\[\\]-]", "").replaceFirst(":443$", "");
+    }
+
     /** Returns the best URL that is not on {@code host}, the value of a request's Host header. */
     public Optional<String> fallbackFor(String host) {
         return Stream.concat(Stream.of(primary), alternatives.stream())
-                .filter(url -> !url.startsWith("https://" + host + "/"))
+                .filter(url -> !url.startsWith("https://" + authority(host) + "/"))
                 .findFirst();
     }
 

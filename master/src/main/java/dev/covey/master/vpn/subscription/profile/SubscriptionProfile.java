@@ -32,6 +32,11 @@ public record SubscriptionProfile(
         return urls.primary();
     }
 
+    /** Returns a copy with other URLs. */
+    public SubscriptionProfile withUrls(ProfileUrls others) {
+        return new SubscriptionProfile(title, supportUrl, others, user, account, entries);
+    }
+
     /** Omits all secrets. */
     @Override
     public String toString() {

@@ -110,7 +110,6 @@ public final class SubscriptionRelay {
     }
 
     private static SubscriptionResponse unavailable() {
-        return SubscriptionResponse.refusal(503, "This subscription is unavailable now. Try again later.")
-                .with("Retry-After", "60");
+        return SubscriptionResponse.bare(503);
     }
 }

@@ -7,6 +7,7 @@ import dev.covey.master.vpn.subscription.SubscriptionRequest;
 import dev.covey.master.vpn.subscription.SubscriptionResponse;
 import dev.covey.master.vpn.subscription.relay.RelayProtocol.CheckRequest;
 import dev.covey.master.vpn.subscription.relay.RelayProtocol.LookupRequest;
+import dev.covey.model.ExposureSettings;
 import dev.covey.model.HostPort;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
@@ -172,15 +173,36 @@ final class SubscriptionRelayTest {
     }
 
     @Test
-    void theFallbackIsAnotherNodeThatTheUserMayKnow() {
-        fixture.worker("hidden");
-        String path = ":8443/sub/" + SubscriptionFixture.token(1);
+    void withoutPublishedUrlsAUserLearnsOnlyTheAddressThatTheyUsed() {
+        String path = "/sub/" + SubscriptionFixture.token(1);
 
-        assertThat(headersAt("m1.example:8443")).containsEntry("Fallback-Url", "https://w1.example" + path);
-        assertThat(headersAt("w1.example:8443")).containsEntry("Fallback-Url", "https://m1.example" + path);
-        assertThat(SubscriptionFixture.text(fixture.get(1, "html")))
-                .contains("w1.example" + path)
-                .doesNotContain("hidden.example");
+        assertThat(headersAt("cdn.example"))
+                .containsEntry("Profile-Web-Page-Url", "https://cdn.example" + path)
+                .doesNotContainKeys("Fallback-Url", "New-Url");
+        assertThat(headersAt("[2001:db8::1]:8443"))
+                .containsEntry("Profile-Web-Page-Url", "https://[2001:db8::1]:8443" + path);
+        assertThat(SubscriptionFixture.text(at("cdn.example", Optional.of("html"))))
+                .contains("cdn.example" + path)
+                .doesNotContain("m1.example", ":8443/sub");
+    }
+
+    @Test
+    void onlyPublishedUrlsAreHandedOut() {
+        var published = new ExposureSettings(
+                List.of("https://cdn.example/a/b/", "https://[2001:db8::1]:2053"), 0, List.of(), List.of());
+        fixture.seed.change(Type.OWN_CLUSTER, "village", cluster -> cluster.withExposure(published));
+        String first = "https://cdn.example/a/b/" + SubscriptionFixture.token(1);
+        String second = "https://[2001:db8::1]:2053/" + SubscriptionFixture.token(1);
+
+        assertThat(link()).isEqualTo(first);
+        assertThat(headersAt("cdn.example:443")).containsEntry("Fallback-Url", second);
+        assertThat(headersAt("w1.example:8443"))
+                .containsEntry("Fallback-Url", first)
+                .containsEntry("Profile-Web-Page-Url", first)
+                .containsEntry("New-Url", first);
+        assertThat(SubscriptionFixture.text(at("cdn.example", Optional.of("html"))))
+                .contains(first, second)
+                .doesNotContain("m1.example", ":8443/sub");
     }
 
     @Test
@@ -200,9 +222,13 @@ final class SubscriptionRelayTest {
     }
 
     private Map<String, String> headersAt(String host) {
+        return at(host, Optional.empty()).headers();
+    }
+
+    private SubscriptionResponse at(String host, Optional<String> format) {
         Optional<String> none = Optional.empty();
-        return relay.answer(new SubscriptionRequest(SubscriptionFixture.token(1), none, none, none, Optional.of(host)))
-                .headers();
+        return relay.answer(
+                new SubscriptionRequest(SubscriptionFixture.token(1), format, none, none, Optional.of(host)));
     }
 
     private String link() {

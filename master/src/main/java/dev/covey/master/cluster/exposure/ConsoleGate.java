@@ -1,0 +1,69 @@
+package dev.covey.master.cluster.exposure;
+
+import dev.covey.master.platform.auth.LocalRoot;
+import dev.covey.master.platform.http.ApiRequest;
+import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.RequestTarget;
+import dev.covey.master.vpn.subscription.SubscriptionRoute;
+import dev.covey.model.Type;
+import dev.covey.pki.Sha256Digests;
+import dev.covey.pki.join.AccessTicket;
+import dev.covey.runtime.resource.Resources;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Stands in front of everything on a master's HTTPS port. It answers subscription links, passes on the requests of
+ * those who may see the console, and gives everybody else a bare 404. Thread-safe.
+ *
+ * @param local supplies this master's latest view
+ * @param root recognizes root on this machine, who can always get in
+ * @param api answers what has passed, and still checks the caller's credentials
+ */
+public record ConsoleGate(
+        ConsoleAccess access,
+        SubscriptionRoute subscriptions,
+        Supplier<Resources> local,
+        Optional<LocalRoot> root,
+        Function<ApiRequest, ApiResponse> api)
+        implements Function<ApiRequest, ApiResponse> {
+
+    private static final Pattern JOIN_PATHS =
+            Pattern.compile("/install\\.sh|/package/covey-linux-\\w+\\.tar\\.gz|/v1/join(:check|:dial)?");
+
+    @Override
+    public ApiResponse apply(ApiRequest request) {
+        return subscriptions
+                .onHttpsPort(request)
+                .orElseGet(() -> admits(request) ? api.apply(request) : ApiResponse.bare(404));
+    }
+
+    /** The handshake accepts no certificate but that of a node of this cluster. */
+    private boolean admits(ApiRequest request) {
+        return !request.peer().chain().isEmpty()
+                || access.admits(request.peer())
+                || root.filter(known -> known.hasSent(request)).isPresent()
+                || hasTicket(request.target());
+    }
+
+    private boolean hasTicket(RequestTarget target) {
+        return target.parameter(AccessTicket.PARAMETER)
+                .filter(given ->
+                        tickets(target.path()).anyMatch(valid -> Sha256Digests.constantTimeEquals(valid, given)))
+                .isPresent();
+    }
+
+    /** An expired or used join string keeps its ticket while it is stored, so that its holder learns what is wrong. */
+    private Stream<String> tickets(String path) {
+        if (JOIN_PATHS.matcher(path).matches()) {
+            return local.get().list(Type.JOIN_STRING).stream()
+                    .map(string -> AccessTicket.forJoining(string.spec().secretHash()));
+        }
+        return path.equals("/v1/epoch")
+                ? local.get().ownCluster().stream().map(cluster -> AccessTicket.forEpoch(cluster.id()))
+                : Stream.empty();
+    }
+}
