@@ -66,7 +66,7 @@ final class TestCluster implements AutoCloseable {
         var order = CertificateTemplate.node(id, node, key.publicKey(), Set.of(), Set.of());
         var credentials = new TlsCredentials(key.privateKey(), authority.issue(order, Instant.now(), ids::secret));
         return TlsContexts.context(
-                new ReloadingKeyManager(new ReloadableCredentials(credentials)),
+                ReloadingKeyManager.ofNode(new ReloadableCredentials(credentials)),
                 new MemberTrustManager(
                         () -> TrustBundle.of(authority.certificate()),
                         _ -> MemberPolicy.allowed(),

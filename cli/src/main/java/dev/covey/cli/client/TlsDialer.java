@@ -1,5 +1,6 @@
 package dev.covey.cli.client;
 
+import dev.covey.pki.tls.ServerNames;
 import dev.covey.pki.tls.TlsContexts;
 import dev.covey.pki.x509.PeerName;
 import java.io.IOException;
@@ -21,8 +22,8 @@ import javax.net.ssl.SSLSocketFactory;
 
 /**
  * Opens TLS connections to a master. With the cluster's CA file it accepts any master's certificate that this CA
- * signed, whatever its name, because nodes change names and addresses. Without one it uses the machine's trust store
- * and verifies the host name.
+ * signed, whatever its name, because nodes change names and addresses. With another CA file or the machine's trust
+ * store it verifies the host name.
  */
 final class TlsDialer {
 
@@ -48,15 +49,19 @@ final class TlsDialer {
 
     /** Like {@link #dial}, but also accepts a worker, which must get no token. */
     static SSLSocket dialAnyNode(String host, int port, Optional<Path> caFile, int readMillis) throws IOException {
-        SSLSocketFactory factory = caFile.map(
-                        file -> TlsContexts.externalClient(certificates(file)).getSocketFactory())
+        Optional<List<X509Certificate>> authorities = caFile.map(TlsDialer::certificates);
+        SSLSocketFactory factory = authorities
+                .map(all -> TlsContexts.externalClient(all).getSocketFactory())
                 .orElseGet(() -> (SSLSocketFactory) SSLSocketFactory.getDefault());
         Socket tcp = connect(host, port, Math.min(CONNECT_MILLIS, readMillis));
         try {
             tcp.setTcpNoDelay(true);
             tcp.setSoTimeout(readMillis);
             SSLSocket tls = (SSLSocket) factory.createSocket(tcp, host, port, true);
-            tls.setSSLParameters(caFile.isPresent() ? TlsContexts.clusterClient() : verifyingName(tls));
+            tls.setSSLParameters(authorities
+                    .flatMap(TlsDialer::clusterName)
+                    .map(TlsContexts::client)
+                    .orElseGet(() -> verifyingName(tls)));
             tls.startHandshake();
             return tls;
         } catch (IOException e) {
@@ -73,6 +78,13 @@ final class TlsDialer {
                 .isPresent()) {
             throw new SSLPeerUnverifiedException("the node at this address is not a master");
         }
+    }
+
+    /** Returns empty unless all are Covey's CAs: any other CA also signs certificates for other people's servers. */
+    private static Optional<String> clusterName(List<X509Certificate> authorities) {
+        return authorities.stream().allMatch(authority -> PeerName.of(authority).isPresent())
+                ? authorities.stream().findFirst().map(ServerNames::ofCluster)
+                : Optional.empty();
     }
 
     private static SSLParameters verifyingName(SSLSocket socket) {

@@ -130,7 +130,11 @@ final class CertificatesTest {
             four.start(
                     "held-%s-%d".formatted(master.name(), port),
                     "bash -c \"{ printf '%s'; sleep 600; } | openssl s_client -quiet -connect %s:%d %s -cert /root/node.crt -key /root/node.key\""
-                            .formatted(words, master.address(), port, port == 8443 ? "" : "-alpn h2"));
+                            .formatted(
+                                    words,
+                                    master.address(),
+                                    port,
+                                    port == 8443 ? "" : "-alpn h2 -servername " + TestMachines.serverName(master)));
         }
 
         private List<JsonNode> items(String use) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.covey.e2e.lab.LabHost;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A user holds only the link of a master that is then swapped out, as is its successor. */
 final class OldLinkChapter {
@@ -19,6 +21,7 @@ final class OldLinkChapter {
     private final LabHost second;
     private final LabHost third;
     private final LabHost phone;
+    private final String pins;
 
     OldLinkChapter(VpnTestCluster cluster, String app) {
         this.cluster = cluster;
@@ -28,6 +31,15 @@ final class OldLinkChapter {
         this.second = cluster.workers().getFirst();
         this.third = cluster.workers().getLast();
         this.phone = cluster.outsider("phone", 12);
+        this.pins = Stream.of(first, second, third).map(OldLinkChapter::pin).collect(Collectors.joining(";"));
+    }
+
+    private static String pin(LabHost node) {
+        return "sha256//"
+                + node.run(
+                                "openssl s_client -connect 127.0.0.1:8443 </dev/null 2>/dev/null | openssl x509 -noout -pubkey"
+                                        + " | openssl pkey -pubin -outform der | openssl dgst -sha256 -binary | base64")
+                        .strip();
     }
 
     void run() {
@@ -111,6 +123,12 @@ final class OldLinkChapter {
         LabHost late = machines.host("late", 13);
         assertThat(late.run(command + " && echo \"$covey\"")).containsPattern("folder='https://.*/package\\?ticket=");
         TestMachines.ready(late, machines.start(late, "join", "join " + machines.value(master, "join-info")));
+
+        LabHost other = machines.host("other", 14);
+        TestMachines.ready(other, machines.start(other, "create", "create other"));
+        machines.covey(other, "cluster update --console-networks 10.77.0.20");
+        new PortScan(machines.host("scanner", 15))
+                .assertNothingIsRecognised(List.of(first, second, master, late, other));
     }
 
     private static String response(LabHost from, String options, String url) {
@@ -160,9 +178,9 @@ final class OldLinkChapter {
         assertThat(phone.tried(Duration.ofMinutes(2), untilRefused)).startsWith("HTTP/1.1 429");
     }
 
-    /** Verifies the certificate and its address, as an app does; returns 0 if that fails. */
+    /** Accepts only the keys that the three nodes had at the start, as an app that pins them does; else returns 0. */
     private int status(String url) {
-        String curl = "curl -s -m 25 --cacert /root/ca.crt -o /dev/null -w '%{http_code}' ";
+        String curl = "curl -sk -m 25 --pinnedpubkey '" + pins + "' -o /dev/null -w '%{http_code}' ";
         return Integer.parseInt(phone.tried(SHORT, curl + url).strip());
     }
 }

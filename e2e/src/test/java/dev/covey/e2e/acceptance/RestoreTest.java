@@ -61,7 +61,8 @@ final class RestoreTest {
         assertThat(machines.covey(two, "status")).contains("lab", "1 master, 2 workers");
 
         // Who shows the old master's key is nobody here.
-        String dial = "sleep 2 | openssl s_client -connect 127.0.0.1:8445 2>&1 ";
+        String dial = "sleep 2 | openssl s_client -connect 127.0.0.1:8445 -servername %s 2>&1 "
+                .formatted(TestMachines.serverName(two));
         assertThat(two.tried(SHORT, dial + "-cert /root/old.pem -key /root/old.pem"))
                 .contains("alert");
         String own = "-cert /var/lib/covey/pki/node.crt -key /var/lib/covey/pki/node.key";

@@ -11,6 +11,7 @@ import dev.covey.e2e.lab.RunningProcess;
 import dev.covey.model.json.Json;
 import dev.covey.node.bundle.PackageBuilder;
 import dev.covey.node.fixtures.ShellRunner;
+import dev.covey.pki.tls.ServerNames;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -264,5 +265,12 @@ final class TestMachines {
                         + " -h /etc/covey-test/host_key -p 22 -o PidFile=/run/sshd-test.pid"
                         + " -o 'SetEnv=COVEY_JAVA_OPTS=\"%s\"'".formatted(BuiltProgram.flags()));
         return awaitOutput("listening", sshd);
+    }
+
+    /** Returns the server name without which a node's ports for other nodes refuse every handshake. */
+    static String serverName(LabHost node) {
+        return ServerNames.ofNode(Json.readTree(Json.utf8(node.run("cat /var/lib/covey/node.json")))
+                .path("nodeId")
+                .asString());
     }
 }

@@ -10,6 +10,7 @@ import dev.covey.model.json.Json;
 import dev.covey.pki.ca.CertificateAuthority;
 import dev.covey.pki.ca.CertificateTemplate;
 import dev.covey.pki.identity.TlsCredentials;
+import dev.covey.pki.tls.ServerNames;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.TrustBundle;
 import dev.covey.runtime.ids.IdGenerator;
@@ -111,10 +112,10 @@ final class HostileJoins {
         }
     }
 
-    private static String spoken(SSLContext context, int port) {
+    private String spoken(SSLContext context, int port) {
         try {
             return RawConnections.talk(
-                    RawConnections.tls(context, port, "h2"),
+                    RawConnections.tls(ServerNames.ofNode(self()), context, RawConnections.open(port), "h2"),
                     RawConnections.bytes("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"),
                     SHORT);
         } catch (IOException e) {

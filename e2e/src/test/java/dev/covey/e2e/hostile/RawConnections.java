@@ -59,9 +59,13 @@ final class RawConnections {
 
     /** Starts TLS on a connection. */
     static SSLSocket tls(SSLContext context, Socket plain, String... protocols) throws IOException {
+        return tls("localhost", context, plain, protocols);
+    }
+
+    static SSLSocket tls(String serverName, SSLContext context, Socket plain, String... protocols) throws IOException {
         int port = plain.getPort();
         plain.setSoTimeout(CONNECT_MILLIS);
-        SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(plain, "localhost", port, true);
+        SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(plain, serverName, port, true);
         var parameters = socket.getSSLParameters();
         parameters.setApplicationProtocols(protocols);
         socket.setSSLParameters(parameters);

@@ -156,7 +156,7 @@ public final class MasterApi implements AutoCloseable {
                 wiring.reader::local,
                 Optional.ofNullable(dependencies.trust().root()),
                 wiring.router()));
-        var policy = new ListenerPolicy(access::trustedProxies, access::admits);
+        var policy = new ListenerPolicy(access::trustedProxies, access::admits, true);
         server = EmbeddedHttpServer.start(listen.with(listen.port(), policy), handler, clock, tasks);
         Function<HostPort, EmbeddedHttpServer> onlyLinks = at -> EmbeddedHttpServer.start(
                 listen.with(at.port(), ListenerPolicy.terse(access::trustedProxies)),
@@ -472,8 +472,7 @@ public final class MasterApi implements AutoCloseable {
             all.addAll(kinds.of(UserKind.declare(trust.seals())));
             all.addAll(new UserLinkEndpoints(executor, subscriptions).endpoints());
             all.addAll(new SubscriptionEndpoint(subscriptions).endpoints());
-            var relay =
-                    new SubscriptionRelayEndpoints(reader, subscriptions, trust.keys(), machine.time(), machine.ids());
+            var relay = new SubscriptionRelayEndpoints(reader, subscriptions);
             all.addAll(relay.endpoints());
             return all;
         }

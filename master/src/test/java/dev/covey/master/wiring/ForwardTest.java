@@ -17,6 +17,7 @@ import dev.covey.pki.ca.CertificateTemplate;
 import dev.covey.pki.identity.TlsCredentials;
 import dev.covey.pki.tls.HttpsTrustManager;
 import dev.covey.pki.tls.MemberPolicy;
+import dev.covey.pki.tls.NodeHttpsClient;
 import dev.covey.pki.tls.ReloadableCredentials;
 import dev.covey.pki.tls.ReloadingKeyManager;
 import dev.covey.pki.tls.TlsContexts;
@@ -58,8 +59,7 @@ final class ForwardTest {
                     _ -> false,
                     "m2",
                     (_, own) -> own,
-                    client(),
-                    Thread::startVirtualThread));
+                    timeout -> new NodeHttpsClient(client(), "cluster.test", timeout, Thread::startVirtualThread)));
 
     private ApiFixture elected() {
         cluster.elect("m1");

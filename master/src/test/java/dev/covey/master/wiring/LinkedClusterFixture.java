@@ -83,7 +83,7 @@ public final class LinkedClusterFixture implements AutoCloseable {
                 .version(HttpClient.Version.HTTP_1_1)
                 .sslContext(
                         TlsContexts.context(null, new PinnedTrustManager(serverCertificates.digest(), fixture.time)))
-                .sslParameters(TlsContexts.clusterClient())
+                .sslParameters(TlsContexts.client())
                 .build();
         return new TestApiClient(client, "https://127.0.0.1:" + port, Map.of());
     }

@@ -10,6 +10,7 @@ import dev.covey.pki.join.JoinAttempt;
 import dev.covey.pki.join.JoinString;
 import dev.covey.pki.tls.NodeHttpsClient;
 import dev.covey.pki.tls.PinnedTrustManager;
+import dev.covey.pki.tls.ServerNames;
 import dev.covey.pki.tls.TlsContexts;
 import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
@@ -153,7 +154,8 @@ final class JoinClient {
 
     private HttpResponse<byte[]> exchange(HttpRequest.Builder request, Duration longest) throws IOException {
         var trust = new PinnedTrustManager(string.authorityDigest(), clock);
-        try (var client = new NodeHttpsClient(TlsContexts.context(null, trust), longest, null)) {
+        try (var client = new NodeHttpsClient(
+                TlsContexts.context(null, trust), ServerNames.ofCluster(string.authorityDigest()), longest, null)) {
             return client.send(
                     request.version(HttpClient.Version.HTTP_2), NodeHttpsClient.atMost(LARGEST_REPLY), longest);
         }

@@ -6,6 +6,7 @@ import dev.covey.pki.identity.NodeIdentity;
 import dev.covey.pki.join.AccessTicket;
 import dev.covey.pki.tls.MasterTrustManager;
 import dev.covey.pki.tls.NodeHttpsClient;
+import dev.covey.pki.tls.ServerNames;
 import dev.covey.pki.tls.TlsContexts;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -79,7 +80,8 @@ public final class EpochClient {
         var trust = new MasterTrustManager(
                 identity::authorities,
                 id -> masters.stream().anyMatch(master -> master.id().equals(id)));
-        try (var client = new NodeHttpsClient(TlsContexts.context(null, trust), CONNECT, null)) {
+        try (var client = new NodeHttpsClient(
+                TlsContexts.context(null, trust), ServerNames.ofCluster(identity.authorities()), CONNECT, null)) {
             List<CompletableFuture<EpochReply>> asked = new ArrayList<>();
             for (MasterAddress each : masters) {
                 asked.add(ask(client, each, 0, new ArrayList<>()));

@@ -12,6 +12,7 @@ import dev.covey.pki.tls.HttpsTrustManager;
 import dev.covey.pki.tls.NodeHttpsClient;
 import dev.covey.pki.tls.ReloadableCredentials;
 import dev.covey.pki.tls.ReloadingKeyManager;
+import dev.covey.pki.tls.ServerNames;
 import dev.covey.pki.tls.TlsContexts;
 import dev.covey.wire.MastersList;
 import dev.covey.wire.v1.Master;
@@ -125,6 +126,7 @@ public final class KnownMasters {
         NodeIdentity identity = identity();
         var trust = HttpsTrustManager.ofServers(identity::authorities, clock);
         var keys = new ReloadingKeyManager(new ReloadableCredentials(identity.credentials()));
-        return new NodeHttpsClient(TlsContexts.context(keys, trust), CONNECT, null);
+        return new NodeHttpsClient(
+                TlsContexts.context(keys, trust), ServerNames.ofCluster(identity.authorities()), CONNECT, null);
     }
 }

@@ -11,6 +11,7 @@ import dev.covey.pki.identity.NodeIdentity;
 import dev.covey.pki.tls.MasterTrustManager;
 import dev.covey.pki.tls.ReloadableCredentials;
 import dev.covey.pki.tls.ReloadingKeyManager;
+import dev.covey.pki.tls.ServerNames;
 import dev.covey.pki.tls.TlsContexts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -62,7 +63,7 @@ record StatusClient(InstantSource clock, Duration timeout, boolean probe) {
                     new MasterTrustManager(identity::authorities, master::equals));
             SSLSocket tls =
                     (SSLSocket) context.getSocketFactory().createSocket(tcp, address.host(), address.port(), true);
-            tls.setSSLParameters(TlsContexts.clusterClient());
+            tls.setSSLParameters(TlsContexts.client(ServerNames.ofCluster(identity.authorities())));
             tls.startHandshake();
             return request(tls, "");
         } catch (IOException | ProblemException e) {

@@ -243,7 +243,7 @@ final class GuestComponent implements AutoCloseable {
     /** A worker has no list of members. Its assignments name the one node that it may talk to. */
     private SSLContext tls(ExpectedPeer peer) {
         return TlsContexts.context(
-                new ReloadingKeyManager(context.store().member()),
+                ReloadingKeyManager.ofNode(context.store().member()),
                 new MemberTrustManager(
                         context.store()::authorities,
                         _ -> MemberPolicy.allowed(),

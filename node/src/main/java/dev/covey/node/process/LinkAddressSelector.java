@@ -3,6 +3,7 @@ package dev.covey.node.process;
 import dev.covey.agent.platform.host.LocalAddresses;
 import dev.covey.model.NodeLink;
 import dev.covey.node.contact.ChosenAddresses;
+import dev.covey.pki.tls.ServerNames;
 import dev.covey.pki.tls.TlsContexts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -102,7 +103,7 @@ final class LinkAddressSelector {
             socket.setSoTimeout(HANDSHAKE_MILLIS);
             try (SSLSocket secured =
                     (SSLSocket) tls.apply(node).getSocketFactory().createSocket(socket, node, port, true)) {
-                SSLParameters parameters = TlsContexts.memberClient();
+                SSLParameters parameters = TlsContexts.client(ServerNames.ofNode(node));
                 parameters.setApplicationProtocols(new String[] {"h2"}); // for the agents' port
                 secured.setSSLParameters(parameters);
                 secured.startHandshake();

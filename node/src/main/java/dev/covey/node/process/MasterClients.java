@@ -3,6 +3,7 @@ package dev.covey.node.process;
 import dev.covey.pki.tls.MasterTrustManager;
 import dev.covey.pki.tls.NodeHttpsClient;
 import dev.covey.pki.tls.ReloadingKeyManager;
+import dev.covey.pki.tls.ServerNames;
 import dev.covey.pki.tls.TlsContexts;
 import java.time.Duration;
 import java.util.Map;
@@ -26,7 +27,8 @@ final class MasterClients {
             NodeKeyStore keys = context.store();
             var trust = new MasterTrustManager(keys::authorities, master::equals);
             var tls = TlsContexts.context(new ReloadingKeyManager(keys.member()), trust);
-            return new NodeHttpsClient(tls, connectTimeout, context.tasks()::deliver);
+            return new NodeHttpsClient(
+                    tls, ServerNames.ofCluster(keys.authorities()), connectTimeout, context.tasks()::deliver);
         });
     }
 

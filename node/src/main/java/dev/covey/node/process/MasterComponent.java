@@ -10,6 +10,7 @@ import dev.covey.master.cluster.certificates.NextKeys;
 import dev.covey.master.cluster.certificates.RotationDependencies;
 import dev.covey.master.cluster.certificates.SuccessorCaFactory;
 import dev.covey.master.cluster.deletion.ClusterDeletionJob;
+import dev.covey.master.cluster.exposure.ConsoleAccess;
 import dev.covey.master.cluster.fleet.LinkCheckJob;
 import dev.covey.master.cluster.fleet.RemoteClient;
 import dev.covey.master.cluster.membership.JoinCommandFormatter;
@@ -65,8 +66,10 @@ import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.pki.tls.ExpectedPeer;
 import dev.covey.pki.tls.MasterTrustManager;
 import dev.covey.pki.tls.MemberTrustManager;
+import dev.covey.pki.tls.NodeHttpsClient;
 import dev.covey.pki.tls.ReloadableCredentials;
 import dev.covey.pki.tls.ReloadingKeyManager;
+import dev.covey.pki.tls.ServerNames;
 import dev.covey.pki.tls.TlsContexts;
 import dev.covey.pki.tls.TrustEvents;
 import dev.covey.pki.token.BearerTokens;
@@ -120,6 +123,7 @@ final class MasterComponent implements MemberComponent {
     private final ReloadableCredentials server;
     private final Optional<ReloadingTlsCertificate> provided;
     private final IssuedCertificate issued;
+    private final SelfSignedCertificate selfSigned;
     private final AcmeChallengeListener answers;
     private final ControlPlane control;
     private final NodeRequestBroker broker;
@@ -157,6 +161,7 @@ final class MasterComponent implements MemberComponent {
         server = certificate.shown();
         provided = ReloadingTlsCertificate.of(node, server);
         issued = new IssuedCertificate(store, keys, server);
+        selfSigned = new SelfSignedCertificate(context);
         StoreReader reader = new StoreReader(store, cache, context.clock());
         answers = stack.add(new AcmeChallengeListener(context, reader));
         context.images().claim();
@@ -313,7 +318,7 @@ final class MasterComponent implements MemberComponent {
 
     private SSLContext agentsTls() {
         return TlsContexts.context(
-                new ReloadingKeyManager(context.store().member()),
+                ReloadingKeyManager.ofNode(context.store().member()),
                 new MemberTrustManager(
                         keys.chosen()::everTrusted,
                         component.members()::verifyAgent,
@@ -323,7 +328,10 @@ final class MasterComponent implements MemberComponent {
     }
 
     private EmbeddedHttpServer.Listen listen() {
-        ReloadingKeyManager shown = new ReloadingKeyManager(server, open());
+        var access = new ConsoleAccess(
+                () -> new Resources(store().view(), cache), context.node().nodeId(), time::now);
+        var strangers = new ReloadingKeyManager.Strangers(open(), selfSigned.shown(), access::hidesFrom);
+        ReloadingKeyManager shown = ReloadingKeyManager.ofHttpsPort(server, keys.chosen()::everTrusted, strangers);
         MemberTrustManager trust = new MemberTrustManager(
                 context.store()::authorities,
                 component.members(),
@@ -333,7 +341,9 @@ final class MasterComponent implements MemberComponent {
         return new EmbeddedHttpServer.Listen(
                 context.node().listen(),
                 context.node().ports().https(),
-                Optional.of(TlsContexts.context(shown, trust)),
+                Optional.of(TlsContexts.context(
+                        shown,
+                        trust.namingAsIssuer(() -> selfSigned.shown().current().certificate()))),
                 HttpLimits.PUBLIC);
     }
 
@@ -372,8 +382,7 @@ final class MasterComponent implements MemberComponent {
                                         .isPresent(),
                                 node.nodeId(),
                                 (master, own) -> links.to(master, ForwardedService.API, own),
-                                forwardTls(),
-                                context.tasks()),
+                                this::forwardingClient),
                         this::loggedIn,
                         addresses,
                         broker,
@@ -381,10 +390,12 @@ final class MasterComponent implements MemberComponent {
                         links::host));
     }
 
-    private SSLContext forwardTls() {
-        return TlsContexts.context(
+    private NodeHttpsClient forwardingClient(Duration connectTimeout) {
+        SSLContext tls = TlsContexts.context(
                 new ReloadingKeyManager(context.store().member()),
                 new MasterTrustManager(context.store()::authorities, component.members()::isMaster));
+        return new NodeHttpsClient(
+                tls, ServerNames.ofCluster(context.store().authorities()), connectTimeout, context.tasks());
     }
 
     private byte[] masters(Resources resources) {
@@ -410,6 +421,7 @@ final class MasterComponent implements MemberComponent {
             provided.ifPresent(ReloadingTlsCertificate::reloadIfChanged);
         }
         issued.refresh();
+        selfSigned.renewIfDue();
         context.store()
                 .consoleShows(Stream.of(server, open())
                         .map(live -> live.current().certificate())

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The certificate from {@code --tls-cert}, reloaded when its files change. While it cannot be read, what was shown
- * before is shown on; at first that is the cluster's own. Safe from any thread.
+ * before is shown on; at first that is the node's own. Safe from any thread.
  */
 final class ReloadingTlsCertificate {
 
@@ -70,7 +70,7 @@ final class ReloadingTlsCertificate {
             LOG.error(
                     "{} {} is shown meanwhile.",
                     e.getMessage(),
-                    loaded ? "The previous certificate" : "The cluster's own certificate");
+                    loaded ? "The previous certificate" : "The node's own certificate");
         }
     }
 

@@ -45,7 +45,7 @@ final class StoreComponent implements MemberComponent {
         listed = new ListedMasters(context.directory().masters());
         members = new MembershipVerifier(() -> store().view(), this::isVouchedFor);
         tls = TlsContexts.context(
-                new ReloadingKeyManager(context.store().member()),
+                ReloadingKeyManager.ofNode(context.store().member()),
                 new MemberTrustManager(
                         context.store()::authorities,
                         new Peers(),

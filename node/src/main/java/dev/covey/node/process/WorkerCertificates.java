@@ -2,45 +2,38 @@ package dev.covey.node.process;
 
 import dev.covey.master.cluster.certificates.PublicCertificate;
 import dev.covey.master.vpn.subscription.relay.MasterChannel;
-import dev.covey.master.vpn.subscription.relay.RelayCertificateOrder;
 import dev.covey.master.vpn.subscription.relay.RelayProtocol;
-import dev.covey.master.vpn.subscription.relay.RelayProtocol.CertificateReply;
-import dev.covey.master.vpn.subscription.relay.RelayProtocol.CertificateRequest;
+import dev.covey.master.vpn.subscription.relay.RelayProtocol.AcmeReply;
+import dev.covey.model.HostLiterals;
 import dev.covey.model.ProblemException;
-import dev.covey.node.directory.NodeFile;
-import dev.covey.pki.ca.CertificateTemplate;
-import dev.covey.pki.identity.MasterKeys;
-import dev.covey.pki.identity.TlsCredentials;
+import dev.covey.model.Type;
+import dev.covey.model.json.Json;
 import dev.covey.pki.seal.SecretSealer;
-import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.pki.tls.ReloadableCredentials;
-import dev.covey.pki.x509.PemCodec;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.StoreView;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The certificate that a worker shows to apps: the one from {@code --tls-cert}, else the one from ACME, else one from
- * the cluster's authority. A master chooses in the same order, so an app that trusted the node as a master still trusts
- * it. {@link #refresh} is for one thread.
+ * The certificate that a worker shows to apps: the one from {@code --tls-cert}, else the one from ACME, else a
+ * self-signed one. {@link #refresh} is for one thread.
  */
 final class WorkerCertificates {
 
     private static final Logger LOG = LoggerFactory.getLogger(WorkerCertificates.class);
-    private static final String FILE = "relay.crt";
 
     /** A new public address or ACME setting takes effect within this time. */
     private static final Duration RENEW_AFTER = Duration.ofMinutes(10);
 
     private final NodeContext context;
     private final MasterChannel masters;
-    private final Path file;
+    private final SelfSignedCertificate selfSigned;
     private final WorkerAcmeCertificate acme;
     private final ReloadableCredentials issued;
     private final Optional<ReloadingTlsCertificate> provided;
@@ -49,36 +42,39 @@ final class WorkerCertificates {
     WorkerCertificates(NodeContext context, MasterChannel masters) {
         this.context = context;
         this.masters = masters;
-        this.file = context.directory().pki().resolve(FILE);
+        this.selfSigned = new SelfSignedCertificate(context);
         this.acme = new WorkerAcmeCertificate(context);
-        this.issued = new ReloadableCredentials(context.store().member().current());
+        this.issued = new ReloadableCredentials(selfSigned.shown().current());
         this.dueAt = context.clock().nanos();
         load();
         this.provided = ReloadingTlsCertificate.of(context.node(), issued);
     }
 
     /**
-     * Prepares the certificates on a master that is about to give up its keys, so that its first handshake as a worker
+     * Keeps the ACME certificate on a master that is about to give up its keys, so that its first handshake as a worker
      * depends on no other node.
      */
     static void inherit(NodeContext context, StoreView view) {
-        NodeFile node = context.node();
         try {
-            MasterKeys keys = context.store().masterKeys();
-            CertificateTemplate order = RelayCertificateOrder.of(
-                    new Resources(view),
-                    node.clusterId(),
-                    node.nodeId(),
-                    context.store().serverKey().publicKey());
-            var chain = keys.authority().issue(order, context.clock().instant(), context.ids()::secret);
-            SecretFile.write(context.directory().pki().resolve(FILE), PemCodec.text(chain));
-            if (node.certificate().isEmpty() && !order.dnsNames().isEmpty()) {
-                SecretSealer sealer = new SecretSealer(keys.sealKeys(), context.ids()::secret);
+            if (context.node().certificate().isEmpty()
+                    && hasOwnName(new Resources(view), context.node().nodeId())) {
+                SecretSealer sealer =
+                        new SecretSealer(context.store().masterKeys().sealKeys(), context.ids()::secret);
                 PublicCertificate.of(view).ifPresent(shared -> WorkerAcmeCertificate.inherit(context, shared, sealer));
             }
         } catch (ProblemException e) {
             LOG.warn("Cannot prepare the certificate for subscription links: {}", e.getMessage());
         }
+    }
+
+    private static boolean hasOwnName(Resources resources, String node) {
+        String name = resources.require(Type.NODE, node).spec().publicAddress();
+        Stream<String> taken = Stream.concat(
+                resources.ownCluster().stream().flatMap(cluster -> cluster.spec().stableAddress().hosts().stream()),
+                resources.list(Type.NODE).stream()
+                        .filter(other -> other.spec().master() && !other.id().equals(node))
+                        .flatMap(other -> other.spec().hosts().stream()));
+        return !HostLiterals.isAddress(name) && taken.noneMatch(name::equalsIgnoreCase);
     }
 
     /** The credentials for clients that do not ask for the cluster's own. */
@@ -90,16 +86,14 @@ final class WorkerCertificates {
     void refresh(Consumer<List<String>> warnings) {
         provided.ifPresent(ReloadingTlsCertificate::reloadIfChanged);
         if (context.clock().nanos() - dueAt >= 0) {
-            CertificateRequest request = CertificateRequest.of(context.store().serverKey());
-            masters.call(RelayProtocol.CERTIFICATE, request, CertificateReply.class)
-                    .ifPresent(this::accept);
+            selfSigned.renewIfDue();
+            masters.call(RelayProtocol.ACME, Json.object(), AcmeReply.class).ifPresent(this::accept);
             warnings.accept(acme.warning().stream().toList());
         }
     }
 
-    private void accept(CertificateReply reply) {
+    private void accept(AcmeReply reply) {
         dueAt = context.clock().nanos() + RENEW_AFTER.toNanos();
-        SecretFile.write(file, reply.chain());
         try {
             acme.renew(reply.acme(), reply.publicAddress());
         } catch (InterruptedException e) {
@@ -111,15 +105,9 @@ final class WorkerCertificates {
 
     private void load() {
         try {
-            acme.load().or(this::fromCluster).ifPresent(issued::swap);
+            issued.swap(acme.load().orElseGet(selfSigned.shown()::current));
         } catch (ProblemException e) {
             LOG.warn("Cannot read the certificate for subscription links: {}", e.getMessage());
         }
-    }
-
-    private Optional<TlsCredentials> fromCluster() {
-        return SecretFile.readText(file, PemCodec.MAX_LENGTH)
-                .map(PemCodec::certificates)
-                .map(chain -> new TlsCredentials(context.store().serverKey().privateKey(), chain));
     }
 }

@@ -56,7 +56,10 @@ final class WorkerHttpsPort implements AutoCloseable {
         var routes = new WorkerRoutes(
                 subscriptions, new WorkerHealthEndpoints(context, agent)::answer, new MasterReferral(masters));
         SSLContext tls = TlsContexts.context(
-                new ReloadingKeyManager(context.store().member(), certificates.shown()),
+                ReloadingKeyManager.ofHttpsPort(
+                        context.store().member(),
+                        context.store()::authorities,
+                        new ReloadingKeyManager.Strangers(certificates.shown(), certificates.shown(), _ -> false)),
                 HttpsTrustManager.ofServers(context.store()::authorities, context.clock()));
         ListenerPolicy policy = ListenerPolicy.terse(() -> proxies);
         this.formerMaster = Files.exists(formerMasterFile(context));

@@ -110,8 +110,7 @@ final class RecoveryFixture {
         P256Key key = files.key();
         var order = CertificateTemplate.node(CLUSTER, "m3", key.publicKey(), Set.of(), Set.of());
         var chain = KEYS.authority().issue(order, NOW, IdGenerator.secure()::secret);
-        files.store(new NodeIdentity(
-                        key, chain, TrustBundle.of(KEYS.authority().certificate())));
+        files.store(new NodeIdentity(key, chain, TrustBundle.of(KEYS.authority().certificate())));
         new MasterKeyFiles(directory.pki()).store(KEYS, key);
     }
 }

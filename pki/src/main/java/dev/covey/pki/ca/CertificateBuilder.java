@@ -38,6 +38,9 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
  */
 record CertificateBuilder(BigInteger serial, Instant from, Instant until) {
 
+    /** RFC 5280, ub-common-name. */
+    private static final int MAX_COMMON_NAME = 64;
+
     /** Creates a self-signed CA certificate that may sign only leaf certificates. */
     X509Certificate authority(PeerName name, P256Key key) {
         X500Name subject = subject("Covey authority " + name.id(), BCStyle.O, name.clusterId());
@@ -97,15 +100,21 @@ record CertificateBuilder(BigInteger serial, Instant from, Instant until) {
         }
     }
 
-    /** Creates a self-signed certificate for localhost that says nothing about its holder. */
-    X509Certificate placeholder(P256Key key) {
-        X500Name name = new X500Name("CN=localhost");
+    /** Creates a self-signed certificate that says nothing about its holder but a host name or address. */
+    X509Certificate placeholder(P256Key key, String host) {
+        X500Name name = new X500NameBuilder(BCStyle.INSTANCE)
+                .addRDN(BCStyle.CN, host.substring(0, Math.min(host.length(), MAX_COMMON_NAME)))
+                .build();
+        GeneralName alternative = HostLiterals.isAddress(host)
+                ? new GeneralName(
+                        GeneralName.iPAddress,
+                        new DEROctetString(HostLiterals.require("host", host).getAddress()))
+                : new GeneralName(GeneralName.dNSName, host);
         try {
+            var spki = SubjectPublicKeyInfo.getInstance(key.publicKey().getEncoded());
             return signed(
-                    builder(
-                            name,
-                            name,
-                            SubjectPublicKeyInfo.getInstance(key.publicKey().getEncoded())),
+                    builder(name, name, spki)
+                            .addExtension(Extension.subjectAlternativeName, false, new GeneralNames(alternative)),
                     key);
         } catch (IOException e) {
             throw impossible(e);
@@ -126,7 +135,7 @@ record CertificateBuilder(BigInteger serial, Instant from, Instant until) {
     private static KeyPurposeId[] purposes(PeerName.Kind kind) {
         return switch (kind) {
             case NODE -> new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth};
-            case SERVER, RELAY -> new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth};
+            case SERVER -> new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth};
             case READER, CLIENT -> new KeyPurposeId[] {KeyPurposeId.id_kp_clientAuth};
             case AUTHORITY -> throw new IllegalArgumentException("a CA cannot have a leaf certificate");
         };

@@ -1,21 +1,29 @@
 package dev.covey.pki.ca;
 
+import dev.covey.pki.Sha256Digests;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PemCodec;
 import java.math.BigInteger;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** Creates the certificate that a server shows for a name that it does not serve. Nobody trusts it. */
+/** Creates self-signed certificates, for servers that must not say whose they are. Nobody trusts them. */
 public final class PlaceholderCertificate {
 
     private PlaceholderCertificate() {}
 
-    /** Returns a new certificate, followed by its key, in PEM. */
+    /** Returns a certificate for a host name or address. */
+    public static X509Certificate of(P256Key key, String host, Instant from, Duration life) {
+        BigInteger serial = new BigInteger(Sha256Digests.hex(key.pin() + from).substring(0, 32), 16);
+        return new CertificateBuilder(serial, from, from.plus(life)).placeholder(key, host);
+    }
+
+    /** Returns a new certificate for localhost, followed by its key, in PEM. */
     public static String pem(Instant now) {
         P256Key key = P256Key.generate();
-        BigInteger serial = new BigInteger(key.pin().substring(0, 32), 16);
-        var builder = new CertificateBuilder(serial, now, now.plus(CertificateAuthority.LIFE));
-        return PemCodec.text(List.of(builder.placeholder(key))).strip() + "\n" + key.pem();
+        return PemCodec.text(List.of(of(key, "localhost", now, CertificateAuthority.LIFE)))
+                        .strip() + "\n" + key.pem();
     }
 }

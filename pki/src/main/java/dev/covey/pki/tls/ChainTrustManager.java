@@ -3,6 +3,7 @@ package dev.covey.pki.tls;
 import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSocket;
@@ -32,6 +33,36 @@ public abstract class ChainTrustManager extends X509ExtendedTrustManager {
      * @param dialled the host name that the client passed to TLS, if any
      */
     protected abstract void checkServer(X509Certificate[] chain, @Nullable String dialled) throws CertificateException;
+
+    /** Returns no issuer, because a server sends this list to every stranger. */
+    @Override
+    public X509Certificate[] getAcceptedIssuers() {
+        return new X509Certificate[0];
+    }
+
+    /**
+     * Returns a trust manager that verifies the same, and tells clients that it wants a certificate from this issuer.
+     * Nodes ignore that. Browsers would otherwise ask their users to choose among all their certificates.
+     */
+    public final ChainTrustManager namingAsIssuer(Supplier<X509Certificate> issuer) {
+        ChainTrustManager checks = this;
+        return new ChainTrustManager() {
+            @Override
+            protected void checkClient(X509Certificate[] chain) throws CertificateException {
+                checks.checkClient(chain);
+            }
+
+            @Override
+            protected void checkServer(X509Certificate[] chain, @Nullable String dialled) throws CertificateException {
+                checks.checkServer(chain, dialled);
+            }
+
+            @Override
+            public X509Certificate[] getAcceptedIssuers() {
+                return new X509Certificate[] {issuer.get()};
+            }
+        };
+    }
 
     @Override
     public final void checkClientTrusted(X509Certificate[] chain, String type, Socket socket)

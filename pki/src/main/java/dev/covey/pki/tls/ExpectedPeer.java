@@ -23,8 +23,11 @@ public interface ExpectedPeer {
         return (peer, dialled) -> peer.name().id().equals(id);
     }
 
-    /** The node whose id is the host name that the client gave to TLS (gRPC: the authority). */
+    /**
+     * The node whose {@link ServerNames#ofNode name} is the host name that the client gave to TLS (gRPC: the
+     * authority).
+     */
     static ExpectedPeer namedByHost() {
-        return (peer, dialled) -> peer.name().id().equals(dialled);
+        return (peer, dialled) -> ServerNames.ofNode(peer.name().id()).equals(dialled);
     }
 }

@@ -59,11 +59,6 @@ public final class HttpsTrustManager extends ChainTrustManager {
         check(chain, PeerVerifier.SERVER);
     }
 
-    @Override
-    public X509Certificate[] getAcceptedIssuers() {
-        return authorities.get().certificates().toArray(X509Certificate[]::new);
-    }
-
     private void check(X509Certificate[] chain, String purpose) throws CertificateException {
         PeerIdentity peer = PeerVerifier.verify(chain, authorities.get(), purpose);
         if (!kinds.contains(peer.name().kind())) {

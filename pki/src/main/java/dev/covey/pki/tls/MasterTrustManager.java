@@ -42,9 +42,4 @@ public final class MasterTrustManager extends ChainTrustManager {
                     "the peer is not a master: " + peer.name().id());
         }
     }
-
-    @Override
-    public X509Certificate[] getAcceptedIssuers() {
-        return authorities.get().certificates().toArray(X509Certificate[]::new);
-    }
 }

@@ -59,11 +59,6 @@ public final class MemberTrustManager extends ChainTrustManager {
         });
     }
 
-    @Override
-    public X509Certificate[] getAcceptedIssuers() {
-        return authorities.get().certificates().toArray(X509Certificate[]::new);
-    }
-
     private PeerIdentity genuine(X509Certificate[] chain, String purpose) throws CertificateException {
         TrustBundle now = authorities.get();
         try {

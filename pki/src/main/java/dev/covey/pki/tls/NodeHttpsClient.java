@@ -40,13 +40,14 @@ public final class NodeHttpsClient implements AutoCloseable {
     /**
      * Creates a client.
      *
+     * @param serverName the cluster's, from {@link ServerNames}
      * @param connectTimeout includes the TLS handshake
      * @param executor null for threads of the client's own
      */
-    public NodeHttpsClient(SSLContext tls, Duration connectTimeout, @Nullable Executor executor) {
+    public NodeHttpsClient(SSLContext tls, String serverName, Duration connectTimeout, @Nullable Executor executor) {
         HttpClient.Builder builder = HttpClient.newBuilder()
                 .sslContext(tls)
-                .sslParameters(TlsContexts.clusterClient())
+                .sslParameters(TlsContexts.client(serverName))
                 .version(HttpClient.Version.HTTP_1_1)
                 .connectTimeout(connectTimeout);
         this.http = (executor == null ? builder : builder.executor(executor)).build();

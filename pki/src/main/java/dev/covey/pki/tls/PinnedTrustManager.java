@@ -62,11 +62,6 @@ public final class PinnedTrustManager extends ChainTrustManager {
         throw new CertificateException("this side is a client");
     }
 
-    @Override
-    public X509Certificate[] getAcceptedIssuers() {
-        return new X509Certificate[0];
-    }
-
     private CertificateException otherCluster(X509Certificate[] chain) {
         String found = chain.length == 0 ? "nothing" : X509Fingerprint.of(chain[chain.length - 1]);
         return new CertificateException(new ProblemException(new Problem.Failed(

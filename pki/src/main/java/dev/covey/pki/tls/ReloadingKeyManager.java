@@ -1,12 +1,18 @@
 package dev.covey.pki.tls;
 
 import dev.covey.pki.identity.TlsCredentials;
+import dev.covey.pki.x509.PeerName;
+import dev.covey.pki.x509.TrustBundle;
 import java.net.Socket;
 import java.security.Principal;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.net.ssl.ExtendedSSLSession;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SNIServerName;
@@ -17,31 +23,63 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A TLS key manager that always presents the latest credentials. A server may also have a public certificate, which it
- * presents unless the client requests {@link TlsContexts#CLUSTER_NAME} by SNI (RFC 6066). Thread-safe.
+ * A TLS key manager that always presents the latest credentials. A server presents the cluster's certificate only to
+ * clients that ask for one of its {@link ServerNames}. Thread-safe.
  */
 public final class ReloadingKeyManager extends X509ExtendedKeyManager {
 
     private static final String CLUSTER = "cluster-";
     private static final String PUBLIC = "public-";
+    private static final String DISGUISE = "disguise-";
 
     private final ReloadableCredentials cluster;
-    private final @Nullable ReloadableCredentials open;
+    private final Predicate<List<String>> asksForCluster;
+    private final @Nullable Strangers strangers;
 
-    /** Creates a key manager with only the cluster's credentials. */
-    public ReloadingKeyManager(ReloadableCredentials cluster) {
-        this(cluster, null);
+    /**
+     * What an HTTPS port presents to clients that do not ask for the cluster's certificate.
+     *
+     * @param usual from any issuer; the cluster's own CA certificate is left out of its chain
+     * @param disguise replaces the usual one if the cluster has issued that and must not be recognised
+     * @param hiddenFrom gets a client's address as text, or an empty one if it is unknown; must not block
+     */
+    public record Strangers(
+            ReloadableCredentials usual, ReloadableCredentials disguise, Predicate<String> hiddenFrom) {}
+
+    /** Creates a key manager that presents the same credentials to everybody. */
+    public ReloadingKeyManager(ReloadableCredentials credentials) {
+        this(credentials, _ -> true, null);
+    }
+
+    private ReloadingKeyManager(
+            ReloadableCredentials cluster, Predicate<List<String>> asksForCluster, @Nullable Strangers strangers) {
+        this.cluster = cluster;
+        this.asksForCluster = asksForCluster;
+        this.strangers = strangers;
+    }
+
+    /** Returns a node's key manager for other nodes. As a server, it refuses the handshakes of strangers. */
+    public static ReloadingKeyManager ofNode(ReloadableCredentials node) {
+        String name = ServerNames.ofNode(
+                PeerName.of(node.current().certificate()).orElseThrow().id());
+        return new ReloadingKeyManager(node, names -> names.contains(name), null);
     }
 
     /**
-     * Creates a key manager that selects credentials by SNI.
+     * Returns the key manager of an HTTPS port.
      *
      * @param cluster issued by the cluster's CA
-     * @param open externally issued, for other clients; null for none
+     * @param authorities the CAs by which clients may ask for it
      */
-    public ReloadingKeyManager(ReloadableCredentials cluster, @Nullable ReloadableCredentials open) {
-        this.cluster = cluster;
-        this.open = open;
+    public static ReloadingKeyManager ofHttpsPort(
+            ReloadableCredentials cluster, Supplier<TrustBundle> authorities, Strangers strangers) {
+        return new ReloadingKeyManager(
+                cluster,
+                names -> !names.isEmpty()
+                        && authorities.get().certificates().stream()
+                                .map(ServerNames::ofCluster)
+                                .anyMatch(names::contains),
+                strangers);
     }
 
     @Override
@@ -81,7 +119,13 @@ public final class ReloadingKeyManager extends X509ExtendedKeyManager {
     @Override
     public X509Certificate @Nullable [] getCertificateChain(String alias) {
         TlsCredentials found = named(alias);
-        return found == null ? null : found.chain().toArray(X509Certificate[]::new);
+        if (found == null) {
+            return null;
+        }
+        // The digest of the CA's certificate would tell a stranger the cluster's server name.
+        return found.chain().stream()
+                .filter(each -> !alias.startsWith(PUBLIC) || !isClusterRoot(each))
+                .toArray(X509Certificate[]::new);
     }
 
     @Override
@@ -91,7 +135,22 @@ public final class ReloadingKeyManager extends X509ExtendedKeyManager {
     }
 
     private @Nullable String server(String type, @Nullable SSLSession session) {
-        return open == null || asksForCluster(session) ? alias(CLUSTER, cluster, type) : alias(PUBLIC, open, type);
+        if (asksForCluster.test(serverNames(session))) {
+            return alias(CLUSTER, cluster, type);
+        }
+        if (strangers == null) {
+            return null;
+        }
+        String client = session == null ? "" : Objects.requireNonNullElse(session.getPeerHost(), "");
+        return PeerName.of(strangers.usual().current().certificate()).isPresent()
+                        && strangers.hiddenFrom().test(client)
+                ? alias(DISGUISE, strangers.disguise(), type)
+                : alias(PUBLIC, strangers.usual(), type);
+    }
+
+    private static boolean isClusterRoot(X509Certificate certificate) {
+        return certificate.getSubjectX500Principal().equals(certificate.getIssuerX500Principal())
+                && PeerName.of(certificate).isPresent();
     }
 
     private @Nullable String client(String[] types) {
@@ -120,7 +179,13 @@ public final class ReloadingKeyManager extends X509ExtendedKeyManager {
         if (alias.startsWith(CLUSTER)) {
             return cluster.named(number(alias, CLUSTER));
         }
-        return open != null && alias.startsWith(PUBLIC) ? open.named(number(alias, PUBLIC)) : null;
+        if (strangers == null) {
+            return null;
+        }
+        if (alias.startsWith(DISGUISE)) {
+            return strangers.disguise().named(number(alias, DISGUISE));
+        }
+        return alias.startsWith(PUBLIC) ? strangers.usual().named(number(alias, PUBLIC)) : null;
     }
 
     private static long number(String alias, String prefix) {
@@ -131,11 +196,11 @@ public final class ReloadingKeyManager extends X509ExtendedKeyManager {
         }
     }
 
-    private static boolean asksForCluster(@Nullable SSLSession session) {
+    private static List<String> serverNames(@Nullable SSLSession session) {
         List<SNIServerName> names =
                 session instanceof ExtendedSSLSession extended ? extended.getRequestedServerNames() : List.of();
         return names.stream()
-                .anyMatch(name -> name instanceof SNIHostName host
-                        && host.getAsciiName().equalsIgnoreCase(TlsContexts.CLUSTER_NAME));
+                .flatMap(name -> name instanceof SNIHostName host ? Stream.of(host.getAsciiName()) : Stream.empty())
+                .toList();
     }
 }

@@ -25,12 +25,6 @@ public final class TlsContexts {
     /** The JSSE name of the only enabled protocol. */
     public static final String PROTOCOL = "TLSv1.3";
 
-    /**
-     * The server name that asks a master's HTTPS port for the cluster's own certificate. Dial the port by IP address
-     * when setting it: the JDK's HTTP client replaces it by a host name.
-     */
-    public static final String CLUSTER_NAME = "cluster.covey.internal";
-
     private static final int MAX_CAUSES = 16;
 
     // Only clients without a certificate resume sessions; all others do a full handshake.
@@ -97,15 +91,20 @@ public final class TlsContexts {
         return parameters;
     }
 
-    /** Returns client parameters for connections between nodes. */
-    public static SSLParameters memberClient() {
+    /** Returns client parameters without a server name of their own. */
+    public static SSLParameters client() {
         return parameters();
     }
 
-    /** Returns client parameters that request the cluster's own certificate from a master's HTTPS port. */
-    public static SSLParameters clusterClient() {
+    /**
+     * Returns client parameters that ask for a certificate of the cluster. With the JDK's HTTP client, dial by IP
+     * address: it replaces the name by a host name.
+     *
+     * @param serverName one of {@link ServerNames}
+     */
+    public static SSLParameters client(String serverName) {
         SSLParameters parameters = parameters();
-        parameters.setServerNames(List.of(new SNIHostName(CLUSTER_NAME)));
+        parameters.setServerNames(List.of(new SNIHostName(serverName)));
         return parameters;
     }
 

@@ -29,8 +29,6 @@ public record PeerName(String clusterId, Kind kind, String id) {
         NODE,
         /** A master's HTTPS port. */
         SERVER,
-        /** The HTTPS port of any other node. It serves subscriptions and never passes as a master. */
-        RELAY,
         /** A client of the database that sees the system space read-only and redacted. */
         READER,
         /** A client of the database; {@code id} is its user there. */
@@ -43,9 +41,8 @@ public record PeerName(String clusterId, Kind kind, String id) {
     }
 
     private static final int URI_NAME = 6;
-    private static final Pattern FORM =
-            Pattern.compile("covey://([a-z0-9][a-z0-9-]{0,63})/(authority|node|server|relay|reader|client)"
-                    + "/([a-z0-9][a-z0-9-]{0,63})");
+    private static final Pattern FORM = Pattern.compile(
+            "covey://([a-z0-9][a-z0-9-]{0,63})/(authority|node|server|reader|client)" + "/([a-z0-9][a-z0-9-]{0,63})");
 
     public PeerName {
         FieldChecks.id("clusterId", clusterId);

@@ -126,7 +126,7 @@ class GrpcTlsTest {
 
     private static String ask(Server server, SslContext context, String nodeId) throws Exception {
         ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", server.getPort())
-                .overrideAuthority(nodeId)
+                .overrideAuthority(ServerNames.ofNode(nodeId))
                 .sslContext(context)
                 .build();
         try {

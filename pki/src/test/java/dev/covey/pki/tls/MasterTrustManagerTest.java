@@ -45,8 +45,8 @@ final class MasterTrustManagerTest {
         var trustManager = new MasterTrustManager(trust::authorities, "m1"::equals);
         SSLContext served =
                 TlsContexts.context(new ReloadingKeyManager(new ReloadableCredentials(shown)), trustManager);
-        try (LoopbackTlsServer server = new LoopbackTlsServer(served, TlsContexts.memberClient())) {
-            return server.call(TlsContexts.context(null, trustManager), TlsContexts.clusterClient());
+        try (LoopbackTlsServer server = new LoopbackTlsServer(served, TlsContexts.client())) {
+            return server.call(TlsContexts.context(null, trustManager), TlsContexts.client());
         }
     }
 }

@@ -65,7 +65,7 @@ class MemberTlsTest {
     @Test
     void aClientWithoutACertificateIsRefused() {
         SSLContext bare = TlsContexts.context(null, trusting(trusted::get, ExpectedPeer.any()));
-        assertThatThrownBy(() -> server.call(bare, TlsContexts.memberClient())).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> server.call(bare, TlsContexts.client())).isInstanceOf(IOException.class);
     }
 
     @Test
@@ -75,7 +75,7 @@ class MemberTlsTest {
         assertRefused(stranger, "not from this cluster's CA");
         events.clear();
         SSLContext own = TlsContexts.context(keys(stranger), trusting(foreign::authorities, ExpectedPeer.any()));
-        assertThatThrownBy(() -> server.call(own, TlsContexts.memberClient()))
+        assertThatThrownBy(() -> server.call(own, TlsContexts.client()))
                 .hasStackTraceContaining("not from this cluster's CA");
     }
 
@@ -92,20 +92,19 @@ class MemberTlsTest {
     @Test
     void aNodeRemovedWhileConnectedIsRefusedAtTheNextHandshake() throws IOException {
         SSLContext context = context(worker, ExpectedPeer.any());
-        server.call(context, TlsContexts.memberClient());
-        server.call(context, TlsContexts.memberClient());
+        server.call(context, TlsContexts.client());
+        server.call(context, TlsContexts.client());
         members.set(new MemberList(members.get().pins(), Set.of("w1")));
-        assertThatThrownBy(() -> server.call(context, TlsContexts.memberClient()))
-                .isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> server.call(context, TlsContexts.client())).isInstanceOf(IOException.class);
         assertThat(events).anyMatch(each -> each.contains("w1 was removed"));
     }
 
     @Test
     void aMasterRemovedMeanwhileIsRefusedByItsClientsNextHandshake() throws IOException {
         SSLContext context = context(worker, ExpectedPeer.any());
-        server.call(context, TlsContexts.memberClient(), "m1");
+        server.call(context, TlsContexts.client(), "m1");
         members.set(new MemberList(members.get().pins(), Set.of("m1")));
-        assertThatThrownBy(() -> server.call(context, TlsContexts.memberClient(), "m1"))
+        assertThatThrownBy(() -> server.call(context, TlsContexts.client(), "m1"))
                 .hasStackTraceContaining("m1 was removed");
     }
 
@@ -123,30 +122,29 @@ class MemberTlsTest {
             var holder = new ReloadingKeyManager(new ReloadableCredentials(trust.holder(kind, "w1", NOW)));
             SSLContext context = TlsContexts.context(holder, trusting(trusted::get, ExpectedPeer.any()));
             events.clear();
-            assertThatThrownBy(() -> server.call(context, TlsContexts.memberClient()))
-                    .isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> server.call(context, TlsContexts.client())).isInstanceOf(IOException.class);
             assertThat(events).anyMatch(each -> each.contains("not a node certificate"));
         }
     }
 
     @Test
     void aNodeOtherThanTheDialledOneIsRefused() throws IOException {
-        server.call(context(worker, ExpectedPeer.node("m1")), TlsContexts.memberClient());
-        server.call(context(worker, ExpectedPeer.namedByHost()), TlsContexts.memberClient(), "m1");
-        assertThatThrownBy(() -> server.call(context(worker, ExpectedPeer.node("m2")), TlsContexts.memberClient()))
+        server.call(context(worker, ExpectedPeer.node("m1")), TlsContexts.client());
+        server.call(context(worker, ExpectedPeer.namedByHost()), TlsContexts.client(), ServerNames.ofNode("m1"));
+        assertThatThrownBy(() -> server.call(context(worker, ExpectedPeer.node("m2")), TlsContexts.client()))
                 .hasStackTraceContaining("reached a different node");
-        assertThatThrownBy(() ->
-                        server.call(context(worker, ExpectedPeer.namedByHost()), TlsContexts.memberClient(), "m2"))
+        assertThatThrownBy(() -> server.call(
+                        context(worker, ExpectedPeer.namedByHost()), TlsContexts.client(), ServerNames.ofNode("m2")))
                 .hasStackTraceContaining("reached a different node");
     }
 
     @Test
     void aRenewedCertificateIsServedAtTheNextHandshakeWithoutARestart() throws Exception {
         SSLContext client = context(worker, ExpectedPeer.any());
-        assertThat(leaf(server.call(client, TlsContexts.memberClient()))).isEqualTo(master.certificate());
+        assertThat(leaf(server.call(client, TlsContexts.client()))).isEqualTo(master.certificate());
         NodeIdentity renewed = trust.node("m1", master.key(), NOW.plusSeconds(3600));
         masterLive.swap(renewed.credentials());
-        assertThat(leaf(server.call(client, TlsContexts.memberClient()))).isEqualTo(renewed.certificate());
+        assertThat(leaf(server.call(client, TlsContexts.client()))).isEqualTo(renewed.certificate());
     }
 
     @Test
@@ -175,14 +173,14 @@ class MemberTlsTest {
     void noSessionIsResumedSoThatEveryHandshakeIsChecked() throws IOException {
         SSLContext client = context(worker, ExpectedPeer.any());
         for (int i = 0; i < 3; i++) {
-            assertThat(server.call(client, TlsContexts.memberClient(), "m1").isValid())
+            assertThat(server.call(client, TlsContexts.client(), "m1").isValid())
                     .isFalse();
         }
         assertThat(client.getClientSessionContext().getIds().hasMoreElements()).isFalse();
     }
 
     private SSLSession call(NodeIdentity as) throws IOException {
-        return server.call(context(as, ExpectedPeer.any()), TlsContexts.memberClient());
+        return server.call(context(as, ExpectedPeer.any()), TlsContexts.client());
     }
 
     private void assertRefused(NodeIdentity who, String why) {
@@ -253,7 +251,7 @@ class MemberTlsTest {
         assertRefused(worker, "not from this cluster's CA");
         pinned = true;
         SSLContext old = TlsContexts.context(keys(worker), trusting(trust::authorities, ExpectedPeer.any()));
-        server.call(old, TlsContexts.memberClient());
+        server.call(old, TlsContexts.client());
         assertThat(server.lastPeer().orElseThrow().name().id()).isEqualTo("w1");
         assertRefused(trust.node("w1"), "not from this cluster's CA");
     }

@@ -10,8 +10,10 @@ import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import dev.covey.pki.ExternalCertificates;
 import dev.covey.pki.TestTrust;
+import dev.covey.pki.ca.PlaceholderCertificate;
 import dev.covey.pki.identity.NodeIdentity;
 import dev.covey.pki.identity.TlsCredentials;
+import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PeerName;
 import dev.covey.pki.x509.X509Fingerprint;
 import java.io.IOException;
@@ -49,6 +51,10 @@ class OpenTlsTest {
     private final TlsCredentials own = trust.holder(PeerName.Kind.SERVER, "m1", NOW);
     private final ReloadableCredentials served = new ReloadableCredentials(own);
     private final String digest = X509Fingerprint.of(trust.authority().certificate());
+    private final P256Key key = P256Key.generate();
+    private final ReloadableCredentials disguise = new ReloadableCredentials(
+            new TlsCredentials(key.privateKey(), List.of(PlaceholderCertificate.of(key, "192.0.2.1", NOW, LONG))));
+    private volatile boolean hidden;
     private LoopbackTlsServer server;
 
     @BeforeEach
@@ -112,7 +118,7 @@ class OpenTlsTest {
     void aJoinerKnowsTheClusterByItsDigestAndGetsItsAuthority() throws IOException {
         var pinned = new PinnedTrustManager(digest, InstantSource.fixed(NOW));
         assertThat(pinned.authority()).isEmpty();
-        server.call(TlsContexts.context(null, pinned), TlsContexts.clusterClient());
+        server.call(TlsContexts.context(null, pinned), TlsContexts.client(ServerNames.ofCluster(digest)));
         assertThat(pinned.authority()).contains(trust.authority().certificate());
     }
 
@@ -142,13 +148,25 @@ class OpenTlsTest {
         X509Certificate provided = ExternalCertificates.certificate(rsa);
         var open = new ReloadableCredentials(new TlsCredentials(rsa.getPrivate(), List.of(provided)));
         try (LoopbackTlsServer two = serving(open)) {
-            assertThat(leaf(two.call(client(null, NOW), TlsContexts.clusterClient())))
+            assertThat(leaf(two.call(client(null, NOW), TlsContexts.client(ServerNames.ofCluster(digest)))))
                     .isEqualTo(own.certificate());
             SSLContext browser = TlsContexts.context(null, new TrustAll());
-            assertThat(leaf(two.call(browser, TlsContexts.memberClient(), "vpn.example.com")))
+            assertThat(leaf(two.call(browser, TlsContexts.client(), "vpn.example.com")))
                     .isEqualTo(provided);
-            assertThat(leaf(two.call(browser, TlsContexts.memberClient()))).isEqualTo(provided);
+            assertThat(leaf(two.call(browser, TlsContexts.client()))).isEqualTo(provided);
         }
+    }
+
+    @Test
+    void aStrangerNeverGetsTheCaAndNothingOfTheClusterWhileItIsHidden() throws IOException {
+        SSLContext stranger = TlsContexts.context(null, new TrustAll());
+        var ofOtherCluster = TlsContexts.client(ServerNames.ofCluster(foreign.authorities()));
+        assertThat(server.call(stranger, ofOtherCluster).getPeerCertificates()).containsExactly(own.certificate());
+        hidden = true;
+        SSLContext withoutSession = TlsContexts.context(null, new TrustAll());
+        assertThat(server.call(withoutSession, ofOtherCluster).getPeerCertificates())
+                .containsExactly(disguise.current().certificate());
+        join(digest, NOW);
     }
 
     @Test
@@ -165,7 +183,7 @@ class OpenTlsTest {
         http.start();
         try (HttpClient client = HttpClient.newBuilder()
                 .sslContext(client(master.credentials(), NOW))
-                .sslParameters(TlsContexts.clusterClient())
+                .sslParameters(TlsContexts.client(ServerNames.ofCluster(digest)))
                 .build()) {
             var uri = URI.create("https://127.0.0.1:" + http.getAddress().getPort() + "/");
             var response = client.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.discarding());
@@ -184,8 +202,9 @@ class OpenTlsTest {
     }
 
     private LoopbackTlsServer serving(@Nullable ReloadableCredentials open) throws IOException {
-        return new LoopbackTlsServer(
-                TlsContexts.context(new ReloadingKeyManager(served, open), trustManager()), TlsContexts.openServer());
+        var strangers = new ReloadingKeyManager.Strangers(open == null ? served : open, disguise, _ -> hidden);
+        var keys = ReloadingKeyManager.ofHttpsPort(served, trust::authorities, strangers);
+        return new LoopbackTlsServer(TlsContexts.context(keys, trustManager()), TlsContexts.openServer());
     }
 
     private HttpsTrustManager trustManager() {
@@ -197,7 +216,7 @@ class OpenTlsTest {
     }
 
     private SSLSession call(@Nullable TlsCredentials as, Instant clock) throws IOException {
-        return server.call(client(as, clock), TlsContexts.clusterClient());
+        return server.call(client(as, clock), TlsContexts.client(ServerNames.ofCluster(digest)));
     }
 
     private SSLContext client(@Nullable TlsCredentials as, Instant clock) {
@@ -208,7 +227,7 @@ class OpenTlsTest {
 
     private void join(String expected, Instant clock) throws IOException {
         var pinned = new PinnedTrustManager(expected, InstantSource.fixed(clock));
-        server.call(TlsContexts.context(null, pinned), TlsContexts.clusterClient());
+        server.call(TlsContexts.context(null, pinned), TlsContexts.client(ServerNames.ofCluster(digest)));
     }
 
     private static X509Certificate leaf(SSLSession session) throws IOException {
@@ -222,10 +241,5 @@ class OpenTlsTest {
 
         @Override
         protected void checkServer(X509Certificate[] chain, @Nullable String dialled) {}
-
-        @Override
-        public X509Certificate[] getAcceptedIssuers() {
-            return new X509Certificate[0];
-        }
     }
 }

@@ -1,6 +1,7 @@
 package dev.covey.store.peer;
 
 import dev.covey.model.HostPort;
+import dev.covey.pki.tls.ServerNames;
 import dev.covey.pki.tls.TlsContexts;
 import dev.covey.pki.x509.PeerName;
 import dev.covey.store.proto.MemberStatus;
@@ -14,6 +15,7 @@ import java.net.Socket;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
 /**
@@ -41,14 +43,15 @@ final class PeerConnection implements Closeable {
     final DataOutputStream out;
     private final Socket socket;
 
-    private PeerConnection(Socket socket, SSLContext context, boolean client) throws IOException {
+    private PeerConnection(Socket socket, SSLContext context, SSLParameters parameters, boolean client)
+            throws IOException {
         this.socket = socket;
         socket.setTcpNoDelay(true);
         setReadTimeout(HANDSHAKE_TIMEOUT);
         SSLSocket tls = (SSLSocket) context.getSocketFactory()
                 .createSocket(socket, socket.getInetAddress().getHostAddress(), socket.getPort(), true);
         tls.setUseClientMode(client);
-        tls.setSSLParameters(client ? TlsContexts.memberClient() : TlsContexts.memberServer());
+        tls.setSSLParameters(parameters);
         tls.startHandshake();
         node = PeerName.of((X509Certificate) tls.getSession().getPeerCertificates()[0])
                 .orElseThrow(() -> new IOException("the certificate names no node"))
@@ -58,14 +61,15 @@ final class PeerConnection implements Closeable {
     }
 
     static PeerConnection accept(Socket socket, SSLContext tls) throws IOException {
-        return new PeerConnection(socket, tls, false);
+        return new PeerConnection(socket, tls, TlsContexts.memberServer(), false);
     }
 
     static PeerConnection dial(String node, HostPort address, SSLContext tls, Duration timeout) throws IOException {
         Socket socket = new Socket();
         try {
             socket.connect(new InetSocketAddress(address.host(), address.port()), (int) timeout.toMillis());
-            PeerConnection connection = new PeerConnection(socket, tls, true);
+            PeerConnection connection =
+                    new PeerConnection(socket, tls, TlsContexts.client(ServerNames.ofNode(node)), true);
             if (!connection.node.equals(node)) {
                 throw new IOException("reached a different node: " + connection.node);
             }

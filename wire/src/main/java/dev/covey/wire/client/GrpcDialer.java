@@ -1,6 +1,7 @@
 package dev.covey.wire.client;
 
 import dev.covey.model.HostPort;
+import dev.covey.pki.tls.ServerNames;
 import dev.covey.wire.frames.FrameObserver;
 import dev.covey.wire.frames.GrpcLinkStream;
 import dev.covey.wire.link.LinkStream;
@@ -75,7 +76,7 @@ public final class GrpcDialer implements MasterDialer, MultipathClient.Dialer, A
 
     private ManagedChannel channel(String master, HostPort address) {
         return NettyChannelBuilder.forAddress(address.host(), address.port())
-                .overrideAuthority(master)
+                .overrideAuthority(ServerNames.ofNode(master))
                 .sslContext(sslContext())
                 .eventLoopGroup(group)
                 .channelType(NioSocketChannel.class)

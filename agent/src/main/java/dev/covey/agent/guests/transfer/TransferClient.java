@@ -1,5 +1,6 @@
 package dev.covey.agent.guests.transfer;
 
+import dev.covey.pki.tls.ServerNames;
 import dev.covey.pki.tls.TlsContexts;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
@@ -77,7 +78,7 @@ public record TransferClient(Function<String, SSLContext> tls, Clock clock) {
             SSLSocket secured = (SSLSocket) tls.apply(target.getNode())
                     .getSocketFactory()
                     .createSocket(socket, target.getNode(), target.getPort(), true);
-            secured.setSSLParameters(TlsContexts.memberClient());
+            secured.setSSLParameters(TlsContexts.client(ServerNames.ofNode(target.getNode())));
             TransferChannel channel = new TransferChannel(socket, secured);
             channel.readTimeout(ACCEPT_TIMEOUT);
             secured.startHandshake();

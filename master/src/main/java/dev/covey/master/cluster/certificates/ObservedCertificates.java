@@ -46,7 +46,7 @@ public record ObservedCertificates(String name, List<Item> items, List<String> t
                 case NODE -> NODE;
                 case SERVER -> CONSOLE;
                 case AUTHORITY -> AUTHORITY;
-                case RELAY, READER, CLIENT -> PROVIDED;
+                case READER, CLIENT -> PROVIDED;
             };
         }
     }

@@ -6,6 +6,7 @@ import dev.covey.master.cluster.firewall.rules.FirewallInventory;
 import dev.covey.master.platform.http.RequestPeer;
 import dev.covey.model.CidrBlock;
 import dev.covey.model.ExposureSettings;
+import dev.covey.model.HostLiterals;
 import dev.covey.runtime.resource.Resources;
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -13,6 +14,7 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +48,17 @@ public final class ConsoleAccess {
     public boolean admits(RequestPeer peer) {
         Snapshot now = snapshot();
         return now.admits(peer.address()) && now.admits(peer.client());
+    }
+
+    /** Returns whether a client must not recognise this master, given the source of its connection as text. */
+    public boolean hidesFrom(String source) {
+        Snapshot now = snapshot();
+        return !now.networks.isEmpty()
+                && Optional.of(source)
+                        .filter(HostLiterals::isAddress)
+                        .flatMap(HostLiterals::parse)
+                        .filter(now::admits)
+                        .isEmpty();
     }
 
     /** Returns the networks of the trusted proxies. */

@@ -202,7 +202,8 @@ public final class RemoteClient {
     }
 
     private NodeHttpsClient client(RemoteTrust trust) {
-        return new NodeHttpsClient(TlsContexts.context(null, trust.manager(time)), CONNECT, threads);
+        return new NodeHttpsClient(
+                TlsContexts.context(null, trust.manager(time)), trust.serverName(), CONNECT, threads);
     }
 
     /** A cluster cannot name an address of this machine unless an administrator linked it at one. */

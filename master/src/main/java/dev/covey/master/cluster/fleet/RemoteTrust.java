@@ -5,6 +5,7 @@ import dev.covey.pki.tls.ChainTrustManager;
 import dev.covey.pki.tls.HttpsTrustManager;
 import dev.covey.pki.tls.MemberPolicy;
 import dev.covey.pki.tls.PinnedTrustManager;
+import dev.covey.pki.tls.ServerNames;
 import dev.covey.pki.x509.PeerName;
 import dev.covey.pki.x509.TrustBundle;
 import java.time.InstantSource;
@@ -26,6 +27,12 @@ record RemoteTrust(String caDigest, Optional<String> authorities, boolean anyNod
 
     RemoteTrust withAnyNode(boolean any) {
         return new RemoteTrust(caDigest, authorities, any);
+    }
+
+    String serverName() {
+        return authorities
+                .map(pem -> ServerNames.ofCluster(TrustBundle.parse(pem)))
+                .orElseGet(() -> ServerNames.ofCluster(caDigest));
     }
 
     ChainTrustManager manager(InstantSource time) {

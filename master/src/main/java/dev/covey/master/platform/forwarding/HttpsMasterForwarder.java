@@ -23,10 +23,9 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -91,8 +90,7 @@ public final class HttpsMasterForwarder implements ActiveMasterForwarder {
      * @param stalled whether the disk of a master, by node id, has stopped completing writes
      * @param self this master's node id
      * @param selector selects the links to other masters
-     * @param tls presents this node's certificate and trusts the cluster's servers
-     * @param executor runs the HTTP client's tasks
+     * @param clients creates a client with this master's certificate and a connect timeout
      */
     public HttpsMasterForwarder(
             StoreReader reader,
@@ -100,14 +98,13 @@ public final class HttpsMasterForwarder implements ActiveMasterForwarder {
             Predicate<String> stalled,
             String self,
             AddressSelector selector,
-            SSLContext tls,
-            Executor executor) {
+            Function<Duration, NodeHttpsClient> clients) {
         this.reader = reader;
         this.leadership = leadership;
         this.stalled = stalled;
         this.self = self;
         this.selector = selector;
-        this.newClient = () -> new NodeHttpsClient(tls, CONNECT, executor);
+        this.newClient = () -> clients.apply(CONNECT);
         this.client = newClient.get();
     }
 

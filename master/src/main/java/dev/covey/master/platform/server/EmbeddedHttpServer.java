@@ -77,8 +77,9 @@ public final class EmbeddedHttpServer implements AutoCloseable {
     public static EmbeddedHttpServer start(
             Listen listen, Function<ApiRequest, ApiResponse> handler, Clock clock, TaskRunner tasks) {
         HttpLimits limits = listen.bounds();
-        ConnectionFactory[] protocols =
-                listen.tls().map(tls -> HttpProtocols.secure(tls, limits)).orElseGet(() -> HttpProtocols.plain(limits));
+        ConnectionFactory[] protocols = listen.tls()
+                .map(tls -> HttpProtocols.secure(tls, limits, listen.policy().servesNodes()))
+                .orElseGet(() -> HttpProtocols.plain(limits));
         var connector = new LimitedConnector(
                 server(handler, tasks), new ClientLimits(limits, listen.policy(), clock), tasks, protocols);
         connector.setHost(listen.host());

@@ -19,21 +19,21 @@ final class HttpProtocols {
     }
 
     /** HTTP/2 and HTTP/1.1 over TLS. */
-    static ConnectionFactory[] secure(SSLContext context, HttpLimits limits) {
+    static ConnectionFactory[] secure(SSLContext context, HttpLimits limits, boolean servesNodes) {
         HttpConfiguration http = configuration(limits);
         var alpn = new ALPNServerConnectionFactory("h2", "http/1.1");
         alpn.setDefaultProtocol("http/1.1");
-        var tls = new SslConnectionFactory(tls(context), alpn.getProtocol());
+        var tls = new SslConnectionFactory(tls(context, servesNodes), alpn.getProtocol());
         // The customizer would refuse every Host header that the certificate does not name.
         tls.setEnsureSecureRequestCustomizer(false);
         return new ConnectionFactory[] {tls, alpn, new LimitedHttp2(http, limits.streams()), new LimitedHttp1(http)};
     }
 
-    private static SslContextFactory.Server tls(SSLContext context) {
+    private static SslContextFactory.Server tls(SSLContext context, boolean servesNodes) {
         var tls = new SslContextFactory.Server();
         tls.setSslContext(context);
         tls.setIncludeProtocols("TLSv1.3", "TLSv1.2");
-        tls.setWantClientAuth(true);
+        tls.setWantClientAuth(servesNodes);
         tls.setRenegotiationAllowed(false);
         return tls;
     }

@@ -15,17 +15,19 @@ import java.util.function.Supplier;
  *
  * @param trustedProxies the networks whose {@code X-Forwarded-For} header counts
  * @param explainsErrorsTo who gets more than a status when the server itself refuses a request
+ * @param servesNodes whether it asks clients for a certificate, which few web servers do
  */
-public record ListenerPolicy(Supplier<List<CidrBlock>> trustedProxies, Predicate<RequestPeer> explainsErrorsTo) {
+public record ListenerPolicy(
+        Supplier<List<CidrBlock>> trustedProxies, Predicate<RequestPeer> explainsErrorsTo, boolean servesNodes) {
 
     /** Trusts no proxy and explains errors to everybody. */
-    public static final ListenerPolicy DEFAULT = new ListenerPolicy(List::of, _ -> true);
+    public static final ListenerPolicy DEFAULT = new ListenerPolicy(List::of, _ -> true, true);
 
     private static final int MAX_HOPS = 8;
 
-    /** Returns a policy that explains errors to nobody. */
+    /** Returns a policy that explains errors to nobody, and asks for no certificate. */
     public static ListenerPolicy terse(Supplier<List<CidrBlock>> trustedProxies) {
-        return new ListenerPolicy(trustedProxies, _ -> false);
+        return new ListenerPolicy(trustedProxies, _ -> false, false);
     }
 
     boolean isProxy(InetAddress address) {

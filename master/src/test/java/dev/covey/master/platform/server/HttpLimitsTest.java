@@ -43,7 +43,8 @@ final class HttpLimitsTest {
     private static final int PROXY = 250;
     private static final ListenerPolicy POLICY = new ListenerPolicy(
             () -> List.of(CidrBlock.parse("127.0.1." + PROXY), CidrBlock.parse("10.0.0.0/8")),
-            peer -> peer.client().isLoopbackAddress());
+            peer -> peer.client().isLoopbackAddress(),
+            true);
 
     private final TestTls tls = new TestTls();
     private final FakeClock clock = new FakeClock();

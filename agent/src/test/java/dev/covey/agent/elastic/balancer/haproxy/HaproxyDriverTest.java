@@ -191,7 +191,7 @@ final class HaproxyDriverTest {
                 .setOnlyTls(true)
                 .setAccount("print");
         for (String name : List.of("a.example.org", "b.example.org")) {
-            SelfSignedCertificate certificate = SelfSignedCertificate.of(name);
+            SiteTestCertificate certificate = SiteTestCertificate.of(name);
             secure.addCertificates(CertificateItem.newBuilder()
                     .setId(name.replace('.', '-'))
                     .setChain(certificate.certificate())
@@ -199,7 +199,7 @@ final class HaproxyDriverTest {
         }
         until(secure.build(), "one", MemberStatus.newBuilder().setUp(true));
         for (String name : List.of("a.example.org", "b.example.org")) {
-            assertThat(SelfSignedCertificate.shown(secure.getTlsPort(), name)).contains("CN=" + name);
+            assertThat(SiteTestCertificate.shown(secure.getTlsPort(), name)).contains("CN=" + name);
         }
         assertThat(get("/.well-known/acme-challenge/token")).isEqualTo("token.print");
         HttpResponse<String> plain = client.send(

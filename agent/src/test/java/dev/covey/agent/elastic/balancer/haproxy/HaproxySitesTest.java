@@ -106,9 +106,9 @@ final class HaproxySitesTest {
         shop.getSiteBuilder().getRoutesBuilder(0).setRedirectPort(443);
         certified(site("blog", two, "*.example.net"), "*.example.net");
         awaitMembers();
-        assertThat(SelfSignedCertificate.shown(tls, "shop.example.org")).contains("CN=shop.example.org");
-        assertThat(SelfSignedCertificate.shown(tls, "a.example.net")).contains("CN=*.example.net");
-        assertThat(SelfSignedCertificate.shown(tls, "other.example.org")).contains("CN=localhost");
+        assertThat(SiteTestCertificate.shown(tls, "shop.example.org")).contains("CN=shop.example.org");
+        assertThat(SiteTestCertificate.shown(tls, "a.example.net")).contains("CN=*.example.net");
+        assertThat(SiteTestCertificate.shown(tls, "other.example.org")).contains("CN=localhost");
         assertThat(plain("shop.example.org", "/x?y")).isEqualTo("308https://shop.example.org/x?y");
         assertThat(plain("shop.example.org", "/.well-known/acme-challenge/t")).isEqualTo("t.print200");
         assertReaches(two, () -> plain("a.example.net", "/.well-known/acme-challenge/t"));
@@ -134,8 +134,8 @@ final class HaproxySitesTest {
                 .setHttp(false);
         certified(site("shop", one, "*.example.org"), "*.example.org");
         awaitMembers();
-        assertThat(SelfSignedCertificate.shown(tls, "own.example.org")).contains("CN=own.example.org");
-        assertThat(SelfSignedCertificate.shown(tls, "a.own.example.org")).contains("CN=own.example.org");
+        assertThat(SiteTestCertificate.shown(tls, "own.example.org")).contains("CN=own.example.org");
+        assertThat(SiteTestCertificate.shown(tls, "a.own.example.org")).contains("CN=own.example.org");
         assertReaches(two, () -> secure("own.example.org", "/"));
         assertReaches(two, () -> secure("stream.example.org", "/"));
         assertThat(two.lastHeaders.get("X-Forwarded-For")).isNull();
@@ -203,7 +203,7 @@ final class HaproxySitesTest {
         site("shop", one, "shop.example.org");
         awaitMembers();
         BalancerItem.Builder bad = certified(site("bad", two, "bad.example.org"), "bad.example.org");
-        bad.getCertificatesBuilder(0).setKey(SelfSignedCertificate.of("other").key());
+        bad.getCertificatesBuilder(0).setKey(SiteTestCertificate.of("other").key());
         site("blog", two, "blog.example.org");
         until(() -> {
             haproxy.share(built());
@@ -290,7 +290,7 @@ final class HaproxySitesTest {
     }
 
     private BalancerItem.Builder certified(BalancerItem.Builder site, String name) throws Exception {
-        SelfSignedCertificate made = SelfSignedCertificate.of(name);
+        SiteTestCertificate made = SiteTestCertificate.of(name);
         site.getSiteBuilder().getRoutesBuilder(0).setCertificate(site.getId());
         return site.setTlsPort(tls)
                 .addCertificates(CertificateItem.newBuilder()

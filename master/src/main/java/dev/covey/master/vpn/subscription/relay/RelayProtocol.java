@@ -2,10 +2,6 @@ package dev.covey.master.vpn.subscription.relay;
 
 import dev.covey.model.AcmeSettings;
 import dev.covey.model.FieldChecks;
-import dev.covey.pki.ca.SigningRequest;
-import dev.covey.pki.x509.P256Key;
-import dev.covey.pki.x509.PemCodec;
-import java.security.PublicKey;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,8 +14,8 @@ public final class RelayProtocol {
     /** Takes a {@link CheckRequest} and returns a {@link CheckReply}. */
     public static final String CHECK = "/v1/subscription-relay/check";
 
-    /** Takes a {@link CertificateRequest} and returns a {@link CertificateReply}. */
-    public static final String CERTIFICATE = "/v1/subscription-relay/certificate";
+    /** Takes an empty object and returns an {@link AcmeReply}. */
+    public static final String ACME = "/v1/subscription-relay/acme";
 
     /** The most hashes in one check; they fit into one request body. */
     static final int MAX_HASHES = 2000;
@@ -48,23 +44,6 @@ public final class RelayProtocol {
     /** Names the hashes whose users are deleted, revoked or disabled at a revision. */
     public record CheckReply(long revision, boolean usersChanged, List<String> invalid) {}
 
-    /** Asks for a certificate for the node's HTTPS port, with a PKCS #10 request in PEM. */
-    public record CertificateRequest(String signingRequest) {
-        private static final String LABEL = "CERTIFICATE REQUEST";
-
-        /** Creates the request for a key. */
-        public static CertificateRequest of(P256Key key) {
-            return new CertificateRequest(PemCodec.text(LABEL, SigningRequest.create(key)));
-        }
-
-        /** Returns the key after verifying that the sender holds it. */
-        public PublicKey verifiedKey() {
-            List<byte[]> blocks = PemCodec.blocks(signingRequest, LABEL);
-            FieldChecks.require(blocks.size() == 1, "signingRequest", "must be exactly one request in PEM.");
-            return SigningRequest.read(blocks.getFirst()).key();
-        }
-    }
-
-    /** A chain in PEM, the node's public address, and the cluster's ACME service if it has one. */
-    public record CertificateReply(String chain, String publicAddress, Optional<AcmeSettings> acme) {}
+    /** The node's public address, and the cluster's ACME service if it has one. */
+    public record AcmeReply(String publicAddress, Optional<AcmeSettings> acme) {}
 }

@@ -8,8 +8,7 @@ import dev.covey.master.platform.auth.ForwardedHeaders;
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.vpn.subscription.SubscriptionService;
-import dev.covey.master.vpn.subscription.relay.RelayProtocol.CertificateReply;
-import dev.covey.master.vpn.subscription.relay.RelayProtocol.CertificateRequest;
+import dev.covey.master.vpn.subscription.relay.RelayProtocol.AcmeReply;
 import dev.covey.master.vpn.subscription.relay.RelayProtocol.CheckRequest;
 import dev.covey.master.vpn.subscription.relay.RelayProtocol.LookupRequest;
 import dev.covey.model.NodeSpec;
@@ -18,26 +17,13 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.json.Json;
-import dev.covey.pki.ca.CertificateAuthority;
-import dev.covey.pki.ca.CertificateTemplate;
-import dev.covey.pki.identity.MasterKeys;
-import dev.covey.pki.x509.PemCodec;
-import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
-import java.security.PublicKey;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /** Serves the {@link RelayProtocol} to nodes that show their certificate, and to nobody else. */
-public record SubscriptionRelayEndpoints(
-        StoreReader reader,
-        SubscriptionService subscriptions,
-        Supplier<MasterKeys> keys,
-        InstantSource time,
-        IdGenerator ids) {
+public record SubscriptionRelayEndpoints(StoreReader reader, SubscriptionService subscriptions) {
 
     private static final String JSON = "application/json";
 
@@ -47,9 +33,7 @@ public record SubscriptionRelayEndpoints(
                 endpoint(RelayProtocol.LOOKUP, "For nodes: the profile of a token.", this::lookup),
                 endpoint(RelayProtocol.CHECK, "For nodes: which copies are invalid.", this::check),
                 endpoint(
-                        RelayProtocol.CERTIFICATE,
-                        "For nodes: a certificate to serve subscriptions with.",
-                        this::certificate));
+                        RelayProtocol.ACME, "For nodes: where and for which name to order a certificate.", this::acme));
     }
 
     private static ApiEndpoint endpoint(String path, String summary, Function<ApiRequest, Object> reply) {
@@ -82,15 +66,10 @@ public record SubscriptionRelayEndpoints(
                 reply -> !reply.invalid().isEmpty());
     }
 
-    private Object certificate(ApiRequest request) {
+    private Object acme(ApiRequest request) {
         Resource<NodeSpec, NodeStatus> node = authenticate(request);
-        PublicKey key =
-                Json.readStrict(request.json(), CertificateRequest.class).verifiedKey();
         Resources resources = reader.local();
-        CertificateAuthority authority = keys.get().authority();
-        CertificateTemplate order = RelayCertificateOrder.of(resources, authority.clusterId(), node.id(), key);
-        return new CertificateReply(
-                PemCodec.text(authority.issue(order, time.instant(), ids::secret)),
+        return new AcmeReply(
                 node.spec().publicAddress(),
                 resources.ownCluster().flatMap(cluster -> cluster.spec().acme()));
     }

@@ -16,10 +16,7 @@ import dev.covey.model.Type;
 import dev.covey.model.UserSettings;
 import dev.covey.model.VirtualIp;
 import dev.covey.model.json.Json;
-import dev.covey.pki.ca.CertificateTemplate;
 import dev.covey.pki.token.BearerTokens;
-import dev.covey.pki.x509.P256Key;
-import dev.covey.pki.x509.PeerName;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -203,22 +200,6 @@ final class SubscriptionRelayTest {
         assertThat(SubscriptionFixture.text(at("cdn.example", Optional.of("html"))))
                 .contains(first, second)
                 .doesNotContain("m1.example", ":8443/sub");
-    }
-
-    @Test
-    void aWorkerGetsNoCertificateForTheNameOfAMaster() {
-        assertThat(order().dnsNames()).containsExactly("w1.example");
-        assertThat(order().name().kind()).isEqualTo(PeerName.Kind.RELAY);
-        setPublicAddress("w1", "m1.example");
-        assertThat(order().dnsNames()).isEmpty();
-    }
-
-    private CertificateTemplate order() {
-        return RelayCertificateOrder.of(
-                new Resources(fixture.store.view()),
-                "village",
-                "w1",
-                P256Key.generate().publicKey());
     }
 
     private Map<String, String> headersAt(String host) {

@@ -6,14 +6,14 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
 /** A certificate that says who it is for, by no authority that anybody knows. */
-record SelfSignedCertificate(String certificate, String key) {
+record SiteTestCertificate(String certificate, String key) {
 
-    static SelfSignedCertificate of(String name) throws IOException, InterruptedException {
+    static SiteTestCertificate of(String name) throws IOException, InterruptedException {
         String both = outputOf("openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days"
                 + " 2"
                 + " -subj /CN=%1$s -addext subjectAltName=DNS:%1$s -keyout - -out -".formatted(name));
         int end = both.indexOf("-----BEGIN CERTIFICATE-----");
-        return new SelfSignedCertificate(both.substring(end), both.substring(0, end));
+        return new SiteTestCertificate(both.substring(end), both.substring(0, end));
     }
 
     /** Whose certificate is shown to who asks for a name. */

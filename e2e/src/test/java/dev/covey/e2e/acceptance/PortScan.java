@@ -1,0 +1,76 @@
+package dev.covey.e2e.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.covey.e2e.lab.LabHost;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Asks every public TCP port of some nodes with several names and paths, as a scanner would. */
+record PortScan(LabHost scanner) {
+
+    private static final Duration BOUND = Duration.ofMinutes(2);
+
+    /** An inbound shows its masquerade site, which the operator may have chosen for several nodes. */
+    private static final String INBOUND_PORT = "443";
+
+    private static final String HANDSHAKES = """
+            for name in -noservername '-servername cluster.covey.internal' '-servername example.org'; do
+                timeout 20 openssl s_client -connect %s $name -showcerts </dev/null >/tmp/seen 2>/dev/null
+                sed -n '/^Acceptable client/,/^Requested/p' /tmp/seen | grep CN
+                openssl crl2pkcs7 -nocrl -certfile /tmp/seen 2>/dev/null |
+                    openssl pkcs7 -print_certs -text -noout 2>/dev/null
+            done; true""";
+
+    private static final String REQUESTS = """
+            for path in / /healthz /install.sh /v1/openapi.json /sub/x /%%zz; do
+                curl -ski --http1.1 -m 20 https://%1$s$path
+            done
+            curl -ski --http1.1 -m 20 -X PUT -H 'Expect: tea' https://%1$s/v1/login
+            curl -si -m 20 http://%1$s/; true""";
+
+    /** The lines of a certificate that differ between unrelated servers: names, dates, and key or signature bytes. */
+    private static final Pattern DISTINCTIVE =
+            Pattern.compile(".*(CN ?=|IP Address:|Not Before|(\\p{XDigit}{2}:){14}).*");
+
+    private static final Pattern NEUTRAL =
+            Pattern.compile("HTTP/1.1 4\\d\\d .*|Date: .*|Content-Length: 0|Connection: close|");
+
+    /** Fails if an answer names Covey, has a body or an unusual header, or links two of the nodes. */
+    void assertNothingIsRecognised(List<LabHost> nodes) {
+        Map<String, String> seenOn = new HashMap<>();
+        for (LabHost node : nodes) {
+            for (String port : ports(node)) {
+                String at = node.address() + ":" + port;
+                String certificates = scanner.tried(BOUND, HANDSHAKES.formatted(at));
+                assertThat(certificates).as(at).doesNotContainIgnoringCase("covey");
+                if (port.equals(INBOUND_PORT)) {
+                    continue;
+                }
+                certificates
+                        .lines()
+                        .map(String::strip)
+                        .filter(DISTINCTIVE.asMatchPredicate())
+                        .forEach(line -> assertThat(seenOn.computeIfAbsent(line, _ -> node.name()))
+                                .as(line)
+                                .isEqualTo(node.name()));
+                assertThat(scanner.tried(BOUND, REQUESTS.formatted(at)).lines().map(String::strip))
+                        .as(at)
+                        .allMatch(NEUTRAL.asMatchPredicate());
+            }
+        }
+        assertThat(Set.copyOf(seenOn.values()))
+                .as("nodes that showed a certificate")
+                .hasSizeGreaterThan(2);
+    }
+
+    private static List<String> ports(LabHost node) {
+        return node.run("ss -Hltn | awk '$4 !~ /127\\.0\\.0|\\[::1\\]/ { sub(/.*:/, \"\", $4); print $4 }' | sort -u")
+                .lines()
+                .toList();
+    }
+}
