@@ -34,6 +34,7 @@ export const PLACES: ReadonlyMap<string, Place | null> = new Map([
   ...at("Certificates", "/settings/certificates", "cert"),
   ...at("Upgrade", "/settings/upgrade", "upgrade"),
   ...[
+    "admin reset",
     "backup restore",
     "cluster show",
     "doctor",

@@ -2,7 +2,7 @@ import { RotateCcw } from "lucide-react";
 import { useCallback, useState } from "react";
 import { call } from "~/api/client";
 import type { BodyOf } from "~/api/operations";
-import { apiPath } from "~/api/paths";
+import { apiPath, linked } from "~/api/paths";
 import type { Operation } from "~/api/types/work";
 import { useWriteReason } from "~/app/useWriteReason";
 import { LoginFields } from "~/forms/ConnectFields";
@@ -14,6 +14,7 @@ import { useLive } from "~/live/hooks";
 import { Button } from "~/ui/Button";
 import { DialogFooter } from "~/ui/Dialog";
 import { FieldStack } from "~/ui/Field";
+import { ClusterPassword } from "./ClusterPassword";
 import styles from "./OperationDialog.module.css";
 import { CLUSTER_CONNECT, NODE_CONNECT, hasEnded } from "./words";
 
@@ -74,6 +75,11 @@ export function OperationFooter(props: { item: Operation; onClose(): void }) {
             {asking ? <LoginFields values={login} set={set} problem={action.problem} /> : null}
             <FormProblem problem={action.problem} onAgain={() => void action.again()} />
           </FieldStack>
+        </div>
+      ) : null}
+      {item.type === CLUSTER_CONNECT && item.status.state === "Succeeded" && linked === undefined ? (
+        <div className={styles["retry"]}>
+          <ClusterPassword cluster={item.status.result} />
         </div>
       ) : null}
       <DialogFooter>

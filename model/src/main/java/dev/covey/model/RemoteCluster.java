@@ -10,6 +10,7 @@ import java.util.Optional;
  * @param caDigest SHA-256 of its DER-encoded CA certificate, 64 lowercase hexadecimal digits
  * @param token the sealed API token; absent once the cluster is archived and no longer contacted
  * @param tombstone present if it is archived because it was deleted
+ * @param adminPassword the sealed first password of a cluster that was created from here, until it has been shown
  * @param discovered what the cluster last said about its nodes and CAs; absent until it has
  */
 public record RemoteCluster(
@@ -17,6 +18,7 @@ public record RemoteCluster(
         String caDigest,
         Optional<SealedSecret> token,
         Optional<ClusterTombstone> tombstone,
+        Optional<SealedSecret> adminPassword,
         Optional<ClusterAddresses> discovered) {
 
     private static final int MAX_ADDRESSES = 8;
@@ -38,12 +40,17 @@ public record RemoteCluster(
 
     /** Returns an archived copy, without the token. */
     public RemoteCluster archive(Optional<ClusterTombstone> deleted) {
-        return new RemoteCluster(addresses, caDigest, Optional.empty(), deleted, Optional.empty());
+        return new RemoteCluster(addresses, caDigest, Optional.empty(), deleted, Optional.empty(), Optional.empty());
     }
 
     /** Returns a copy that knows the cluster's current nodes and the digest of its issuing CA. */
     public RemoteCluster withDiscovered(ClusterAddresses found, String issuingDigest) {
-        return new RemoteCluster(addresses, issuingDigest, token, tombstone, Optional.of(found));
+        return new RemoteCluster(addresses, issuingDigest, token, tombstone, adminPassword, Optional.of(found));
+    }
+
+    /** Returns a copy without the first password. */
+    public RemoteCluster withoutAdminPassword() {
+        return new RemoteCluster(addresses, caDigest, token, tombstone, Optional.empty(), discovered);
     }
 
     /** Returns the addresses of its masters, or the given ones until it has named them. */

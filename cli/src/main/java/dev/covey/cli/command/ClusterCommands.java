@@ -256,6 +256,13 @@ public final class ClusterCommands {
                     String name) {
         JsonNode started = target.send(options.client(), ApiClient.CLUSTERS, ApiRequests.body("name", name));
         follow.await(options, started, clock);
+        // Otherwise the password stays for the console or the API to show.
+        if (!follow.result().isEmpty() && !options.output().isMachineReadable()) {
+            String path = options.client().cluster(follow.result()) + ":password";
+            JsonNode shown = options.client().post(path, ApiRequests.body()).json();
+            options.output().note("Password for 'admin' of the new cluster (shown only once):");
+            options.output().value(CellFormatter.text(shown.path("password")));
+        }
     }
 
     @Command(name = "unlink", description = "Unlinks a cluster. It keeps running and stays listed as archived.")

@@ -73,6 +73,11 @@ final class OperationFollower {
         }
     }
 
+    /** Returns the result of the operation that was followed; empty with {@code --no-wait}. */
+    String result() {
+        return result;
+    }
+
     private JsonNode follow(GlobalOptions globalOptions, String id, InstantSource clock) {
         return waitOptions.awaitFirst(
                 globalOptions,

@@ -123,8 +123,11 @@ final class FleetOnHostsTest {
                     .strip();
             String connect = "cluster connect %s --name farm --key /root/key".formatted(farm.address());
             assertThat(machines.tried(town, connect)).contains(hostKey);
-            assertThat(machines.covey(town, connect + " --host-key " + hostKey))
-                    .contains("Connect", "Check", "Upload", "Install", "Create", "Link");
+            String output = machines.covey(town, connect + " --host-key " + hostKey);
+            String password = farm.run("cat /var/lib/covey/admin-password").strip();
+            assertThat(output)
+                    .contains("Connect", "Check", "Upload", "Install", "Create", "Link")
+                    .containsOnlyOnce(password);
             assertThat(machines.covey(town, "nodes --cluster farm")).contains("Ready");
         }
 

@@ -109,6 +109,16 @@ public final class FleetEndpoints {
                                 EndpointDoc.Payload.of(ElasticClusterHandler.SimulationView.class)),
                         this::simulate),
                 ApiEndpoint.writes(
+                        RequestMethod.POST,
+                        ONE + ":password",
+                        AccessLevel.ADMIN,
+                        EndpointDoc.reads(
+                                // With the password, a token could get past its scope.
+                                "admins",
+                                "Returns the first password of a cluster that was created over SSH, once.",
+                                ClusterLinkHandler.InitialPasswordView.class),
+                        call -> handler.showPassword(call, id(call))),
+                ApiEndpoint.writes(
                         RequestMethod.DELETE,
                         ONE,
                         AccessLevel.OPERATOR,

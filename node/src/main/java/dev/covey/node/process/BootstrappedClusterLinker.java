@@ -14,14 +14,15 @@ import tools.jackson.databind.node.ObjectNode;
 record BootstrappedClusterLinker(LocalApiClient own) implements RemoteBootstrapJob.ClusterLinker {
 
     @Override
-    public String link(String name, String host, String caDigest, String token) {
+    public String link(String name, String host, String caDigest, String token, String adminPassword) {
         ObjectNode body = Json.object().put("name", name);
         body.putObject("link")
                 .put(
                         "address",
                         new HostPort(host, NodePorts.at(NodePorts.DEFAULT_BASE).https()).toString())
                 .put("caDigest", caDigest)
-                .put("token", token);
+                .put("token", token)
+                .put("adminPassword", adminPassword);
         try {
             return own.client()
                     .post(ApiClient.CLUSTERS, body)

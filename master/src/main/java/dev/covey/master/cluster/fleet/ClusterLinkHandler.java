@@ -2,15 +2,28 @@ package dev.covey.master.cluster.fleet;
 
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.CommandExecutor;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.command.CommandResult;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.kinds.KindCommand;
+import dev.covey.model.ClusterSpec;
+import dev.covey.model.ClusterStatus;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.HostPort;
+import dev.covey.model.Kind;
+import dev.covey.model.LinkedClusterSpec;
 import dev.covey.model.NodePorts;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.RemoteCluster;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
 import dev.covey.pki.token.BearerTokens;
 import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -58,9 +71,36 @@ public final class ClusterLinkHandler {
                         name.isEmpty() ? snapshot.name() : name,
                         new RemoteClusterAccess(
                                 access.addresses(), access.caDigest(), access.token(), client.discover(access)),
+                        link.adminPassword(),
                         seals));
         cache.seen(snapshot.cluster(), snapshot);
         return response;
+    }
+
+    /** Responds with the first password of a cluster that was created from here, and erases it. */
+    public ApiResponse showPassword(ApiCall call, String cluster) {
+        CommandResult result = executor.execute(
+                call, new KindCommand(Kind.CLUSTER, "password", context -> takePassword(context, cluster)));
+        String password = result.secret().orElseThrow(ClusterLinkHandler::noPassword);
+        return CommandExecutor.withWriteHeaders(ApiResponse.json(new InitialPasswordView(password)), call, result);
+    }
+
+    private CommandPlan takePassword(CommandContext context, String cluster) {
+        Resource<ClusterSpec, ClusterStatus> old = context.resources().require(Type.CLUSTER, cluster);
+        RemoteCluster remote = old.spec().remote().orElseThrow(ClusterLinkHandler::noPassword);
+        String password =
+                seals.open(old.key().specRow(), remote.adminPassword().orElseThrow(ClusterLinkHandler::noPassword));
+        TransactionBuilder builder =
+                context.newTransaction().update(old, new LinkedClusterSpec(remote.withoutAdminPassword()));
+        return CommandPlan.of(builder, old.key(), "name " + old.name() + ", first password shown")
+                .withSecret(password);
+    }
+
+    private static ProblemException noPassword() {
+        return CommandPreconditions.conflict(
+                "no_password",
+                "The password is shown only once. To get a new one, run 'covey admin reset admin' on that"
+                        + " cluster's master.");
     }
 
     private static RemoteClusterAccess contact(RemoteAccessRequest link) {
@@ -73,6 +113,11 @@ public final class ClusterLinkHandler {
                 "link.caDigest",
                 "sha256: and 64 hexadecimal digits, as 'covey cluster show' prints it there",
                 digest);
+        link.adminPassword()
+                .ifPresent(password -> FieldChecks.require(
+                        password.matches("[!-~]{1,256}"),
+                        "link.adminPassword",
+                        "must be 1-256 ASCII characters without blanks."));
         String token = link.token();
         if (!BearerTokens.isApi(token)) {
             throw new ProblemException(new Problem.Invalid(
@@ -107,11 +152,29 @@ public final class ClusterLinkHandler {
      * @param otherAddresses Up to seven more addresses.
      * @param caDigest The SHA-256 of its CA, as 'covey cluster show' prints it there.
      * @param token An API token of that cluster.
+     * @param adminPassword The first password of a new cluster, which the action password then shows once.
      */
-    record RemoteAccessRequest(String address, Optional<List<String>> otherAddresses, String caDigest, String token) {
+    record RemoteAccessRequest(
+            String address,
+            Optional<List<String>> otherAddresses,
+            String caDigest,
+            String token,
+            Optional<String> adminPassword) {
         @Override
         public String toString() {
             return "RemoteAccessRequest[redacted]";
+        }
+    }
+
+    /**
+     * The first password of a new cluster.
+     *
+     * @param password Of its account admin. It is shown only now.
+     */
+    public record InitialPasswordView(String password) {
+        @Override
+        public String toString() {
+            return "InitialPasswordView[redacted]";
         }
     }
 }

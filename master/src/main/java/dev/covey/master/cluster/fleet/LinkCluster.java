@@ -29,8 +29,15 @@ import java.util.Optional;
  * @param operation the id that the operation will have
  * @param cluster the id that the other cluster says it has
  * @param name what it is called here
+ * @param adminPassword its first password, to be shown once
  */
-public record LinkCluster(String operation, String cluster, String name, RemoteClusterAccess access, StoreSealer seals)
+public record LinkCluster(
+        String operation,
+        String cluster,
+        String name,
+        RemoteClusterAccess access,
+        Optional<String> adminPassword,
+        StoreSealer seals)
         implements Command {
 
     /** The type of the operation. */
@@ -79,6 +86,7 @@ public record LinkCluster(String operation, String cluster, String name, RemoteC
                 access.caDigest(),
                 Optional.of(seals.seal(row, access.token())),
                 Optional.empty(),
+                adminPassword.map(password -> seals.seal(row, password)),
                 access.discovered());
         ClusterSpec spec = new LinkedClusterSpec(remote);
         old.ifPresentOrElse(
@@ -101,7 +109,7 @@ public record LinkCluster(String operation, String cluster, String name, RemoteC
         }
     }
 
-    /** Omits the token. */
+    /** Omits the token and the password. */
     @Override
     public String toString() {
         return "LinkCluster[" + name + "]";

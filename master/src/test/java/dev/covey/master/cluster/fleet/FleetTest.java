@@ -7,6 +7,7 @@ import dev.covey.master.wiring.ApiFixture;
 import dev.covey.master.wiring.EventReader;
 import dev.covey.master.wiring.LinkedClusterFixture;
 import dev.covey.master.wiring.TestApiClient;
+import dev.covey.model.json.Json;
 import dev.covey.pki.token.BearerTokens;
 import java.io.IOException;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** One console over several clusters. */
 @Timeout(90)
@@ -60,6 +62,24 @@ final class FleetTest {
         assertThat(card.at("/link/seenAt").asString()).isNotEmpty();
         assertThat(root.get(OTHER).json().path("id").asString()).isEqualTo(LinkedClusterFixture.ID);
         assertThat(root.get("/v1/audit").text()).contains("cluster.link");
+    }
+
+    @Test
+    void theFirstPasswordOfANewClusterIsShownOnceAndOnlyToAnAdministrator() {
+        ObjectNode request = Json.readObject(Json.utf8(other.link(other.token("admin"))));
+        request.withObjectProperty("link").put("adminPassword", "first-password");
+        assertThat(root.post(ALL, request.toString()).status()).isEqualTo(202);
+        String path = OTHER + ":password";
+
+        assertThat(viewer().post(path, "{}").status()).isEqualTo(403);
+        assertThat(root.post(path + "?plan=true", "{}").text() + root.get(ALL).text())
+                .doesNotContain("first-password");
+        TestApiClient once = root.with("Request-Id", "once");
+        assertThat(once.post(path, "{}").json().path("password").asString()).isEqualTo("first-password");
+        assertThat(once.post(path, "{}").code()).isEqualTo("no_password");
+        assertThat(root.post(path, "{}").code()).isEqualTo("no_password");
+        assertThat(root.get("/v1/audit").text()).contains("cluster.password").doesNotContain("first-password");
+        assertThat(root.get(OTHER + "/nodes").status()).isEqualTo(200);
     }
 
     @Test

@@ -20,6 +20,7 @@ record RemoteBootstrap(
         InstallProgressListener progress)
         implements PostInstallAction {
 
+    private static final String PASSWORD_FILE = "/var/lib/covey/admin-password";
     private static final Duration SHORT = Duration.ofSeconds(60);
     private static final Duration LONG = Duration.ofMinutes(5);
 
@@ -42,7 +43,8 @@ record RemoteBootstrap(
                 "",
                 LONG);
         progress.ended(
-                InstallStage.CREATE, "the password of its 'admin' is on the server, in /var/lib/covey/admin-password");
+                InstallStage.CREATE,
+                "until the first login, the password of its 'admin' is also on the server, in " + PASSWORD_FILE);
         return link(root);
     }
 
@@ -55,7 +57,8 @@ record RemoteBootstrap(
                 SHORT));
         String shown = root.runChecked("read its CA digest", InstallSteps.PROGRAM + " cluster show -o json", "", SHORT);
         String caDigest = Json.readTree(Json.utf8(shown)).path("caDigest").asString("");
-        String id = linker.link(name, host, caDigest, token);
+        String password = RootShell.last(root.runChecked("read its password", "cat " + PASSWORD_FILE, "", SHORT));
+        String id = linker.link(name, host, caDigest, token, password);
         progress.ended(InstallStage.LINK, "it is shown here as '" + name + "'");
         return id;
     }

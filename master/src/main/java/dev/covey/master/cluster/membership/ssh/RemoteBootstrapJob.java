@@ -24,8 +24,9 @@ public final class RemoteBootstrapJob implements OperationJob {
          *
          * @param caDigest SHA-256 of its CA, hex
          * @param token in plain text
+         * @param adminPassword its first password
          */
-        String link(String name, String host, String caDigest, String token);
+        String link(String name, String host, String caDigest, String token, String adminPassword);
     }
 
     /** Creates the job. */
