@@ -38,6 +38,13 @@ export function webhookReceiver(): Promise<number> {
   return listen(createHttpServer((_, response) => response.writeHead(204).end()));
 }
 
+/** Starts a syslog server on TCP, and returns its port and what it has received so far. */
+export async function syslogServer(): Promise<{ port: number; received(): string }> {
+  let text = "";
+  const server = createServer((socket) => socket.on("data", (data) => (text += String(data))));
+  return { port: await listen(server), received: () => text };
+}
+
 async function listen(server: Server): Promise<number> {
   await once(server.listen(0, "127.0.0.1"), "listening");
   onTestFinished(() => void server.close());

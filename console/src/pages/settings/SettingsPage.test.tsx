@@ -1,5 +1,5 @@
 import { choose, dialogOf, emptyTest as test, expect } from "~/test/app";
-import { backupDirectory, mailServer, webhookReceiver } from "~/test/outside";
+import { backupDirectory, mailServer, syslogServer, webhookReceiver } from "~/test/outside";
 
 test("an administrator is added with a generated password, then removed", async ({
   page,
@@ -92,6 +92,21 @@ test("a webhook is set up, and its secret is shown once", async ({ page, enter }
   await expect(page.getByText("HTTP status 204")).toBeVisible();
   await page.getByRole("button", { name: "Send no more events" }).click();
   await expect(send).toHaveAttribute("aria-disabled", "true");
+});
+
+test("a syslog server is tried before it is saved", async ({ page, enter }) => {
+  const { port, received } = await syslogServer();
+  await enter("/settings/audit");
+  const server = page.getByLabel("Syslog server");
+  await server.fill(`udp://127.0.0.1:${port}`);
+  await page.getByRole("button", { name: "Save the server" }).click();
+  await expect(server).toHaveAccessibleDescription(/UDP would lose/);
+  await server.fill(`tcp://127.0.0.1:${port}`);
+  await page.getByRole("button", { name: "Save the server" }).click();
+  await expect(page.getByText(`New entries go to tcp://127.0.0.1:${port}.`)).toBeVisible();
+  expect(received()).toContain("admin:admin sends the audit log here.");
+  await page.getByRole("button", { name: "Stop sending" }).click();
+  await expect(page.getByText("Send each new entry to a syslog server.")).toBeVisible();
 });
 
 test("the audit log shows who did what", async ({ page, enter, cluster }) => {

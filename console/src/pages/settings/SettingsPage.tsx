@@ -23,6 +23,7 @@ import { Pools } from "./Pools";
 import { PublicCertificate } from "./PublicCertificate";
 import { LoginPolicy, SecondFactor } from "./SecondFactor";
 import { Secrets } from "./Secrets";
+import { Syslog } from "./Syslog";
 import { Tokens } from "./Tokens";
 import { Upgrade } from "./Upgrade";
 import { Webhook } from "./Webhook";
@@ -131,7 +132,7 @@ export default function SettingsPage() {
         />
         <Route path="clouds" element={<Clouds />} />
         <Route path="upgrade" element={<Upgrade />} />
-        <Route path="audit" element={<Audit />} />
+        <Route path="audit" element={<>{session.role === "admin" ? <Syslog /> : null}<Audit /></>} />
       </Routes>
     </div>
   );

@@ -31,6 +31,7 @@ import dev.covey.cli.command.QuorumCommands;
 import dev.covey.cli.command.RepositoryCommands;
 import dev.covey.cli.command.RootCommand;
 import dev.covey.cli.command.StandbyCommands;
+import dev.covey.cli.command.SyslogCommands;
 import dev.covey.cli.command.TimeCommands;
 import dev.covey.cli.command.UpgradeCommands;
 import dev.covey.cli.command.UserCommands;
@@ -93,6 +94,7 @@ public final class CliFactory {
         commands.put("mail", () -> group.apply(new MailCommands()));
         commands.put("firewall", () -> group.apply(new FirewallCommands()));
         commands.put("webhook", () -> group.apply(new WebhookCommands()));
+        commands.put("syslog", () -> group.apply(new SyslogCommands()));
         commands.put("master", () -> group.apply(new MasterCommands(clock)));
         commands.put("quorum", () -> group.apply(new QuorumCommands()));
         commands.put("time", () -> group.apply(new TimeCommands()));

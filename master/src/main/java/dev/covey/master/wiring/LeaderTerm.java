@@ -21,6 +21,8 @@ import dev.covey.master.cluster.membership.quorum.QuorumController;
 import dev.covey.master.cluster.notifications.EmailSender;
 import dev.covey.master.cluster.notifications.MailEffect;
 import dev.covey.master.cluster.notifications.NotificationController;
+import dev.covey.master.cluster.notifications.SyslogEffect;
+import dev.covey.master.cluster.notifications.SyslogSender;
 import dev.covey.master.cluster.notifications.WebhookEffect;
 import dev.covey.master.cluster.notifications.WebhookSender;
 import dev.covey.master.cluster.operations.OperationsController;
@@ -184,10 +186,13 @@ final class LeaderTerm {
         EffectExecutor webhook = new WebhookSender(
                         context.secrets().unsealer(), context.time().clock())
                 .effector(context.threads(), context.store().store());
+        EffectExecutor syslog =
+                new SyslogSender(context.threads()).effector(context.store().store());
         return (effect, scope) -> switch (effect) {
             case OperationEffect _ -> work.start(effect, scope);
             case MailEffect _ -> mail.start(effect, scope);
             case WebhookEffect _ -> webhook.start(effect, scope);
+            case SyslogEffect _ -> syslog.start(effect, scope);
             case HoldVirtualIpEffect _ -> ip.start(effect, scope);
             case DnsPublishEffect _ -> name.start(effect, scope);
             case StackEffect _ -> stacks.start(effect, scope);
@@ -226,6 +231,7 @@ final class LeaderTerm {
                 NotificationController.mail(),
                 NotificationController.webhook(),
                 NotificationController.audit(),
+                NotificationController.syslog(),
                 new VirtualIpController(context.self()),
                 new DnsNameController(),
                 new PruningController(),

@@ -39,6 +39,8 @@ import dev.covey.master.cluster.membership.connectivity.DialBackProber;
 import dev.covey.master.cluster.membership.connectivity.MemberProber;
 import dev.covey.master.cluster.notifications.EmailSender;
 import dev.covey.master.cluster.notifications.MailEndpoints;
+import dev.covey.master.cluster.notifications.SyslogEndpoints;
+import dev.covey.master.cluster.notifications.SyslogSender;
 import dev.covey.master.cluster.notifications.WebhookEndpoints;
 import dev.covey.master.cluster.notifications.WebhookSender;
 import dev.covey.master.cluster.operations.ConfirmationEndpoints;
@@ -543,6 +545,7 @@ public final class MasterApi implements AutoCloseable {
             all.addAll(new SessionEndpoints(executor, logins, new BearerTokens(machine.ids()::secret)).endpoints());
             all.addAll(new TotpEndpoints(executor, logins, codes, machine.ids()).endpoints());
             all.addAll(new AccountEndpoints(executor, kinds, lists, logins, machine.ids()).endpoints());
+            all.addAll(new SyslogEndpoints(executor, new SyslogSender(machine.tasks()), machine.time()).endpoints());
             return all;
         }
     }

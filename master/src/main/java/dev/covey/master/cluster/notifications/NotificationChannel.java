@@ -30,7 +30,7 @@ import java.util.function.Function;
 record NotificationChannel(
         String name,
         Kind source,
-        Function<OwnClusterSpec, Optional<Severity>> minSeverity,
+        Function<Resources, Optional<Severity>> minSeverity,
         Pacing pacing,
         EventSpec failure,
         MessageFactory message) {
@@ -39,7 +39,7 @@ record NotificationChannel(
     static final NotificationChannel MAIL = new NotificationChannel(
             "alarms",
             Kind.EVENT,
-            cluster -> cluster.mail().map(_ -> Severity.ALARM),
+            resources -> settings(resources).flatMap(OwnClusterSpec::mail).map(_ -> Severity.ALARM),
             new Pacing(Duration.ofSeconds(10), Integer.MAX_VALUE, Duration.ofMinutes(15), seconds(300)),
             new EventSpec(Severity.WARNING, "mail_failed", "", "Alarms cannot be mailed."),
             (row, events, cluster) -> new MailEffect(row, AlarmDigest.of(events, cluster)));
@@ -48,7 +48,7 @@ record NotificationChannel(
     static final NotificationChannel WEBHOOK = new NotificationChannel(
             "webhook",
             Kind.EVENT,
-            cluster -> cluster.webhook().map(WebhookSettings::severity),
+            resources -> settings(resources).flatMap(OwnClusterSpec::webhook).map(WebhookSettings::severity),
             new Pacing(Duration.ZERO, 1, Duration.ZERO, seconds(10, 60, 300, 1800)),
             new EventSpec(Severity.WARNING, "webhook_failed", "", "Cannot deliver an event to the webhook."),
             (row, events, _) -> new WebhookEffect(row, WebhookMessage.of(events.getLast())));
@@ -57,10 +57,27 @@ record NotificationChannel(
     static final NotificationChannel AUDIT = new NotificationChannel(
             "audit",
             Kind.AUDIT,
-            cluster -> cluster.webhook().filter(WebhookSettings::audit).map(_ -> Severity.NOTICE),
+            resources -> settings(resources)
+                    .flatMap(OwnClusterSpec::webhook)
+                    .filter(WebhookSettings::audit)
+                    .map(_ -> Severity.NOTICE),
             WEBHOOK.pacing(),
             new EventSpec(Severity.WARNING, "audit_webhook_failed", "", "Cannot deliver the audit log to the webhook."),
             WEBHOOK.message());
+
+    /** Sends the audit log to the syslog server. */
+    static final NotificationChannel SYSLOG = new NotificationChannel(
+            "syslog",
+            Kind.AUDIT,
+            resources -> SyslogTarget.of(resources.view()).map(_ -> Severity.NOTICE),
+            new Pacing(Duration.ZERO, 100, Duration.ZERO, seconds(10, 60)),
+            new EventSpec(Severity.WARNING, "syslog_failed", "", "Cannot deliver the audit log to syslog."),
+            (row, events, _) -> new SyslogEffect(
+                    row, events.stream().map(WebhookMessage::of).toList()));
+
+    private static Optional<OwnClusterSpec> settings(Resources resources) {
+        return resources.ownCluster().map(Resource::spec);
+    }
 
     /** Returns an entry of its source as an event. */
     Optional<Resource<EventSpec, NoStatus>> read(Resources resources, String id) {

@@ -62,6 +62,11 @@ public final class NotificationController implements Controller {
         return new NotificationController(NotificationChannel.AUDIT);
     }
 
+    /** Returns the controller that sends the audit log to the syslog server. */
+    public static NotificationController syslog() {
+        return new NotificationController(NotificationChannel.SYSLOG);
+    }
+
     @Override
     public String name() {
         return channel.name();
@@ -69,7 +74,7 @@ public final class NotificationController implements Controller {
 
     @Override
     public Set<String> inputs() {
-        return Set.of(source, Key.specPrefix(Kind.CLUSTER));
+        return Set.of(source, Key.specPrefix(Kind.CLUSTER), SyslogTarget.ROW);
     }
 
     @Override
@@ -91,8 +96,7 @@ public final class NotificationController implements Controller {
     @Override
     public ReconcilePlan reconcile(String key, ReconcileContext context) {
         Optional<StoreRow> stored = context.view().get(row);
-        Optional<Severity> minSeverity =
-                context.untrackedResources().ownCluster().map(Resource::spec).flatMap(channel.minSeverity());
+        Optional<Severity> minSeverity = channel.minSeverity().apply(context.untrackedResources());
         if (minSeverity.isEmpty()) {
             return stored.isEmpty()
                     ? ReconcilePlan.NOTHING

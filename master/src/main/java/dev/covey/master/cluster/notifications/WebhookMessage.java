@@ -9,7 +9,7 @@ import java.time.Instant;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The webhook payload for one event.
+ * The payload for one event, as the webhook and the syslog server receive it.
  *
  * @param id stays the same when it is sent again, so that a receiver can tell
  * @param at cluster time
@@ -23,6 +23,10 @@ public record WebhookMessage(String id, Instant at, EventSpec event) {
 
     /** The request's body. */
     byte[] body(String cluster) {
+        return Json.bytes(json(cluster));
+    }
+
+    ObjectNode json(String cluster) {
         ObjectNode body = Json.object();
         body.put("type", event.reason());
         body.put("timestamp", at.toString());
@@ -31,6 +35,6 @@ public record WebhookMessage(String id, Instant at, EventSpec event) {
                 .put("cluster", cluster)
                 .put("severity", EnumNames.of(event.severity()))
                 .put("subject", event.subject());
-        return Json.bytes(body);
+        return body;
     }
 }
