@@ -54,6 +54,8 @@
     <qrcodegen.version>1.8.0</qrcodegen.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <acme4j.version>4.0.0</acme4j.version>
+    <oidc-sdk.version>11.39</oidc-sdk.version>
+    <jose-jwt.version>10.11.1</jose-jwt.version>
     <angus-mail.version>2.0.5</angus-mail.version>
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -106,6 +108,8 @@
       <dependency><groupId>io.nayuki</groupId><artifactId>qrcodegen</artifactId><version>${qrcodegen.version}</version></dependency>
       <dependency><groupId>dnsjava</groupId><artifactId>dnsjava</artifactId><version>${dnsjava.version}</version></dependency>
       <dependency><groupId>org.shredzone.acme4j</groupId><artifactId>acme4j-client</artifactId><version>${acme4j.version}</version></dependency>
+      <dependency><groupId>com.nimbusds</groupId><artifactId>oauth2-oidc-sdk</artifactId><version>${oidc-sdk.version}</version></dependency>
+      <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId><version>${jose-jwt.version}</version></dependency>
       <!-- Without what finds programs for attachments. -->
       <dependency><groupId>org.eclipse.angus</groupId><artifactId>smtp</artifactId><version>${angus-mail.version}</version><exclusions><exclusion><groupId>org.eclipse.angus</groupId><artifactId>angus-activation</artifactId></exclusion></exclusions></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><version>${commons-compress.version}</version></dependency>

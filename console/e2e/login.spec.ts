@@ -1,3 +1,5 @@
+import { spawn } from "node:child_process";
+import { createInterface } from "node:readline";
 import { createHmac } from "node:crypto";
 import { ACCOUNT } from "../simulated/cluster";
 import { dialogOf, expect, test } from "./app";
@@ -82,4 +84,55 @@ test("support changes users and nothing else", async ({ page, cluster }) => {
   await dialogOf(page).getByLabel("Name").fill("tess");
   await page.keyboard.press("Enter");
   await expect(page.getByRole("dialog", { name: /tess/ })).toBeVisible();
+});
+
+test("single sign-on is set up, opens the page asked for, and refuses a removed account", async ({
+  page,
+  enter,
+  cluster,
+  baseURL,
+}) => {
+  async function logIn(path: string) {
+    await page.context().clearCookies({ name: /session/ });
+    await page.goto(path);
+    await page.getByRole("button", { name: "Log in with single sign-on" }).click();
+    await page.getByLabel("User").fill("1 maria ops");
+    await page.keyboard.press("Enter");
+  }
+
+  // The provider is at 127.0.0.1, which is another site than the console's localhost.
+  const provider = spawn(process.execPath, ["scripts/oidc-provider.mjs", `${baseURL}/oidc`]);
+  try {
+    let issuer = "";
+    for await (issuer of createInterface({ input: provider.stdout })) {
+      if (issuer.startsWith("http")) {
+        break;
+      }
+    }
+    await enter("/settings/administrators");
+    await page.getByRole("button", { name: "Add a provider…" }).click();
+    await page.getByLabel("Issuer").fill(issuer);
+    await page.getByLabel("Client id").fill("covey");
+    await page.getByLabel("Client secret").fill("the client's secret");
+    await page.getByLabel("Admin groups").fill("root; ops");
+    await page.getByRole("button", { name: "Save the provider" }).click();
+    await expect(page.getByText(`People log in through ${issuer}.`)).toBeVisible();
+
+    await logIn("/settings/administrators");
+    const row = page.getByRole("row", { name: /oidc-maria \(you\)/ });
+    await expect(row).toContainText("Single sign-on");
+
+    await cluster.api("DELETE", "/v1/admins/oidc-maria");
+    await logIn("/");
+    await expect(page.getByText("has removed your account")).toBeVisible();
+    await page.getByRole("button", { name: "Back to the login" }).click();
+    await expect(page.getByLabel("Password")).toBeVisible();
+
+    await enter("/settings/administrators");
+    const readmit = page.getByRole("button", { name: "Let oidc-maria log in again" });
+    await readmit.click();
+    await expect(readmit).toBeHidden();
+  } finally {
+    provider.kill();
+  }
 });

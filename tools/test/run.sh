@@ -127,7 +127,9 @@ run_java() {
 run_layers() {
     local page_built=no
     # The program serves the console, so acceptance tests need its build, too.
-    if is_chosen console || [ ${#changed[@]} != 0 ] || grep -q '^acceptance/' <<<"$classes"; then
+    # The OpenID provider for tests is one of its packages.
+    if is_chosen console || [ ${#changed[@]} != 0 ] ||
+        grep -qE '^acceptance/|\.OidcLoginTest$' <<<"$classes"; then
         build_page && page_built=yes
     fi
     # The console's tests run against the simulation, so they need the Java build.

@@ -70,6 +70,7 @@ export interface Admin {
   role: "admin" | "operator" | "support" | "viewer";
   mustChangePassword: boolean;
   totp: boolean;
+  oidc: boolean;
 }
 
 export interface AdminList {
@@ -88,6 +89,7 @@ export interface AdminWithSecret {
   role: "admin" | "operator" | "support" | "viewer";
   mustChangePassword: boolean;
   totp: boolean;
+  oidc: boolean;
   password?: string;
 }
 
@@ -519,6 +521,7 @@ export interface CreateClusterRequest {
     otherAddresses?: string[] | null;
     caDigest: string;
     token: string;
+    adminPassword?: string | null;
   } | null;
 }
 
@@ -893,6 +896,12 @@ export interface ExtendPoolRequest {
   nodes?: string[] | null;
 }
 
+export interface FinishOidcLoginRequest {
+  origin: string;
+  code: string;
+  state: string;
+}
+
 export interface Firewall {
   version: string;
   text: string;
@@ -1087,6 +1096,10 @@ export interface InboundList {
   items: Inbound[];
   continue?: string;
   revision: number;
+}
+
+export interface InitialPassword {
+  password: string;
 }
 
 export interface Instance {
@@ -1508,6 +1521,25 @@ export interface NodeList {
   revision: number;
 }
 
+export interface Oidc {
+  issuer?: string;
+  clientId?: string;
+  groupsClaim?: string;
+  roles: {
+    group: string;
+    role: "admin" | "operator" | "support" | "viewer";
+  }[];
+  removed: string[];
+}
+
+export interface OidcOffer {
+  enabled: boolean;
+}
+
+export interface OidcRedirect {
+  url: string;
+}
+
 export interface OpenConsoleRequest {
   type: "serial" | "vnc";
 }
@@ -1649,6 +1681,10 @@ export interface Readiness {
   member: string;
 }
 
+export interface ReadmitOidcUserRequest {
+  name: string;
+}
+
 export interface RecoveryCodes {
   recoveryCodes: string[];
 }
@@ -1784,6 +1820,7 @@ export interface Session {
   mustChangePassword: boolean;
   totp: boolean;
   mustSetUpTotp: boolean;
+  oidc: boolean;
 }
 
 export interface SetAcmeServerRequest {
@@ -1821,6 +1858,21 @@ export interface SetMailServerRequest {
   password?: string | null;
   from: string;
   to: string[];
+}
+
+export interface SetOidcRequest {
+  issuer: string;
+  clientId: string;
+  clientSecret?: string | null;
+  groupsClaim?: string | null;
+  roles: {
+    group: string;
+    role: "admin" | "operator" | "support" | "viewer";
+  }[];
+}
+
+export interface SetSyslogRequest {
+  url: string;
 }
 
 export interface SetTimeRequest {
@@ -1927,6 +1979,10 @@ export interface StartBackupRequest {
   to?: string | null;
 }
 
+export interface StartOidcLoginRequest {
+  origin: string;
+}
+
 export interface StartRotationRequest {
   what: "nodes" | "authority";
   node?: string | null;
@@ -1950,6 +2006,10 @@ export interface Status {
     result: "open" | "refused" | "silent";
   }[];
   clockMillis: number;
+}
+
+export interface Syslog {
+  url?: string;
 }
 
 export interface TerminalInputRequest {
@@ -2412,6 +2472,9 @@ export interface Paths {
   };
   "/v1/clusters/{name}/{id}:simulate": {
     POST: { body: SimulateScalingRequest; answer: Simulation };
+  };
+  "/v1/clusters/{name}/{id}:password": {
+    POST: { query: { plan?: boolean }; answer: InitialPassword };
   };
   "discovery": {
     GET: { answer: ClusterAddresses };
@@ -3144,6 +3207,23 @@ export interface Paths {
   "/v1/session:password": {
     POST: { body: ChangePasswordRequest; answer: Session };
   };
+  "/v1/session/oidc": {
+    GET: { answer: OidcOffer };
+  };
+  "/v1/session/oidc:start": {
+    POST: { body: StartOidcLoginRequest; answer: OidcRedirect };
+  };
+  "/v1/session/oidc:finish": {
+    POST: { body: FinishOidcLoginRequest; answer: Session };
+  };
+  "/v1/oidc": {
+    GET: { answer: Oidc };
+    PUT: { query: { plan?: boolean }; body: SetOidcRequest; answer: Oidc };
+    DELETE: { query: { plan?: boolean }; answer: undefined };
+  };
+  "/v1/oidc:readmit": {
+    POST: { query: { plan?: boolean }; body: ReadmitOidcUserRequest; answer: Oidc };
+  };
   "/v1/session/totp:generate": {
     POST: { answer: TotpKey };
   };
@@ -3215,6 +3295,11 @@ export interface Paths {
       };
       answer: AuditList;
     };
+  };
+  "/v1/syslog": {
+    GET: { answer: Syslog };
+    PUT: { query: { plan?: boolean }; body: SetSyslogRequest; answer: Syslog };
+    DELETE: { query: { plan?: boolean }; answer: undefined };
   };
   "/healthz": {
     GET: { answer: Health };

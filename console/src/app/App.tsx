@@ -1,8 +1,9 @@
 import { CSPProvider } from "@base-ui/react/csp-provider";
 import { QueryClient, QueryClientProvider } from "@tanstack/react-query";
 import { useState } from "react";
-import { BrowserRouter } from "react-router";
+import { BrowserRouter, useLocation } from "react-router";
 import { linked, pagesOf } from "~/api/paths";
+import { OIDC_PAGE, OidcReturn } from "~/pages/login/OidcLogin";
 import { ToastList } from "~/ui/ToastList";
 import { Gate } from "./Gate";
 
@@ -26,10 +27,14 @@ export function App() {
     <CSPProvider disableStyleElements>
       <QueryClientProvider client={client}>
         <BrowserRouter basename={linked === undefined ? "/" : pagesOf(linked)}>
-          <Gate />
+          <FirstPage />
         </BrowserRouter>
         <ToastList />
       </QueryClientProvider>
     </CSPProvider>
   );
+}
+
+function FirstPage() {
+  return useLocation().pathname === OIDC_PAGE ? <OidcReturn /> : <Gate />;
 }

@@ -10,6 +10,7 @@ import { TextField } from "~/ui/Field";
 import { Notice } from "~/ui/Notice";
 import { Frame } from "./Frame";
 import styles from "./Frame.module.css";
+import { OidcButton } from "./OidcLogin";
 
 export function LogIn(props: { onDone(session: Session): void }) {
   const [name, setName] = useState("admin");
@@ -75,6 +76,7 @@ export function LogIn(props: { onDone(session: Session): void }) {
         <Button look="primary" type="submit" busy={action.busy} className={styles["submit"]}>
           Log in
         </Button>
+        <OidcButton />
         <p className={styles["foot"]}>
           The first password was printed when the cluster was created, or is in the file{" "}
           <code>admin-password</code> of its data directory until the first login. If it is lost,

@@ -77,7 +77,9 @@ export function OperationFooter(props: { item: Operation; onClose(): void }) {
           </FieldStack>
         </div>
       ) : null}
-      {item.type === CLUSTER_CONNECT && item.status.state === "Succeeded" && linked === undefined ? (
+      {item.type === CLUSTER_CONNECT &&
+      item.status.state === "Succeeded" &&
+      linked === undefined ? (
         <div className={styles["retry"]}>
           <ClusterPassword cluster={item.status.result} />
         </div>

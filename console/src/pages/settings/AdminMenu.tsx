@@ -18,6 +18,7 @@ export function AdminMenu(props: {
   const { admin, me, onDone, onPassword } = props;
   const own = admin.name === me ? "This is you. Ask another administrator." : undefined;
   const reason = props.reason ?? own;
+  const localReason = reason ?? (admin.oidc ? "The provider decides this." : undefined);
 
   async function attempt(done: string, work: () => Promise<unknown>) {
     try {
@@ -39,7 +40,7 @@ export function AdminMenu(props: {
         <MenuItem
           key={role.value}
           icon={<ShieldCheck size={14} />}
-          reason={reason}
+          reason={localReason}
           onSelect={() =>
             void attempt(`${admin.name} is ${role.value} now`, () =>
               call(apiPath("/v1/admins/{admin}", admin.name), {
@@ -55,7 +56,7 @@ export function AdminMenu(props: {
       ))}
       <MenuItem
         icon={<KeyRound size={14} />}
-        reason={reason}
+        reason={localReason}
         onSelect={() =>
           void attempt(`${admin.name} has a new password`, async () => {
             const { password = "" } = await call(apiPath("/v1/admins/{admin}:reset", admin.name), {

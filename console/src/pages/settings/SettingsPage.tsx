@@ -1,6 +1,7 @@
 import { Navigate, NavLink, Route, Routes } from "react-router";
 import { linked } from "~/api/paths";
 import { useSession } from "~/app/session";
+import { Notice } from "~/ui/Notice";
 import { useTitle } from "~/ui/Page";
 import { cx } from "~/util/cx";
 import { Address } from "./Address";
@@ -67,14 +68,7 @@ export default function SettingsPage() {
         <Route
           index
           element={
-            linked === undefined ? (
-              <>
-                <Password name={session.admin} />
-                <SecondFactor />
-              </>
-            ) : (
-              <Navigate to="/settings/cluster" replace />
-            )
+            linked === undefined ? <OwnLogin /> : <Navigate to="/settings/cluster" replace />
           }
         />
         <Route
@@ -132,9 +126,31 @@ export default function SettingsPage() {
         />
         <Route path="clouds" element={<Clouds />} />
         <Route path="upgrade" element={<Upgrade />} />
-        <Route path="audit" element={<>{session.role === "admin" ? <Syslog /> : null}<Audit /></>} />
+        <Route
+          path="audit"
+          element={
+            <>
+              {session.role === "admin" ? <Syslog /> : null}
+              <Audit />
+            </>
+          }
+        />
       </Routes>
     </div>
+  );
+}
+
+function OwnLogin() {
+  const { session } = useSession();
+  return session.oidc ? (
+    <Notice tone="info">
+      You log in with single sign-on. Change your password and second factor at the provider.
+    </Notice>
+  ) : (
+    <>
+      <Password name={session.admin} />
+      <SecondFactor />
+    </>
   );
 }
 

@@ -25,6 +25,7 @@ import dev.covey.cli.command.KindCommands;
 import dev.covey.cli.command.MailCommands;
 import dev.covey.cli.command.MasterCommands;
 import dev.covey.cli.command.NodeCommands;
+import dev.covey.cli.command.OidcCommands;
 import dev.covey.cli.command.OperationCommands;
 import dev.covey.cli.command.PoolCommands;
 import dev.covey.cli.command.QuorumCommands;
@@ -94,6 +95,7 @@ public final class CliFactory {
         commands.put("mail", () -> group.apply(new MailCommands()));
         commands.put("firewall", () -> group.apply(new FirewallCommands()));
         commands.put("webhook", () -> group.apply(new WebhookCommands()));
+        commands.put("oidc", () -> group.apply(new OidcCommands()));
         commands.put("syslog", () -> group.apply(new SyslogCommands()));
         commands.put("master", () -> group.apply(new MasterCommands(clock)));
         commands.put("quorum", () -> group.apply(new QuorumCommands()));

@@ -6,11 +6,17 @@ import java.util.Optional;
 /**
  * The account of a cluster administrator.
  *
- * @param passwordHash Argon2id in PHC string format
+ * @param passwordHash Argon2id in PHC string format; empty with {@code oidc}
  * @param mustChangePassword true until an assigned password has been changed
  * @param totp the second factor, if one is set up
+ * @param oidc present if they log in through the OpenID provider, and then only in that way
  */
-public record AdminSpec(AccessRole role, String passwordHash, boolean mustChangePassword, Optional<Totp> totp)
+public record AdminSpec(
+        AccessRole role,
+        String passwordHash,
+        boolean mustChangePassword,
+        Optional<Totp> totp,
+        Optional<OidcIdentity> oidc)
         implements ResourceSpec {
 
     /**
@@ -26,14 +32,42 @@ public record AdminSpec(AccessRole role, String passwordHash, boolean mustChange
         }
     }
 
+    /**
+     * A user of an OpenID provider.
+     *
+     * @param hash hex SHA-256 of the issuer and the subject, which together never change
+     * @param groups those of their groups that had a role at their last login
+     */
+    public record OidcIdentity(String issuer, String hash, List<String> groups) {
+
+        public OidcIdentity {
+            groups = List.copyOf(groups);
+        }
+    }
+
+    /** Returns the account of a provider's user. */
+    public static AdminSpec of(AccessRole role, OidcIdentity identity) {
+        return new AdminSpec(role, "", false, Optional.empty(), Optional.of(identity));
+    }
+
+    /** Returns whether they log in with a password and have no second factor. A provider asks for its own. */
+    public boolean hasOnlyPassword() {
+        return totp.isEmpty() && oidc.isEmpty();
+    }
+
+    /** Returns a copy with another role. */
+    public AdminSpec withRole(AccessRole other) {
+        return new AdminSpec(other, passwordHash, mustChangePassword, totp, oidc);
+    }
+
     /** Creates an account without a second factor. */
     public AdminSpec(AccessRole role, String passwordHash, boolean mustChangePassword) {
-        this(role, passwordHash, mustChangePassword, Optional.empty());
+        this(role, passwordHash, mustChangePassword, Optional.empty(), Optional.empty());
     }
 
     /** Returns a copy with another second factor, or none. */
     public AdminSpec withTotp(Optional<Totp> other) {
-        return new AdminSpec(role, passwordHash, mustChangePassword, other);
+        return new AdminSpec(role, passwordHash, mustChangePassword, other, oidc);
     }
 
     @Override

@@ -30,6 +30,7 @@ public final class AccountCommands {
                     TableColumn.at("NAME", "/name"),
                     TableColumn.at("ROLE", "/role"),
                     TableColumn.at("TOTP", "/totp"),
+                    TableColumn.at("OIDC", "/oidc"),
                     TableColumn.time("SINCE", "/createdAt"));
             options.output().list(options.client().list(ALL), table, "There are no administrators.");
         }

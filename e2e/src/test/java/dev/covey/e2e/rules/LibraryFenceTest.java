@@ -50,6 +50,8 @@ final class LibraryFenceTest {
                 fence("jakarta.mail.", 1, "master"),
                 fence("org.xbill.DNS.", 1, "master"),
                 fence("org.shredzone.acme4j.", 1, "master"),
+                fence("com.nimbusds.", 1, "master.cluster.administrators"),
+                fence("net.minidev.", 0),
                 fence("io.nayuki.", 2, "master", "cli", "node"),
                 fence("io.micrometer.", 1, "master", "node"),
                 fence("picocli.", ANY, "cli", "node"),

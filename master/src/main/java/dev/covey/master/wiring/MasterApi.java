@@ -10,6 +10,8 @@ import dev.covey.master.cluster.addresses.AddressEndpoints;
 import dev.covey.master.cluster.addresses.DnsPublisher;
 import dev.covey.master.cluster.administrators.AccountEndpoints;
 import dev.covey.master.cluster.administrators.LoginService;
+import dev.covey.master.cluster.administrators.OidcEndpoints;
+import dev.covey.master.cluster.administrators.OidcLoginEndpoints;
 import dev.covey.master.cluster.administrators.SessionEndpoints;
 import dev.covey.master.cluster.administrators.TotpCodes;
 import dev.covey.master.cluster.administrators.TotpEndpoints;
@@ -542,7 +544,12 @@ public final class MasterApi implements AutoCloseable {
                     failedLogins,
                     dependencies.outside().loggedIn());
             List<ApiEndpoint> all = new ArrayList<>();
-            all.addAll(new SessionEndpoints(executor, logins, new BearerTokens(machine.ids()::secret)).endpoints());
+            var sessions = new SessionEndpoints(executor, logins, new BearerTokens(machine.ids()::secret));
+            StoreSealer seals = dependencies.trust().seals();
+            all.addAll(sessions.endpoints());
+            all.addAll(new OidcLoginEndpoints(executor, sessions, seals, failedLogins, machine.clock(), machine.ids())
+                    .endpoints());
+            all.addAll(new OidcEndpoints(executor, seals).endpoints());
             all.addAll(new TotpEndpoints(executor, logins, codes, machine.ids()).endpoints());
             all.addAll(new AccountEndpoints(executor, kinds, lists, logins, machine.ids()).endpoints());
             all.addAll(new SyslogEndpoints(executor, new SyslogSender(machine.tasks()), machine.time()).endpoints());

@@ -115,8 +115,10 @@ public record AccountEndpoints(
     private static CommandPlan updateAdmin(
             Resource<AdminSpec, NoStatus> old, UpdateAdminRequest body, ResourceChange change) {
         AdminSpec was = old.spec();
-        AdminSpec spec =
-                new AdminSpec(body.role().orElse(was.role()), was.passwordHash(), was.mustChangePassword(), was.totp());
+        AdminSpec spec = was.withRole(body.role().orElse(was.role()));
+        if (spec.role() != was.role()) {
+            AdminRules.requireLocal(old, "role");
+        }
         ResourceMeta meta = old.meta().named(body.name().orElse(old.name()));
         if (spec.equals(was) && meta.equals(old.meta())) {
             return change.plan("nothing");
@@ -130,8 +132,8 @@ public record AccountEndpoints(
 
     private static CommandPlan deleteAdmin(Resource<AdminSpec, NoStatus> admin, ResourceChange change) {
         AdminRules.notTheLast(change.builder(), change.context(), admin);
-        AdminRules.endSessions(change.builder(), change.context(), admin.id(), "");
-        AdminRules.deleteOwned(change.builder(), change.context(), admin.id());
+        AdminRules.endAccess(change.builder(), change.context(), admin.id());
+        OidcAccounts.keepOut(change.builder(), admin);
         return change.delete(admin);
     }
 

@@ -23,18 +23,32 @@ final class AdminRules {
 
     private AdminRules() {}
 
-    /** Refuses if nobody else with the role admin would be left. */
+    /** Refuses if nobody else with the role admin would be left who can log in while the OpenID provider is down. */
     static void notTheLast(TransactionBuilder builder, CommandContext context, Resource<AdminSpec, NoStatus> leaving) {
         boolean another = context.resources().list(Type.ADMIN).stream()
-                .anyMatch(a -> !a.id().equals(leaving.id()) && a.spec().role() == AccessRole.ADMIN);
-        if (leaving.spec().role() == AccessRole.ADMIN && !another) {
+                .anyMatch(a -> !a.id().equals(leaving.id()) && isLocalAdmin(a.spec()));
+        if (isLocalAdmin(leaving.spec()) && !another) {
             throw CommandPreconditions.conflict(
                     "last_admin",
                     "'"
                             + leaving.name()
-                            + "' is the last administrator with the role admin. Create another one first.");
+                            + "' is the last administrator with the role admin and a password. Create another one first.");
         }
         builder.expectUnchanged(Key.specPrefix(Kind.ADMIN));
+    }
+
+    private static boolean isLocalAdmin(AdminSpec admin) {
+        return admin.role() == AccessRole.ADMIN && admin.oidc().isEmpty();
+    }
+
+    /** Refuses to change what the OpenID provider decides for its users. */
+    static void requireLocal(Resource<AdminSpec, NoStatus> admin, String what) {
+        if (admin.spec().oidc().isPresent()) {
+            throw CommandPreconditions.conflict(
+                    "oidc_account",
+                    "'%s' logs in through OpenID Connect, so the provider decides their %s."
+                            .formatted(admin.name(), what));
+        }
     }
 
     /** Closes an administrator's sessions, except the given one. */
@@ -44,8 +58,9 @@ final class AdminRules {
                 .forEach(builder::delete);
     }
 
-    /** Deletes an administrator's tokens and join strings. Any that do not fit stay, but are no longer accepted. */
-    static void deleteOwned(TransactionBuilder builder, CommandContext context, String admin) {
+    /** Deletes their sessions, tokens and join strings. Any that do not fit stay, but are no longer accepted. */
+    static void endAccess(TransactionBuilder builder, CommandContext context, String admin) {
+        endSessions(builder, context, admin, "");
         context.resources().list(Type.TOKEN).stream()
                 .filter(token -> token.spec().owner().equals(admin))
                 .limit(MAX_DELETED)

@@ -66,8 +66,8 @@ public final class LoginService {
         // An outdated copy would count a right password as a failed guess.
         Resources current = reader.requireFresh();
         ClientNetwork network = ClientNetwork.of(ForwardedHeaders.origin(request, current));
-        Optional<Resource<AdminSpec, NoStatus>> admin =
-                current.named(Type.ADMIN, key).filter(_ -> key.equals(normalized));
+        Optional<Resource<AdminSpec, NoStatus>> admin = current.named(Type.ADMIN, key)
+                .filter(found -> key.equals(normalized) && found.spec().oidc().isEmpty());
         try {
             throttle.check(key, network);
             return pool.run(network, throttle.rank(key, network), () -> verify(key, network, admin, password));

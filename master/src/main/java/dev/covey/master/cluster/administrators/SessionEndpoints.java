@@ -84,6 +84,13 @@ public final class SessionEndpoints {
         String password = body.password();
         Resource<AdminSpec, NoStatus> admin = logins.check(call.request(), name, password);
         Optional<AdminSpec.Totp> totp = logins.checkCode(call.request(), admin, body.code());
+        ApiResponse response = open(call, admin, totp);
+        logins.loggedIn(admin.name());
+        return response;
+    }
+
+    /** Opens a session for an administrator who has proved who they are, and responds with its cookie. */
+    ApiResponse open(ApiCall call, Resource<AdminSpec, NoStatus> admin, Optional<AdminSpec.Totp> totp) {
         String cookie = tokens.session();
         var result = executor.execute(
                 call,
@@ -93,7 +100,6 @@ public final class SessionEndpoints {
             throw CommandPreconditions.conflict(
                     "already_done", "This request id was already used to log in. Send a new one.");
         }
-        logins.loggedIn(admin.name());
         return CommandExecutor.withWriteHeaders(ApiResponse.json(201, shape(admin, cookie)), call, result)
                 .with("Set-Cookie", SessionCookies.set(cookie, OpenSession.LIFE));
     }
@@ -107,7 +113,7 @@ public final class SessionEndpoints {
         }
         ApiCaller caller = call.caller();
         return ApiResponse.json(
-                new SessionView(caller.actor().name(), caller.actor().permission(), "", false, false, false));
+                new SessionView(caller.actor().name(), caller.actor().permission(), "", false, false, false, false));
     }
 
     private ApiResponse logout(ApiCall call) {
@@ -152,7 +158,8 @@ public final class SessionEndpoints {
                 admin.spec().mustChangePassword(),
                 admin.spec().totp().isPresent(),
                 RequestAuthenticator.mustSetUpTotp(
-                        admin.spec(), executor.reader().local()));
+                        admin.spec(), executor.reader().local()),
+                admin.spec().oidc().isPresent());
     }
 
     /**
@@ -188,6 +195,7 @@ public final class SessionEndpoints {
      *
      * @param totp Whether they have a second factor.
      * @param mustSetUpTotp Whether they must set one up before anything else.
+     * @param oidc Whether they log in through OpenID Connect, and so have no password here.
      */
     record SessionView(
             String admin,
@@ -195,7 +203,8 @@ public final class SessionEndpoints {
             String csrf,
             boolean mustChangePassword,
             boolean totp,
-            boolean mustSetUpTotp) {
+            boolean mustSetUpTotp,
+            boolean oidc) {
 
         @Override
         public String toString() {

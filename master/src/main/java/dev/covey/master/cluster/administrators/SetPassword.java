@@ -35,6 +35,7 @@ public record SetPassword(String admin, String passwordHash, boolean mustChange,
     @Override
     public CommandPlan plan(CommandContext context) {
         Resource<AdminSpec, NoStatus> old = context.resources().find(Type.ADMIN, admin);
+        AdminRules.requireLocal(old, "password");
         TransactionBuilder builder = context.newTransaction();
         builder.update(
                 old,
@@ -42,7 +43,8 @@ public record SetPassword(String admin, String passwordHash, boolean mustChange,
                         old.spec().role(),
                         passwordHash,
                         mustChange,
-                        old.spec().totp().filter(_ -> !mustChange)));
+                        old.spec().totp().filter(_ -> !mustChange),
+                        Optional.empty()));
         AdminRules.endSessions(builder, context, old.id(), keep.orElse(""));
         return CommandPlan.of(builder, old.key(), "name " + old.name());
     }

@@ -171,8 +171,8 @@ public record TotpEndpoints(CommandExecutor executor, LoginService logins, TotpC
     private static boolean lacksTotp(Resources resources, String admin) {
         return resources
                 .get(Type.ADMIN, admin)
-                .flatMap(each -> each.spec().totp())
-                .isEmpty();
+                .map(each -> each.spec().hasOnlyPassword())
+                .orElse(true);
     }
 
     /**

@@ -119,7 +119,7 @@ public final class RequestAuthenticator {
 
     /** Returns whether an administrator lacks a second factor that the cluster requires. */
     public static boolean mustSetUpTotp(AdminSpec admin, Resources resources) {
-        return admin.totp().isEmpty()
+        return admin.hasOnlyPassword()
                 && resources
                         .ownCluster()
                         .filter(cluster -> cluster.spec().requiresTotp())
