@@ -407,6 +407,7 @@ export interface ConfirmOperationRequest {
 
 export interface ConnectNodeRequest {
   role?: string | null;
+  purposes?: ("vpn" | "instances" | "balancer")[] | null;
   name?: string | null;
   zone?: string | null;
   server: {
@@ -602,6 +603,7 @@ export interface CreateJoinStringRequest {
   uses?: number | null;
   cidr?: string | null;
   approval?: boolean | null;
+  purposes?: ("vpn" | "instances" | "balancer")[] | null;
 }
 
 export interface CreateKeypairRequest {
@@ -1224,6 +1226,7 @@ export interface JoinString {
   labels: Record<string, string>;
   revision: number;
   roles: ("master" | "worker" | "witness" | "observer")[];
+  purposes: ("vpn" | "instances" | "balancer")[];
   expiresAt: string;
   uses: number;
   cidr: string;
@@ -1248,6 +1251,7 @@ export interface JoinStringWithSecret {
   labels: Record<string, string>;
   revision: number;
   roles: ("master" | "worker" | "witness" | "observer")[];
+  purposes: ("vpn" | "instances" | "balancer")[];
   expiresAt: string;
   uses: number;
   cidr: string;
@@ -1475,6 +1479,7 @@ export interface Node {
   labels: Record<string, string>;
   revision: number;
   roles: ("master" | "worker" | "witness" | "observer")[];
+  purposes: ("vpn" | "instances" | "balancer")[];
   zone: string;
   links: {
     number: number;
@@ -1984,7 +1989,7 @@ export interface StartOidcLoginRequest {
 }
 
 export interface StartRotationRequest {
-  what: "nodes" | "authority";
+  what: "nodes" | "authority" | "database";
   node?: string | null;
 }
 
@@ -2259,6 +2264,7 @@ export interface UpdateNodeRequest {
   coefficientMilli?: number | null;
   availability?: null | "active" | "drained" | "maintenance";
   standInSeconds?: number | null;
+  purposes?: ("vpn" | "instances" | "balancer")[] | null;
   labels?: Record<string, string | null>;
   role?: string | null;
 }
@@ -2563,7 +2569,10 @@ export interface Paths {
   "nodes/{node}": {
     GET: { answer: Node };
     PATCH: { query: { plan?: boolean }; body: UpdateNodeRequest; answer: Node };
-    DELETE: { query: { force?: boolean; plan?: boolean }; answer: undefined };
+    DELETE: {
+      query: { force?: boolean; compromised?: boolean; plan?: boolean };
+      answer: Operation | undefined;
+    };
   };
   "nodes/{node}:drain": {
     POST: { query: { plan?: boolean }; answer: Node };

@@ -1,6 +1,7 @@
 import { type ComponentType, type LazyExoticComponent, Suspense, lazy } from "react";
 import { apiPath, clusterPath } from "~/api/paths";
 import { RemoveDialog } from "~/forms/RemoveDialog";
+import { RemoveNode } from "~/forms/RemoveNode";
 import { useItem } from "~/live/hooks";
 import type { KindName, Kinds } from "~/live/store";
 import type { OpenDialog } from "./useDialog";
@@ -182,15 +183,7 @@ function Removal<K extends KindName>(props: { kind: K; item: Kinds[K]; onClose()
   const { kind, item, onClose } = props;
   const common = { kind, item, onClose };
   if (kind === "nodes") {
-    return (
-      <RemoveDialog
-        {...common}
-        title={`Remove ${item.name} from the cluster`}
-        submit="Remove server"
-        path={apiPath("nodes/{node}", item.id)}
-        planned
-      />
-    );
+    return <RemoveNode item={item} onClose={onClose} />;
   }
   if (kind === "inbounds") {
     return (

@@ -21,6 +21,7 @@ export const PLACES: ReadonlyMap<string, Place | null> = new Map([
     "cluster rollout",
     "cluster scale",
   ),
+  ...at("Users", `${MAP}/users`, "user"),
   ...at("Instances", `${MAP}/instances`, "instance"),
   ...at("Volumes", `${MAP}/volumes`, "volume"),
   ...at("Files", `${MAP}/files`, "config"),

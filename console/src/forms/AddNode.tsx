@@ -9,6 +9,7 @@ import { Notice } from "~/ui/Notice";
 import { Switch } from "~/ui/Switch";
 import { FormDialog } from "./FormDialog";
 import { JoinCommand } from "./JoinCommand";
+import { ALL_PURPOSES, PurposeField, type Purposes } from "./PurposeField";
 import { ROLES, type RoleChoice } from "./roles";
 import { fieldError, useAction } from "./useAction";
 import { useFields } from "./useFields";
@@ -29,11 +30,12 @@ const USES = [
 export default function AddNode(props: { onClose(): void }) {
   const [fields, set] = useFields<{
     role: RoleChoice;
+    purposes: Purposes;
     ttl: (typeof HOURS)[number]["value"];
     uses: (typeof USES)[number]["value"];
     cidr: string;
     approval: boolean;
-  }>({ role: "worker", ttl: "3600", uses: "1", cidr: "", approval: false });
+  }>({ role: "worker", purposes: ALL_PURPOSES, ttl: "3600", uses: "1", cidr: "", approval: false });
   const { store } = useLive();
   const [made, setMade] = useState<NewJoinString | null>(null);
   const done = useCallback(
@@ -61,6 +63,7 @@ export default function AddNode(props: { onClose(): void }) {
       onSubmit={() =>
         void action.run({
           role: fields.role,
+          ...(fields.role === "worker" ? { purposes: fields.purposes } : {}),
           ttlSeconds: Number(fields.ttl),
           uses: Number(fields.uses),
           approval: fields.approval,
@@ -76,6 +79,9 @@ export default function AddNode(props: { onClose(): void }) {
         onChange={set("role")}
         error={fieldError(action.problem, "role")}
       />
+      {fields.role === "worker" ? (
+        <PurposeField value={fields.purposes} onChange={set("purposes")} />
+      ) : null}
       <FieldRow>
         <SelectField
           label="Expires after"

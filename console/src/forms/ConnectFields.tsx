@@ -3,12 +3,14 @@ import { FieldRow, TextArea, TextField } from "~/ui/Field";
 import { SelectField } from "~/ui/SelectField";
 import { Segments } from "~/ui/Segments";
 import styles from "./ConnectFields.module.css";
+import { PurposeField, type Purposes } from "./PurposeField";
 import { ROLES, type RoleChoice } from "./roles";
 import { fieldError } from "./useAction";
 
 export interface ConnectValues {
   name: string;
   role: RoleChoice;
+  purposes: Purposes;
   zone: string;
   host: string;
   port: string;
@@ -61,6 +63,9 @@ export function ConnectFields(props: {
           onChange={set("role")}
           error={fieldError(problem, "role")}
         />
+      )}
+      {cluster || values.role !== "worker" ? null : (
+        <PurposeField value={values.purposes} onChange={set("purposes")} />
       )}
       <FieldRow>
         <TextField

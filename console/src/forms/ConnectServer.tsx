@@ -8,6 +8,7 @@ import { ConnectFields, type ConnectValues } from "./ConnectFields";
 import { HostKey } from "./HostKey";
 import { FormDialog } from "./FormDialog";
 import { parsePort, PORT_ERROR } from "./inbound";
+import { ALL_PURPOSES } from "./PurposeField";
 import { useAction } from "./useAction";
 import { useFields } from "./useFields";
 
@@ -54,6 +55,7 @@ export function Connect(props: { purpose: Purpose; onClose(): void }) {
   const [fields, set] = useFields<ConnectValues>({
     name: "",
     role: "worker",
+    purposes: ALL_PURPOSES,
     zone: "",
     host: "",
     port: "22",
@@ -126,6 +128,7 @@ function requestOf(
   return {
     name: name.trim() || undefined,
     ...(cluster ? {} : { role }),
+    ...(cluster || role !== "worker" ? {} : { purposes: fields.purposes }),
     zone: zone.trim(),
     server: {
       host: host.trim(),

@@ -5,6 +5,7 @@ import { FieldRow, TextField } from "~/ui/Field";
 import { duration } from "~/util/time";
 import { coefficient } from "~/util/words";
 import { FormDialog } from "./FormDialog";
+import { PurposeField } from "./PurposeField";
 import { fieldError } from "./useAction";
 import { useEdit } from "./useEdit";
 import { changed, useFields } from "./useFields";
@@ -17,6 +18,7 @@ export default function EditNode(props: { item: Node; onClose(): void }) {
   const [before] = useState(() => ({
     name: item.name,
     zone: item.zone,
+    purposes: item.purposes,
     publicAddress: item.publicAddress,
     coefficient: coefficient(item.coefficientMilli),
     standIn: duration(item.standInSeconds ?? 0),
@@ -85,6 +87,9 @@ export default function EditNode(props: { item: Node; onClose(): void }) {
         onChange={set("coefficient")}
         error={coefficientError ?? fieldError(problem, "coefficientMilli")}
       />
+      {item.roles.includes("worker") ? (
+        <PurposeField value={fields.purposes} onChange={set("purposes")} />
+      ) : null}
       {item.roles.includes("master") ? null : (
         <TextField
           label="Stands in for a master lost for"

@@ -22,7 +22,9 @@ export function PlaceFields(props: {
   problem: ApiProblem | undefined;
 }) {
   const { fields, set, problem } = props;
-  const workers = useItems("nodes").items.filter(({ roles }) => roles.includes("worker"));
+  const workers = useItems("nodes").items.filter(
+    ({ roles, purposes }) => roles.includes("worker") && purposes.includes("instances"),
+  );
   const word = (name: "apart" | "together", label: string) => (
     <TextField
       label={label}

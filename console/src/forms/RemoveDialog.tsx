@@ -53,7 +53,11 @@ export function RemoveDialog<P extends PathFor<"DELETE">>(props: {
   });
   // Only a plan's refusal offers force, and only where the API takes it.
   const send = (force: boolean, requestId: string) =>
-    callUnchecked(path, { method: "DELETE", query: force ? { force } : query, requestId });
+    callUnchecked(path, {
+      method: "DELETE",
+      query: force ? Object.assign({}, query, { force }) : query,
+      requestId,
+    });
   const done = useCallback(() => {
     if (stays === undefined) {
       const known = store.list(kind).items.get(item.id)?.revision ?? item.revision;

@@ -19,6 +19,9 @@ export function nodeReason(node: Node): string | undefined {
   if (!node.roles.includes("worker")) {
     return "A master only: it carries no traffic";
   }
+  if (!node.purposes.includes("vpn")) {
+    return "Its purposes do not include the VPN";
+  }
   return node.status.state === "Ready" ? undefined : `It is ${node.status.state.toLowerCase()}`;
 }
 

@@ -29,7 +29,7 @@ export function AddRepository(props: { onClose(): void; onDone(): void }) {
   const { node, accessKey, secretKey, passphrase } = fields;
   const to = fields.to.trim();
   const bucket = to.startsWith("s3://");
-  const directory = node === SHARED ? { shared: true } : { node };
+  const opener = node === SHARED ? { shared: true } : { node };
   const access = {
     endpoint: fields.endpoint.trim() || undefined,
     region: fields.region.trim() || undefined,
@@ -57,7 +57,8 @@ export function AddRepository(props: { onClose(): void; onDone(): void }) {
           name: fields.name.trim(),
           to,
           passphrase,
-          ...(bucket ? access : directory),
+          ...opener,
+          ...(bucket ? access : {}),
         })
       }
       onClose={props.onClose}
@@ -81,14 +82,20 @@ export function AddRepository(props: { onClose(): void; onDone(): void }) {
             {text("secretKey", "Secret key", { type: "password" })}
           </FieldRow>
         </>
-      ) : (
-        <SelectField
-          label="Worker with the directory"
-          value={node}
-          choices={[...workers, { value: SHARED, label: "All workers mount it" }]}
-          onChange={set("node")}
-        />
-      )}
+      ) : null}
+      <SelectField
+        label={bucket ? "Worker that opens the bucket" : "Worker with the directory"}
+        value={node}
+        choices={[
+          ...workers,
+          {
+            value: SHARED,
+            label: bucket ? "All workers" : "All workers mount it",
+            hint: "Each of them can read and delete all backups",
+          },
+        ]}
+        onChange={set("node")}
+      />
       {text("passphrase", "Passphrase", {
         type: "password",
         hint: "Store it outside the cluster. Nobody can restore a backup without it.",

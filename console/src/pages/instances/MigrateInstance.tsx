@@ -17,6 +17,7 @@ export default function MigrateInstance(props: { item: Instance; onClose(): void
   const vm = item.guest?.vm ?? false;
   const targets = useItems("nodes")
     .items.filter(({ id, roles }) => roles.includes("worker") && id !== item.status.node)
+    .filter(({ purposes }) => purposes.includes("instances"))
     .map((worker) => ({
       value: worker.id,
       label: worker.name,

@@ -28,6 +28,30 @@ test("removing a server first shows its effects", async ({ page, enter, cluster 
   expect(await cluster.control("take-errors")).toEqual([expect.stringContaining("was removed")]);
 });
 
+test("a compromised server is removed with an operation", async ({ page, enter, cluster }) => {
+  await enter("/clusters/self");
+  await page.getByRole("button", { name: "lon-1", exact: true }).click();
+  await page.getByRole("button", { name: "Remove…" }).click();
+  const dialog = dialogOf(page);
+  await page.getByLabel("It is compromised").click();
+  await expect(dialog).toContainText("subscription links that apps sent to it");
+  await dialog.getByRole("button", { name: "Remove server" }).click();
+  await expect(page.locator(".react-flow__node-worker")).toHaveCount(5);
+  expect(JSON.stringify(await cluster.api("GET", "operations"))).toContain("node-compromised");
+  // The removed node's agent logs this as an error.
+  expect(await cluster.control("take-errors")).toEqual([expect.stringContaining("was removed")]);
+});
+
+test("a server is limited to the VPN", async ({ page, enter, cluster }) => {
+  await enter("/clusters/self");
+  await page.getByRole("button", { name: "lon-1", exact: true }).click();
+  await page.getByRole("button", { name: "Edit…" }).click();
+  await dialogOf(page).getByRole("checkbox", { name: "VPN" }).click();
+  await page.getByRole("button", { name: "Save" }).click();
+  await expect(page.getByText("lon-1 is changed")).toBeVisible();
+  expect(await cluster.api("GET", "nodes/lon-1")).toMatchObject({ purposes: ["vpn"] });
+});
+
 test("server details are edited, and only what was changed is sent", async ({
   page,
   enter,

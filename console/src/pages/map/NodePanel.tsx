@@ -1,5 +1,6 @@
 import type { Node } from "~/api/types/cluster";
 import type { Inbound } from "~/api/types/vpn";
+import { purposeNames } from "~/forms/PurposeField";
 import { useStale } from "~/live/hooks";
 import { useMap } from "~/topology/view/mapContext";
 import { masterState, nodeState, nodeWarnings } from "~/topology/view/nodeState";
@@ -100,6 +101,9 @@ function NodeFacts(props: { node: Node }) {
           <Fact name="IPv6 address">
             <span className={styles["mono"]}>{link.ipv6}</span>
           </Fact>
+        ) : null}
+        {node.roles.includes("worker") ? (
+          <Fact name="Purposes">{purposeNames(node.purposes)}</Fact>
         ) : null}
         <Fact name="Zone">{node.zone || "None"}</Fact>
         <Fact name="Load coefficient">{coefficient(node.coefficientMilli)}</Fact>

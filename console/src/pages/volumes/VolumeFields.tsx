@@ -37,7 +37,9 @@ export function PoolField(props: {
 export function useWorkers(pool: string): Choice<string>[] {
   const members = useItems("pools").items.find(({ name }) => name === pool)?.nodes;
   return useItems("nodes")
-    .items.filter(({ roles }) => roles.includes("worker"))
+    .items.filter(
+      ({ roles, purposes }) => roles.includes("worker") && purposes.includes("instances"),
+    )
     .map(({ name }) => ({
       value: name,
       label: name,

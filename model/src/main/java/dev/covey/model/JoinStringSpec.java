@@ -11,6 +11,7 @@ import java.util.Set;
  * @param cidr allowed source addresses; empty for any
  * @param admission whether an administrator must approve each machine
  * @param owner id of the administrator with whom it ends; empty for none
+ * @param purposes of the nodes that join with it
  */
 public record JoinStringSpec(
         Set<NodeRole> roles,
@@ -19,7 +20,8 @@ public record JoinStringSpec(
         int uses,
         String cidr,
         Admission admission,
-        String owner)
+        String owner,
+        Set<NodePurpose> purposes)
         implements ResourceSpec {
 
     /** Whether a machine with the secret is admitted immediately or after approval. */
@@ -33,12 +35,18 @@ public record JoinStringSpec(
         roles = Set.copyOf(roles);
         FieldChecks.range("uses", uses, 1, 1000);
         FieldChecks.text("cidr", cidr, 0, 64);
+        purposes = NodePurpose.checked(purposes);
     }
 
     /** Creates a join string that needs no approval. */
     public static JoinStringSpec withoutApproval(
             Set<NodeRole> roles, String secretHash, Instant expiresAt, int uses, String cidr) {
-        return new JoinStringSpec(roles, secretHash, expiresAt, uses, cidr, Admission.AT_ONCE, "");
+        return new JoinStringSpec(roles, secretHash, expiresAt, uses, cidr, Admission.AT_ONCE, "", NodePurpose.ALL);
+    }
+
+    /** Returns a copy with the given purposes. */
+    public JoinStringSpec withPurposes(Set<NodePurpose> others) {
+        return new JoinStringSpec(roles, secretHash, expiresAt, uses, cidr, admission, owner, others);
     }
 
     /** Returns whether an administrator must approve each machine. */

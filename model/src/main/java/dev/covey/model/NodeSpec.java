@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  * @param keyPin SHA-256 of the node's public key (SubjectPublicKeyInfo), hex; pinned at join
  * @param coefficientMilli load coefficient in thousandths: 2000 counts traffic twice
  * @param standInSeconds how long a master must be lost before this worker replaces it; absent for never
+ * @param purposes what it may be given while it is a worker; at least one
  */
 public record NodeSpec(
         Set<NodeRole> roles,
@@ -24,7 +25,8 @@ public record NodeSpec(
         String keyPin,
         Availability availability,
         int coefficientMilli,
-        Optional<Integer> standInSeconds)
+        Optional<Integer> standInSeconds,
+        Set<NodePurpose> purposes)
         implements ResourceSpec {
 
     /** Minimum value of {@code standInSeconds}. */
@@ -59,9 +61,10 @@ public record NodeSpec(
         FieldChecks.require(keyPin.matches("[0-9a-f]{64}"), "keyPin", "must be 64 hexadecimal digits.");
         FieldChecks.range("coefficientMilli", coefficientMilli, 0, 1_000_000);
         standInSeconds.ifPresent(s -> FieldChecks.range("standInSeconds", s, MIN_STAND_IN, MAX_STAND_IN));
+        purposes = NodePurpose.checked(purposes);
     }
 
-    /** Creates the spec of a node that is not a stand-in. */
+    /** Creates the spec of a node that has all purposes and is not a stand-in. */
     public NodeSpec(
             Set<NodeRole> roles,
             String zone,
@@ -71,7 +74,17 @@ public record NodeSpec(
             String keyPin,
             Availability availability,
             int coefficientMilli) {
-        this(roles, zone, links, publicAddress, ports, keyPin, availability, coefficientMilli, Optional.empty());
+        this(
+                roles,
+                zone,
+                links,
+                publicAddress,
+                ports,
+                keyPin,
+                availability,
+                coefficientMilli,
+                Optional.empty(),
+                NodePurpose.ALL);
     }
 
     /** True if the node is a voter or standby of the database and serves the API. */
@@ -97,6 +110,11 @@ public record NodeSpec(
     /** True if the node carries traffic. */
     public boolean worker() {
         return roles.contains(NodeRole.WORKER);
+    }
+
+    /** True if the node is a worker with this purpose. */
+    public boolean serves(NodePurpose purpose) {
+        return worker() && purposes.contains(purpose);
     }
 
     /** The link with the highest priority; ties go to the lowest number. */
@@ -138,24 +156,67 @@ public record NodeSpec(
     /** Returns a copy with the given roles. */
     public NodeSpec withRoles(Set<NodeRole> others) {
         return new NodeSpec(
-                others, zone, links, publicAddress, ports, keyPin, availability, coefficientMilli, standInSeconds);
+                others,
+                zone,
+                links,
+                publicAddress,
+                ports,
+                keyPin,
+                availability,
+                coefficientMilli,
+                standInSeconds,
+                purposes);
     }
 
     /** Returns a copy with the given links. */
     public NodeSpec withLinks(List<NodeLink> others) {
         return new NodeSpec(
-                roles, zone, others, publicAddress, ports, keyPin, availability, coefficientMilli, standInSeconds);
+                roles,
+                zone,
+                others,
+                publicAddress,
+                ports,
+                keyPin,
+                availability,
+                coefficientMilli,
+                standInSeconds,
+                purposes);
     }
 
     /** Returns a copy with the given key pin. */
     public NodeSpec withKeyPin(String other) {
         return new NodeSpec(
-                roles, zone, links, publicAddress, ports, other, availability, coefficientMilli, standInSeconds);
+                roles,
+                zone,
+                links,
+                publicAddress,
+                ports,
+                other,
+                availability,
+                coefficientMilli,
+                standInSeconds,
+                purposes);
     }
 
     /** Returns a copy with the given availability. */
     public NodeSpec withAvailability(Availability other) {
-        return new NodeSpec(roles, zone, links, publicAddress, ports, keyPin, other, coefficientMilli, standInSeconds);
+        return new NodeSpec(
+                roles, zone, links, publicAddress, ports, keyPin, other, coefficientMilli, standInSeconds, purposes);
+    }
+
+    /** Returns a copy with the given purposes. */
+    public NodeSpec withPurposes(Set<NodePurpose> others) {
+        return new NodeSpec(
+                roles,
+                zone,
+                links,
+                publicAddress,
+                ports,
+                keyPin,
+                availability,
+                coefficientMilli,
+                standInSeconds,
+                others);
     }
 
     /** Returns a copy that stands in for a master lost for this many seconds; 0 means never. */
@@ -169,7 +230,8 @@ public record NodeSpec(
                 keyPin,
                 availability,
                 coefficientMilli,
-                Optional.of(seconds).filter(s -> s != 0));
+                Optional.of(seconds).filter(s -> s != 0),
+                purposes);
     }
 
     /** Returns where other members of the database dial this node, best link first. */

@@ -3,6 +3,7 @@ package dev.covey.cli.command;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TextTable;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
@@ -22,6 +23,10 @@ final class JoinCommands {
                 description =
                         "Role of the new node: worker (default), master, master,worker, witness or" + " observer.")
         String role = "worker";
+
+        @Option(names = "--purposes", paramLabel = "LIST", split = ",", description = NodeCommands.PURPOSES)
+        @Nullable
+        List<String> purposes;
 
         @ApiField("ttlSeconds")
         @Option(
@@ -70,6 +75,7 @@ final class JoinCommands {
         }
         var body = ApiRequests.body(
                 "role", infoOptions.role,
+                "purposes", infoOptions.purposes,
                 "ttlSeconds", ApiRequests.parseDuration(infoOptions.ttl).toSeconds(),
                 "uses", infoOptions.uses,
                 "cidr", infoOptions.cidr,
@@ -95,6 +101,7 @@ final class JoinCommands {
         TextTable table = new TextTable(
                 TableColumn.at("ID", "/id"),
                 TableColumn.at("ROLES", "/roles"),
+                TableColumn.at("PURPOSES", "/purposes"),
                 TableColumn.time("EXPIRES", "/expiresAt"),
                 TableColumn.at("USES", "/uses"),
                 TableColumn.at("USED BY", "/status/usedBy"),

@@ -1,9 +1,11 @@
 package dev.covey.cli.command;
 
 import dev.covey.cli.output.CellFormatter;
+import dev.covey.cli.output.OutputPrinter;
 import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TextTable;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -18,6 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class NodeCommands {
 
     static final String ALL = "nodes";
+    static final String PURPOSES = "What the new worker may be given: any of vpn,instances,balancer. Defaults to all.";
 
     private final InstantSource clock;
 
@@ -80,8 +83,10 @@ public final class NodeCommands {
                             defaultValue = "worker",
                             description = "Role of the new node: worker (default), master, master,worker,"
                                     + " witness or observer.")
-                    String role) {
-        ObjectNode fields = ApiRequests.body("name", name, "role", role);
+                    String role,
+            @Option(names = "--purposes", paramLabel = "LIST", split = ",", description = PURPOSES) @Nullable
+                    List<String> purposes) {
+        ObjectNode fields = ApiRequests.body("name", name, "role", role, "purposes", purposes);
         follow.await(globalOptions, target.send(globalOptions.client(), ApiRequests.of(ALL), fields), clock);
     }
 
@@ -121,22 +126,33 @@ public final class NodeCommands {
     void remove(
             @Mixin GlobalOptions globalOptions,
             @Mixin ConfirmOption confirm,
+            @Mixin OperationFollower follow,
             @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node,
             @Option(names = "--plan", description = "Show what would be removed without changing anything.")
                     boolean plan,
             @Option(names = "--force", description = "Remove a master even if this lowers fault tolerance.")
-                    boolean force) {
+                    boolean force,
+            @Option(
+                            names = "--compromised",
+                            description = "Somebody else controls it: remove it even with instances, order new"
+                                    + " certificates, and list the secrets that you must replace.")
+                    boolean compromised) {
+        String path = ApiRequests.of(ALL, node) + (compromised ? "?compromised=true" : "");
+        String and = compromised ? "&" : "?";
+        OutputPrinter output = globalOptions.output();
+        // This also abandons instances and volumes, so a person sees which before confirming.
+        if (plan || (compromised && !confirm.yes && !output.isMachineReadable())) {
+            output.plan(globalOptions.client().delete(path + and + "plan=true").json());
+        }
         if (plan) {
-            globalOptions
-                    .output()
-                    .plan(globalOptions
-                            .client()
-                            .delete(ApiRequests.of(ALL, node) + "?plan=true")
-                            .json());
             return;
         }
         confirm.ask("Remove node '" + node + "' permanently");
-        globalOptions.client().delete(ApiRequests.of(ALL, node) + (force ? "?force=true" : ""));
-        globalOptions.output().deleted(node, "Node '" + node + "' removed.");
+        var reply = globalOptions.client().delete(path + (force ? and + "force=true" : ""));
+        if (compromised) {
+            follow.awaitResult(globalOptions, reply.json(), clock, "Node '" + node + "' removed:");
+        } else {
+            output.deleted(node, "Node '" + node + "' removed.");
+        }
     }
 }

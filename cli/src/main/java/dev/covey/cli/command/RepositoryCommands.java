@@ -109,10 +109,14 @@ public final class RepositoryCommands {
             @Option(
                             names = "--on",
                             paramLabel = "NODE",
-                            description = "Worker that has the directory. Defaults to the only worker.")
+                            description =
+                                    "Worker that opens it; no other gets the passphrase. Defaults to the only worker.")
                     @Nullable
                     String node,
-            @Option(names = "--shared", description = "Every worker has mounted this directory, for example by NFS.")
+            @Option(
+                            names = "--shared",
+                            description = "Let every worker open it, and so read and delete all its backups."
+                                    + " All must have mounted a directory, for example by NFS.")
                     boolean shared) {
         ObjectNode body = ApiRequests.body(
                 "name", name, "to", to, "node", node, "shared", shared, "passphrase", passphrase.need());

@@ -144,6 +144,8 @@ final class ConfigFilesTest {
         }
 
         void ordinaryToolsWorkOnTheMount() {
+            on(worker, "eventually fails 'Permission denied' mkdir unruled");
+            on(one, "covey config rule set / --writers all");
             on(worker, "editors; copies; version_control; locks_and_watches; attributes; limits");
             on(witness, "eventually holds edited 'nano sed'; git -C repository fsck --strict");
             try (RunningProcess tail = two.start("tail", "tail -f -s 0.1 /etc/covey/cluster/edited")) {

@@ -113,7 +113,7 @@ final class GuestRepositoriesTest {
                 TestMachines.program("gofakes3", "COVEY_S3_SERVER")
                         + " -host=:9000 -backend=memory -initialbucket=lab");
         lab.master.run("curl -s --retry 20 --retry-connrefused http://10.77.0.2:9000/");
-        String add = "backup repository add cloud --to s3://lab/covey --endpoint"
+        String add = "backup repository add cloud --to s3://lab/covey --shared --endpoint"
                 + " http://10.77.0.2:9000 --access-key id --secret-key-file"
                 + " /root/pass";
         lab.covey(add + PASS);

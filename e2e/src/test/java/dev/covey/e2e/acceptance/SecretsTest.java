@@ -130,7 +130,7 @@ final class SecretsTest {
             machines.startSshd(two, "none");
             String hostKey = two.run("ssh-keygen -lf /etc/covey-test/host_key.pub | cut -d' ' -f2")
                     .strip();
-            String connect = "node connect %s --host-key %s --name=%s "
+            String connect = "node connect %s --host-key %s --purposes vpn --name=%s "
                     .formatted(two.address(), hostKey, ShellWords.quote(NODE));
             capture("wrong password", connect + "--password-stdin < /root/wrong");
             capture("wrong key", connect + "--key /root/key");
@@ -263,7 +263,10 @@ final class SecretsTest {
             erased.add(secret("node key of two"));
             VpnTestCluster.until("its core runs", () -> two.run("ps -eo args").contains("xray"));
             two.run("touch " + DATA + "/mine.backup");
-            machines.covey(one, "node remove --yes " + ShellWords.lastArgument(NODE));
+            assertThat(machines.covey(one, "node show " + ShellWords.lastArgument(NODE)))
+                    .containsPattern("Purposes +vpn\n");
+            assertThat(machines.covey(one, "node remove --yes --compromised " + ShellWords.lastArgument(NODE)))
+                    .contains("covey user revoke", "0 certificates ordered");
 
             awaitRetired(erased);
             assertThat(machines.tried(two, "status")).contains("was removed from its cluster");

@@ -5,6 +5,7 @@ import dev.covey.model.BalancerDrain;
 import dev.covey.model.BalancerDrain.Phase;
 import dev.covey.model.LoadBalancerSpec;
 import dev.covey.model.NoStatus;
+import dev.covey.model.NodePurpose;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.ReportedState;
@@ -95,7 +96,7 @@ record BalancerDrainer(Resources resources, Instant time) {
         if (node.isEmpty()) {
             return true;
         }
-        boolean mayReturn = node.get().worker()
+        boolean mayReturn = node.get().serves(NodePurpose.BALANCER)
                 && (node.get().availability() != NodeSpec.Availability.ACTIVE || !isReady(resources, balancer.node()));
         return balancer.isIn(Phase.STOPPED) && !mayReturn;
     }

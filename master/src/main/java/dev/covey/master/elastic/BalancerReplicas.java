@@ -1,7 +1,10 @@
 package dev.covey.master.elastic;
 
+import dev.covey.model.BalancerDrain;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
 import dev.covey.model.LoadBalancerSpec;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
@@ -14,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Keeps a load balancer on each chosen worker, and drains it on the others. */
 record BalancerReplicas(
@@ -40,6 +44,9 @@ record BalancerReplicas(
         List<String> chosen = new LoadBalancerPlacer(resources, instances).chosen(any, existing);
         String predecessor = new FloatingAddresses(resources)
                 .predecessor(any.cluster(), any.listener().floatingAddress(), chosen);
+        if (chosen.stream().anyMatch(node -> isStopped(present.get(node)))) {
+            builder.expectUnchanged(Key.specPrefix(Kind.NODE)); // no worker loses its purpose meanwhile
+        }
         for (String node : chosen) {
             LoadBalancerSpec wanted = besideInbound(on.apply(node), withInbound).withPredecessor(predecessor);
             Resource<LoadBalancerSpec, NoStatus> is = present.remove(node);
@@ -67,6 +74,10 @@ record BalancerReplicas(
             reached |= drainer.takesRequests(spare);
         }
         return reached;
+    }
+
+    private static boolean isStopped(@Nullable Resource<LoadBalancerSpec, NoStatus> balancer) {
+        return balancer == null || balancer.spec().isIn(BalancerDrain.Phase.STOPPED);
     }
 
     private static LoadBalancerSpec besideInbound(LoadBalancerSpec balancer, Set<String> withInbound) {

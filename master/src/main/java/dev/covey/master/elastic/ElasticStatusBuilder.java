@@ -43,7 +43,8 @@ record ElasticStatusBuilder(
         return status(
                 State.DEGRADED,
                 "No worker can run a load balancer on port %d: install HAProxy on one where that port is free."
-                        .formatted(spec.listener().port().orElseThrow()));
+                                .formatted(spec.listener().port().orElseThrow())
+                        + " It needs the purpose balancer.");
     }
 
     /**

@@ -5,6 +5,7 @@ import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.LoadBalancerSpec;
 import dev.covey.model.NoStatus;
+import dev.covey.model.NodePurpose;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.PublishedPort;
@@ -76,7 +77,7 @@ final class LoadBalancerPlacer {
     }
 
     private static boolean isInService(Resource<NodeSpec, NodeStatus> node) {
-        return node.spec().worker() && node.spec().availability() == NodeSpec.Availability.ACTIVE;
+        return node.spec().serves(NodePurpose.BALANCER) && node.spec().availability() == NodeSpec.Availability.ACTIVE;
     }
 
     private boolean serves(Resource<NodeSpec, NodeStatus> node) {

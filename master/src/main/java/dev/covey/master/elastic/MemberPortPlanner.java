@@ -6,6 +6,7 @@ import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.InstanceStatus;
+import dev.covey.model.NodePurpose;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.WorkerInstanceSpec;
@@ -88,7 +89,7 @@ record MemberPortPlanner(Resources resources) {
         Set<String> nodes = new TreeSet<>();
         resources.list(Type.LOAD_BALANCER).forEach(each -> nodes.add(each.spec().node()));
         resources.list(Type.NODE).stream()
-                .filter(node -> node.spec().worker())
+                .filter(node -> node.spec().serves(NodePurpose.BALANCER))
                 .filter(node -> ObservedNode.of(resources.view(), node.id())
                         .capacity()
                         .filter(ObservedNode.Capacity::balancer)

@@ -11,6 +11,7 @@ import dev.covey.model.InstanceStatus;
 import dev.covey.model.JoinStringSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.NodePurpose;
 import dev.covey.model.NodeRole;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
@@ -61,7 +62,12 @@ public record StartElasticWorker(String instance, Writer writer, StoreSealer sea
         if (!old.spec().running()) {
             JoinSecret secret = JoinSecret.generate(context.ids()::secret);
             JoinStringSpec string = JoinStringSpec.withoutApproval(
-                    Set.of(NodeRole.WORKER), secret.hash(), context.now().plus(LIFE), 1, "");
+                            Set.of(NodeRole.WORKER),
+                            secret.hash(),
+                            context.now().plus(LIFE),
+                            1,
+                            "")
+                    .withPurposes(Set.of(NodePurpose.VPN));
             String id = context.ids().id();
             String line = QUICKLY
                     + writer.line(context.resources(), id, string, secret.text())

@@ -16,6 +16,7 @@ import dev.covey.model.InboundStatus;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.KindDescription.Column;
+import dev.covey.model.NodePurpose;
 import dev.covey.model.SharedPorts;
 import dev.covey.model.Type;
 import dev.covey.pki.keys.RealityKeys;
@@ -127,6 +128,9 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
             throw CommandPreconditions.conflict(
                     "not_a_worker",
                     "Node '%s' is not a worker, so it carries no traffic. Choose a worker.".formatted(node.name()));
+        }
+        if (old.isEmpty()) {
+            NodePurpose.VPN.require("node", node);
         }
         PortPlan ports = new PortPlan(resources, node, change.key().id());
         if (settings.ownSite()) {

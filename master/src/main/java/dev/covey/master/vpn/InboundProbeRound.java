@@ -118,6 +118,15 @@ public final class InboundProbeRound {
         }
     }
 
+    /** Returns whether a node's answers to this round include inbounds that it was not asked about. */
+    boolean hasUnasked(String node, ProbeReport report) {
+        return report.getRound() == number
+                && report.getOutcomesCount()
+                        > targets(node).stream()
+                                .filter(inbound -> report.containsOutcomes(inbound.id()))
+                                .count();
+    }
+
     /** The ids of the inbounds that failed a probe or a quick check, or lack the answer to one. */
     Set<String> doubts() {
         return inbounds.stream()

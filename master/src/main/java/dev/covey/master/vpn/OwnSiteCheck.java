@@ -8,6 +8,7 @@ import dev.covey.model.HostPort;
 import dev.covey.model.InboundSettings;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.NodePurpose;
 import dev.covey.model.SharedPorts;
 import dev.covey.model.SiteAddress;
 import dev.covey.model.Type;
@@ -30,6 +31,7 @@ final class OwnSiteCheck {
                     "No cluster or instance serves '%s' on port 443. Add the domain first."
                             .formatted(settings.masquerade()));
         }
+        NodePurpose.BALANCER.require("node", resources.require(Type.NODE, settings.node()));
         if (ObservedNode.of(resources.view(), settings.node())
                 .capacity()
                 .filter(capacity -> !capacity.balancer())

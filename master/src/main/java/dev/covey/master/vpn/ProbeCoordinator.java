@@ -4,8 +4,10 @@ import dev.covey.master.platform.dispatch.AgentSession;
 import dev.covey.master.platform.dispatch.DispatchContext;
 import dev.covey.master.platform.dispatch.DispatchFeature;
 import dev.covey.master.platform.dispatch.NodeAssignments;
+import dev.covey.master.platform.dispatch.ReportAlarms;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
+import dev.covey.model.NodePurpose;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
@@ -39,9 +41,13 @@ public final class ProbeCoordinator implements DispatchFeature {
     /** Whether a session's agent answers probe requests. */
     private static final class ProbeSupport {
         boolean answers;
+
+        /** How many requests it was sent. */
+        long requests;
     }
 
     private final DispatchContext context;
+    private final ReportAlarms alarms;
     private final ProbeHysteresis hysteresis = new ProbeHysteresis();
     private InboundProbeRound round = new InboundProbeRound(0, List.of(), Map.of(), (_, _) -> false);
     /** The generation in which each inbound was last probed, or which it had when this term began. */
@@ -52,6 +58,7 @@ public final class ProbeCoordinator implements DispatchFeature {
 
     public ProbeCoordinator(DispatchContext context) {
         this.context = context;
+        this.alarms = new ReportAlarms(context, "probes_implausible");
     }
 
     /** The probe user's UUID. It is derived one-way from the inbound's key, and never stored. */
@@ -69,6 +76,11 @@ public final class ProbeCoordinator implements DispatchFeature {
     public void received(AgentSession session, FromAgent message) {
         if (message.hasProbes()) {
             round.record(session.node(), message.getProbes());
+            // A session's first answer may be for an earlier master's round with the same number.
+            if (session.attachment(ProbeSupport.class, ProbeSupport::new).requests > 1
+                    && round.hasUnasked(session.node(), message.getProbes())) {
+                alarms.raise(session.node(), "probes of inbounds that it was not asked about");
+            }
         }
     }
 
@@ -98,8 +110,10 @@ public final class ProbeCoordinator implements DispatchFeature {
         round = new InboundProbeRound(
                 ++rounds, workers.isEmpty() ? List.of() : inbounds(resources, changed), workers, this::isBehindSameNat);
         for (AgentSession session : context.sessions().open()) {
-            round.request(session.node())
-                    .ifPresent(request -> session.send(FromMaster.newBuilder().setProbes(request)));
+            round.request(session.node()).ifPresent(request -> {
+                session.attachment(ProbeSupport.class, ProbeSupport::new).requests++;
+                session.send(FromMaster.newBuilder().setProbes(request));
+            });
         }
     }
 
@@ -126,7 +140,7 @@ public final class ProbeCoordinator implements DispatchFeature {
         return context.sessions().open().stream()
                 .filter(session -> session.attachment(ProbeSupport.class, ProbeSupport::new).answers)
                 .flatMap(session -> context.member(session.node()).stream())
-                .filter(node -> node.spec().worker())
+                .filter(node -> node.spec().serves(NodePurpose.VPN))
                 .collect(Collectors.toMap(Resource::id, node -> node.spec().publicAddress()));
     }
 

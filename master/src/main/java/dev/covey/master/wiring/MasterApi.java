@@ -19,6 +19,7 @@ import dev.covey.master.cluster.backups.BackupEndpoints;
 import dev.covey.master.cluster.backups.BackupLister;
 import dev.covey.master.cluster.backups.BackupTargetResolver;
 import dev.covey.master.cluster.certificates.CertificateEndpoints;
+import dev.covey.master.cluster.compromise.CompromisePlanner;
 import dev.covey.master.cluster.deletion.ClusterDeletionEndpoints;
 import dev.covey.master.cluster.exposure.ConsoleAccess;
 import dev.covey.master.cluster.exposure.ConsoleGate;
@@ -427,7 +428,7 @@ public final class MasterApi implements AutoCloseable {
             LeadershipTransferHandler transfer = new LeadershipTransferHandler(
                     executor, live.quorum(), dependencies.trust().seals(), machine.ids());
             List<ApiEndpoint> all = new ArrayList<>();
-            all.addAll(new NodeEndpoints(executor, kinds, connecting(), transfer).endpoints());
+            all.addAll(new NodeEndpoints(executor, kinds, connecting(), transfer, new CompromisePlanner()).endpoints());
             all.addAll(new LeaveEndpoint(executor, transfer).endpoints());
             MasterEndpoints masters = new MasterEndpoints(executor, machine.time());
             all.addAll(masters.endpoints());

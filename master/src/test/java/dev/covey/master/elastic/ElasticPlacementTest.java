@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.model.ElasticSpec.Rollout;
 import dev.covey.model.ElasticSpec.Rollout.Mode;
+import dev.covey.model.NodePurpose;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.Type;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class ElasticPlacementTest {
@@ -178,5 +180,37 @@ final class ElasticPlacementTest {
             assertThat(web.pass(20).placement()).isEqualTo(before);
             assertThat(web.pass(20).placement().values()).containsOnly("w3");
         }
+    }
+
+    @Test
+    void instancesAndLoadBalancersGoOnlyToWorkersWithTheirPurpose() {
+        ElasticFixture web = new ElasticFixture(3);
+        Map.of("w1", NodePurpose.VPN, "w2", NodePurpose.INSTANCES, "w3", NodePurpose.BALANCER)
+                .forEach((node, purpose) ->
+                        web.bench.seed.change(Type.NODE, node, spec -> spec.withPurposes(Set.of(purpose))));
+        web.with(3, 3, "one", ROLLING).pass(5);
+        assertThat(web.placement().values()).containsExactly("w2", "w2", "w2");
+        assertThat(web.bench.resources().list(Type.LOAD_BALANCER))
+                .extracting(balancer -> balancer.spec().node())
+                .containsExactly("w3");
+        assertThat(new MemberPortPlanner(web.bench.resources()).plan().values())
+                .singleElement()
+                .satisfies(ports -> assertThat(ports.getBalancersList()).containsExactly("w3.example"));
+    }
+
+    @Test
+    void theInstancesOfARemovedWorkerAreReplacedAlthoughTheyStillAnswer() {
+        ElasticFixture web = new ElasticFixture(2).with(4, 4, "one", ROLLING).pass(5);
+        assertThat(web.placement().values()).contains("w1");
+        web.agentless.add("w1");
+        web.lose("w1");
+        web.bench.seed.delete(Type.NODE, "w1");
+        web.pass(1);
+        assertThat(web.bench.resources().list(Type.LOAD_BALANCER))
+                .flatMap(balancer -> balancer.spec().members())
+                .noneMatch(member -> member.at().host().equals("w1.example"));
+        web.pass(25);
+        assertThat(web.placement().values()).containsExactly("w2", "w2", "w2", "w2");
+        assertThat(web.state().healthy()).isEqualTo(4);
     }
 }

@@ -4,7 +4,9 @@ import dev.covey.cli.client.ApiClient;
 import dev.covey.master.cluster.membership.ssh.ConnectJob;
 import dev.covey.model.json.Json;
 import dev.covey.pki.join.JoinString;
+import java.util.List;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Creates and revokes join strings for servers provisioned over SSH, through the local API. */
 final class JoinStringIssuer implements ConnectJob.JoinStringSource {
@@ -20,12 +22,10 @@ final class JoinStringIssuer implements ConnectJob.JoinStringSource {
     }
 
     @Override
-    public String make(String roles) {
-        return own.client()
-                .post(STRINGS, Json.object().put("role", roles).put("ttlSeconds", SECONDS))
-                .json()
-                .path("joinString")
-                .asString("");
+    public String make(String roles, String purposes) {
+        ObjectNode body = Json.object().put("role", roles).put("ttlSeconds", SECONDS);
+        List.of(purposes.split(",", -1)).forEach(body.putArray("purposes")::add);
+        return own.client().post(STRINGS, body).json().path("joinString").asString("");
     }
 
     @Override

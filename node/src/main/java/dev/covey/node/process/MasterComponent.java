@@ -9,6 +9,7 @@ import dev.covey.master.cluster.certificates.KeyRotation;
 import dev.covey.master.cluster.certificates.NextKeys;
 import dev.covey.master.cluster.certificates.RotationDependencies;
 import dev.covey.master.cluster.certificates.SuccessorCaFactory;
+import dev.covey.master.cluster.compromise.CompromisedNodeJob;
 import dev.covey.master.cluster.deletion.ClusterDeletionJob;
 import dev.covey.master.cluster.exposure.ConsoleAccess;
 import dev.covey.master.cluster.fleet.LinkCheckJob;
@@ -259,6 +260,7 @@ final class MasterComponent implements MemberComponent {
         List<OperationJob> all = new ArrayList<>(List.of(others));
         Stream.of(VolumeAction.values()).forEach(action -> all.add(new VolumeJob(action, broker, commands)));
         all.add(new PoolJob(broker, commands));
+        all.add(new CompromisedNodeJob(commands));
         var images = new ImageReceiver(broker, commands, context.images().blobs());
         all.addAll(InstanceCopyJob.all(images, keys, context.tasks()));
         all.addAll(RepositoryJob.all(images, keys, context.tasks()));

@@ -130,14 +130,15 @@ public record BackupRestorer(DataDirectory directory, InstantSource clock, IdGen
         Resource<NodeSpec, NodeStatus> old = current.require(Type.NODE, node.nodeId());
         NodeSpec was = old.spec();
         NodeSpec spec = new NodeSpec(
-                was.roles(),
-                was.zone(),
-                node.links(),
-                node.publicAddress(),
-                node.ports(),
-                keyPin,
-                was.availability(),
-                was.coefficientMilli());
+                        was.roles(),
+                        was.zone(),
+                        node.links(),
+                        node.publicAddress(),
+                        node.ports(),
+                        keyPin,
+                        was.availability(),
+                        was.coefficientMilli())
+                .withPurposes(was.purposes());
         TransactionBuilder builder = new TransactionBuilder(current.view()).update(old, spec);
         underWay(current).forEach(builder::delete);
         return first.apply(PreparedTransaction.writes(builder.changes()));

@@ -137,6 +137,7 @@ public final class ScriptCommandParser {
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
+                        Optional.empty(),
                         LabelPatch.UNCHANGED));
     }
 

@@ -11,6 +11,7 @@ import dev.covey.model.JoinStringSpec;
 import dev.covey.model.JoinStringSpec.Admission;
 import dev.covey.model.NodeLink;
 import dev.covey.model.NodePorts;
+import dev.covey.model.NodePurpose;
 import dev.covey.model.NodeRole;
 import dev.covey.model.json.EnumNames;
 import dev.covey.pki.join.JoinAttempt;
@@ -59,7 +60,8 @@ final class SimulatedJoins {
                 ScriptLine.duration(line.after("lasting").orElseThrow()),
                 line.after("uses").map(Integer::parseInt).orElse(1),
                 "",
-                line.has("approved") ? Admission.APPROVED : Admission.AT_ONCE);
+                line.has("approved") ? Admission.APPROVED : Admission.AT_ONCE,
+                NodePurpose.ALL);
     }
 
     /** Who asked for a join string has it now. */

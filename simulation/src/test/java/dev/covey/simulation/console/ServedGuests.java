@@ -1,5 +1,6 @@
 package dev.covey.simulation.console;
 
+import dev.covey.master.cluster.compromise.CompromisedNodeJob;
 import dev.covey.master.cluster.membership.ssh.PendingSshCredentials;
 import dev.covey.master.elastic.RolloutJob;
 import dev.covey.master.elastic.openstack.CloudStub;
@@ -92,6 +93,7 @@ final class ServedGuests implements AutoCloseable {
                 new ImagePullJob(images, ScriptCommandParser.SEALS::open),
                 new ImageDownloadJob(commands, images.images(), passwords, clock),
                 new PoolJob(broker, commands),
+                new CompromisedNodeJob(commands),
                 new MigrationJob(broker, commands, clock, pause),
                 new RolloutJob(broker, clock, pause),
                 new FailingOrder()));

@@ -39,11 +39,16 @@ record ConfigPolicy(List<ConfigRule> rules) {
         return node.master() || !isHidden(path);
     }
 
-    /** Also protects the ancestors of a restricted path: renaming one would replace the path. */
+    /**
+     * Lets other nodes than masters write only where a rule says so. Also protects the ancestors of a restricted path:
+     * renaming one would replace the path.
+     */
     void requireWrite(NodeSpec node, String path) {
-        if (!node.master()
-                && restricted(ConfigRule::writers).stream()
-                        .anyMatch(top -> ConfigPaths.contains(top, path) || ConfigPaths.contains(path, top))) {
+        boolean opened = rules.stream()
+                .anyMatch(rule -> rule.writers() == ConfigRule.Audience.ALL && ConfigPaths.contains(rule.path(), path));
+        boolean closed = restricted(ConfigRule::writers).stream()
+                .anyMatch(top -> ConfigPaths.contains(top, path) || ConfigPaths.contains(path, top));
+        if (!node.master() && (closed || !opened)) {
             throw new ProblemException(new Problem.Forbidden(
                     "masters_only", "Only a master may change '%s'. See 'covey config rule list'.".formatted(path)));
         }

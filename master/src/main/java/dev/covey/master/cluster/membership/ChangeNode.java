@@ -48,14 +48,20 @@ public record ChangeNode(String node, NodeInput input) implements Command {
         }
         ResourceMeta next = input.labels().of(old.meta().named(input.name().orElse(old.name())));
         TransactionBuilder builder = context.newTransaction();
+        new PurposeRemovalCheck(context.resources(), old).check(spec.purposes(), builder);
         if (!spec.equals(old.spec()) || !next.equals(old.meta())) {
             builder.update(old, next.next(), spec);
         }
         if (!spec.links().equals(old.spec().links())) {
             builder.expectUnchanged(Key.specPrefix(Kind.NODE));
         }
+        String purposes = input.purposes()
+                .map(set -> ", purposes " + NodeInputParser.purposeNames(set))
+                .orElse("");
         return CommandPlan.of(
-                builder, old.key(), "name " + next.name() + ", availability " + EnumNames.of(spec.availability()));
+                builder,
+                old.key(),
+                "name " + next.name() + ", availability " + EnumNames.of(spec.availability()) + purposes);
     }
 
     /**

@@ -9,6 +9,7 @@ import dev.covey.model.FieldChecks;
 import dev.covey.model.JoinStringSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.NodePurpose;
 import dev.covey.model.NodeRole;
 import dev.covey.model.ResourceMeta;
 import dev.covey.pki.join.JoinSecret;
@@ -22,9 +23,15 @@ import java.util.Set;
  * @param uses how many machines may join with it, 1-1000
  * @param cidr allowed source range; empty for any
  * @param admission whether an administrator must approve each machine
+ * @param purposes of the nodes that join with it
  */
 public record CreateJoinString(
-        Set<NodeRole> roles, Duration life, int uses, String cidr, JoinStringSpec.Admission admission)
+        Set<NodeRole> roles,
+        Duration life,
+        int uses,
+        String cidr,
+        JoinStringSpec.Admission admission,
+        Set<NodePurpose> purposes)
         implements Command {
 
     private static final Duration SHORTEST = Duration.ofMinutes(1);
@@ -66,11 +73,17 @@ public record CreateJoinString(
                 uses,
                 cidr,
                 admission,
-                context.actor().owner());
+                context.actor().owner(),
+                purposes);
         return CommandPlan.of(
                         context.newTransaction().create(meta, spec),
                         new Key(Kind.JOIN_STRING, id),
-                        "roles %s, uses %d%s".formatted(roles, uses, spec.approval() ? ", by approval" : ""))
+                        "roles %s, purposes %s, uses %d%s"
+                                .formatted(
+                                        roles,
+                                        NodeInputParser.purposeNames(purposes),
+                                        uses,
+                                        spec.approval() ? ", by approval" : ""))
                 .withSecret(secret.text());
     }
 }

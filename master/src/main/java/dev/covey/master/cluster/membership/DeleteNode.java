@@ -28,10 +28,16 @@ import java.util.OptionalLong;
  *
  * @param node id or name
  * @param revision the expected revision, if any
+ * @param abandon whether its instances and volumes are left as on a lost worker, instead of preventing the removal
  */
-public record DeleteNode(String node, OptionalLong revision) implements Command {
+public record DeleteNode(String node, OptionalLong revision, boolean abandon) implements Command {
 
     private static final int MAX_AT_ONCE = 30;
+
+    /** Removes a node that has no instances or volumes. */
+    public DeleteNode(String node, OptionalLong revision) {
+        this(node, revision, false);
+    }
 
     @Override
     public Kind kind() {
@@ -49,7 +55,9 @@ public record DeleteNode(String node, OptionalLong revision) implements Command 
         Resource<NodeSpec, NodeStatus> old = resources.find(Type.NODE, node);
         CommandPreconditions.revision(old, revision);
         check(resources, old, "");
-        checkEmpty(resources, old);
+        if (!abandon) {
+            checkEmpty(resources, old);
+        }
         List<Resource<InboundSpec, InboundStatus>> inbounds = inbounds(resources, old.id());
         TransactionBuilder builder = context.newTransaction();
         inbounds.stream().limit(MAX_AT_ONCE).forEach(builder::delete);

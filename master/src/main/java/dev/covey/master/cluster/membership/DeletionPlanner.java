@@ -34,6 +34,17 @@ public final class DeletionPlanner {
     }
 
     PlanView node(Resource<NodeSpec, NodeStatus> node) {
+        describe(node);
+        return PlanView.deletion(removes, effects).checkedBy(() -> checkRemovable(node, false));
+    }
+
+    PlanView compromised(Resource<NodeSpec, NodeStatus> node, CompromiseResponse response) {
+        describe(node);
+        effects.addAll(response.describe(resources, node));
+        return PlanView.deletion(removes, effects).checkedBy(() -> checkRemovable(node, true));
+    }
+
+    private void describe(Resource<NodeSpec, NodeStatus> node) {
         List<Resource<InboundSpec, InboundStatus>> inbounds = DeleteNode.inbounds(resources, node.id());
         removes.add(node);
         removes.addAll(inbounds);
@@ -42,7 +53,6 @@ public final class DeletionPlanner {
         if (node.spec().mayVote()) {
             effects.add(oneLess(node));
         }
-        return PlanView.deletion(removes, effects).checkedBy(() -> checkRemovable(node));
     }
 
     /** Returns the effects of demoting a master to worker. */
@@ -55,7 +65,7 @@ public final class DeletionPlanner {
         if (group.leader().filter(node.id()::equals).isPresent()) {
             effects.add("It is the active master and hands over to another one first.");
         }
-        return PlanView.deletion(removes, effects).checkedBy(() -> checkRemovable(node));
+        return PlanView.deletion(removes, effects).checkedBy(() -> checkRemovable(node, false));
     }
 
     private String oneLess(Resource<NodeSpec, NodeStatus> node) {
@@ -67,9 +77,11 @@ public final class DeletionPlanner {
         return "The cluster has one %s less%s.".formatted(VoterRemovalCheck.word(node.spec()), tolerance);
     }
 
-    private void checkRemovable(Resource<NodeSpec, NodeStatus> node) {
+    private void checkRemovable(Resource<NodeSpec, NodeStatus> node, boolean abandon) {
         DeleteNode.check(resources, node, "");
-        DeleteNode.checkEmpty(resources, node);
+        if (!abandon) {
+            DeleteNode.checkEmpty(resources, node);
+        }
         if (node.spec().mayVote()) {
             new VoterRemovalCheck(live.quorum().view(), resources).check(node, false);
         }

@@ -8,6 +8,7 @@ import dev.covey.model.JoinRequest;
 import dev.covey.model.JoinStringStatus;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.NodePurpose;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Problem;
@@ -21,6 +22,7 @@ import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Adds a machine as a node and consumes one use of its join string in the same transaction. A machine that joined with
@@ -121,7 +123,8 @@ public record JoinNode(String secretId, JoinAttempt attempt, JoinCandidate joine
         if (earlier.isEmpty()) {
             ResourceMeta meta =
                     ResourceMeta.first(joiner.id(), freeName(context.resources(), joiner.id()), context.now());
-            builder.create(meta, joiner.spec());
+            builder.create(
+                    meta, joiner.spec().withPurposes(string.string().spec().purposes()));
             return meta;
         }
         Resource<NodeSpec, NodeStatus> node = earlier.get();
@@ -131,7 +134,11 @@ public record JoinNode(String secretId, JoinAttempt attempt, JoinCandidate joine
         ResourceMeta meta = joiner.name().isEmpty()
                 ? node.meta().next()
                 : node.meta().next().named(freeName(context.resources(), node.id()));
-        builder.update(node, meta, joiner.spec());
+        // Repeating a join must not undo what an administrator has set since.
+        Set<NodePurpose> purposes = string.status().usedBy().contains(node.id())
+                ? node.spec().purposes()
+                : string.string().spec().purposes();
+        builder.update(node, meta, joiner.spec().withPurposes(purposes));
         // Restarts the ten-minute join timeout.
         node.status()
                 .ifPresent(s -> builder.status(

@@ -18,6 +18,7 @@ import dev.covey.master.platform.kinds.KindEndpoints;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.WriteRequest;
 import dev.covey.model.JoinStringSpec.Admission;
+import dev.covey.model.NodePurpose;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import java.time.Duration;
@@ -70,7 +71,8 @@ public record JoinStringEndpoints(CommandExecutor executor, KindEndpoints kinds,
                 Duration.ofSeconds(body.ttlSeconds().map(Integer::longValue).orElse(HOUR)),
                 body.uses().orElse(1),
                 body.cidr().orElse(""),
-                body.approval().orElse(false) ? Admission.APPROVED : Admission.AT_ONCE);
+                body.approval().orElse(false) ? Admission.APPROVED : Admission.AT_ONCE,
+                body.purposes().map(NodePurpose::checked).orElse(NodePurpose.ALL));
         CommandResult result = executor.execute(call, create);
         if (result.secret().isEmpty()) {
             throw CommandPreconditions.conflict(
@@ -95,13 +97,15 @@ public record JoinStringEndpoints(CommandExecutor executor, KindEndpoints kinds,
      * @param uses How many machines may join with it. Default: 1.
      * @param cidr The range that they must come from. Default: any.
      * @param approval Whether an administrator must approve each machine.
+     * @param purposes What a worker that joins with it may be given. Default: all.
      */
     record CreateJoinStringRequest(
             Optional<String> role,
             @IntRange(min = 60, max = 30 * 24 * 3600) Optional<Integer> ttlSeconds,
             @IntRange(min = 1, max = 1000) Optional<Integer> uses,
             Optional<String> cidr,
-            Optional<Boolean> approval) {}
+            Optional<Boolean> approval,
+            Optional<List<NodePurpose>> purposes) {}
 
     /**
      * The request to decide the join.

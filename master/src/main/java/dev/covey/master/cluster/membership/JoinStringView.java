@@ -5,6 +5,7 @@ import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.model.JoinRequest;
 import dev.covey.model.JoinStringSpec;
 import dev.covey.model.JoinStringStatus;
+import dev.covey.model.NodePurpose;
 import dev.covey.model.NodeRole;
 import dev.covey.model.Resource;
 import dev.covey.pki.x509.X509Fingerprint;
@@ -15,6 +16,7 @@ import java.util.List;
 public record JoinStringView(
         @JsonUnwrapped ResourceHeader header,
         List<NodeRole> roles,
+        List<NodePurpose> purposes,
         Instant expiresAt,
         int uses,
         String cidr,
@@ -30,6 +32,7 @@ public record JoinStringView(
         return new JoinStringView(
                 ResourceHeader.of(resource),
                 spec.roles().stream().sorted().toList(),
+                spec.purposes().stream().sorted().toList(),
                 spec.expiresAt(),
                 spec.uses(),
                 spec.cidr(),

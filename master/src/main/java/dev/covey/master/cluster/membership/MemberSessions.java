@@ -3,6 +3,7 @@ package dev.covey.master.cluster.membership;
 import dev.covey.master.platform.dispatch.AgentSession;
 import dev.covey.master.platform.dispatch.DispatchContext;
 import dev.covey.master.platform.dispatch.DispatchFeature;
+import dev.covey.master.platform.dispatch.ReportAlarms;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.runtime.resource.Resources;
@@ -19,7 +20,13 @@ import java.util.function.Predicate;
 
 /** Tells each node its role, and stores what it reports about itself. For the dispatcher's thread. */
 public final class MemberSessions implements DispatchFeature {
+    /** More than any server has: 8,192 processors and 128 TiB of memory. Network disks may report any size. */
+    private static final int MAX_CPU_MILLIS = 8192 * 1000;
+
+    private static final long MAX_MEMORY_BYTES = 128L << 40;
+
     private final DispatchContext context;
+    private final ReportAlarms alarms;
     private final RoleAssignmentSender roles;
     private final AlertEvents alerts;
 
@@ -30,6 +37,7 @@ public final class MemberSessions implements DispatchFeature {
      */
     public MemberSessions(DispatchContext context, Predicate<String> group) {
         this.context = context;
+        this.alarms = new ReportAlarms(context, "capacity_implausible");
         this.roles = new RoleAssignmentSender(context, group);
         this.alerts = new AlertEvents(context);
     }
@@ -73,14 +81,28 @@ public final class MemberSessions implements DispatchFeature {
         StatusReport report = message.getReport();
         alerts.update(session, report);
         ObservedNode node = ObservedNode.of(context.dependencies().store().view(), session.node());
+        Optional<ObservedNode.Capacity> capacity = capacity(report);
+        if (!capacity.map(MemberSessions::isPlausible).orElse(true)) {
+            alarms.raise(
+                    session.node(), "a capacity that no server has, so it gets no new instances or load balancers");
+            capacity = Optional.empty();
+        }
         context.reports()
-                .write(new ObservedNode(node.version(), report.getWarningsList(), capacity(report), session.alerts())
+                .write(new ObservedNode(node.version(), report.getWarningsList(), capacity, session.alerts())
                         .put(session.node()));
     }
 
     @Override
     public void everySecond() {
         roles.sendChanges();
+    }
+
+    private static boolean isPlausible(ObservedNode.Capacity capacity) {
+        return capacity.cpuMillis() >= 0
+                && capacity.cpuMillis() <= MAX_CPU_MILLIS
+                && capacity.memoryBytes() >= 0
+                && capacity.memoryBytes() <= MAX_MEMORY_BYTES
+                && capacity.diskBytes() >= 0;
     }
 
     private static Optional<ObservedNode.Capacity> capacity(StatusReport report) {

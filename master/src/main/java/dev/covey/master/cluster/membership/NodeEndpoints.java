@@ -22,6 +22,7 @@ import dev.covey.master.platform.kinds.WriteRequest;
 import dev.covey.master.platform.operations.OperationView;
 import dev.covey.model.KindDescription.Column;
 import dev.covey.model.KindDescription.Verb;
+import dev.covey.model.NodePurpose;
 import dev.covey.model.NodeRole;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
@@ -43,22 +44,29 @@ public final class NodeEndpoints {
     private static final String ONE = ALL + "/{node}";
     private static final QueryParameter FORCE =
             QueryParameter.flag("force", "Accepts that the cluster survives fewer losses.");
+    private static final QueryParameter COMPROMISED = QueryParameter.flag(
+            "compromised",
+            "Removes it even if it has instances or volumes, and starts an operation that orders new certificates"
+                    + " for its domains and logs the secrets that you must replace.");
 
     private final CommandExecutor executor;
     private final KindEndpoints kinds;
     private final SshConnectHandler handler;
     private final LeadershipTransferHandler transfer;
+    private final CompromiseResponse response;
 
     /** Creates the endpoints. */
     public NodeEndpoints(
             CommandExecutor executor,
             KindEndpoints kinds,
             SshConnectHandler handler,
-            LeadershipTransferHandler transfer) {
+            LeadershipTransferHandler transfer,
+            CompromiseResponse response) {
         this.executor = executor;
         this.kinds = kinds;
         this.handler = handler;
         this.transfer = transfer;
+        this.response = response;
     }
 
     /** Returns the endpoints. */
@@ -82,6 +90,8 @@ public final class NodeEndpoints {
                         AccessLevel.ADMIN,
                         EndpointDoc.noContent(TAG, "Permanently removes a node and its inbounds.")
                                 .with(FORCE)
+                                .with(COMPROMISED)
+                                .orOperation()
                                 .conditional(),
                         this::delete),
                 ApiEndpoint.writes(
@@ -130,6 +140,7 @@ public final class NodeEndpoints {
                         Column.of("Warnings", "status.warnings"),
                         Column.of("Availability", "availability"),
                         Column.text("Roles", "{roles}[ ({active:active master/})][, {voter:votes/}]"),
+                        Column.of("Purposes", "purposes").detail(),
                         Column.of("Zone", "zone"),
                         Column.of("Address", "publicAddress"),
                         Column.of("Links", "links", "link{number} {address}"),
@@ -163,6 +174,7 @@ public final class NodeEndpoints {
                 body.coefficientMilli(),
                 body.availability(),
                 body.standInSeconds(),
+                body.purposes().map(NodePurpose::checked),
                 new LabelPatch(body.labels()));
         Optional<String> role = body.role();
         role.ifPresent(roleNames -> keepsRole(write.target(), roleNames));
@@ -204,11 +216,15 @@ public final class NodeEndpoints {
         String node = call.variable("node");
         if (call.isDryRun()) {
             ReadResult result = executor.reading(call);
-            return result.mark(ApiResponse.json(new DeletionPlanner(result.resources(), executor.live())
-                    .node(result.resources().find(Type.NODE, node))));
+            var planner = new DeletionPlanner(result.resources(), executor.live());
+            var found = result.resources().find(Type.NODE, node);
+            return result.mark(ApiResponse.json(
+                    COMPROMISED.isSet(call) ? planner.compromised(found, response) : planner.node(found)));
         }
         transfer.checkRemovable(node, FORCE.isSet(call));
-        return executor.finish(call, new DeleteNode(node, call.ifMatch()));
+        return COMPROMISED.isSet(call)
+                ? executor.accept(call, response.after(new DeleteNode(node, call.ifMatch(), true)))
+                : executor.finish(call, new DeleteNode(node, call.ifMatch()));
     }
 
     /**
@@ -222,6 +238,7 @@ public final class NodeEndpoints {
      * @param availability Whether it takes users and instances.
      * @param standInSeconds 10 or more: how long another master must be lost before this worker takes its place. 0:
      *     never.
+     * @param purposes What it may be given as a worker. One that is in use cannot be removed.
      * @param labels Labels to set; null removes one.
      * @param role Must be its present role; other operations change that.
      */
@@ -247,6 +264,11 @@ public final class NodeEndpoints {
                             + " 0s turns it off.")
             @IntRange(min = 0, max = NodeSpec.MAX_STAND_IN)
             Optional<Integer> standInSeconds,
+
+            @RequestOption(
+                    label = "LIST",
+                    description = "What this worker may be given: any of vpn,instances,balancer.")
+            Optional<List<NodePurpose>> purposes,
 
             Map<String, Optional<String>> labels,
             @RequestOption(label = "ROLE") Optional<String> role) {}

@@ -2,9 +2,11 @@ package dev.covey.master.cluster.membership;
 
 import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.model.NodeLink;
+import dev.covey.model.NodePurpose;
 import dev.covey.model.NodeSpec;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Requested changes to a node; absent fields are unchanged.
@@ -20,6 +22,7 @@ public record NodeInput(
         Optional<Integer> coefficientMilli,
         Optional<NodeSpec.Availability> availability,
         Optional<Integer> standInSeconds,
+        Optional<Set<NodePurpose>> purposes,
         LabelPatch labels) {
 
     /** Returns an input that changes only the availability. */
@@ -32,12 +35,14 @@ public record NodeInput(
                 Optional.empty(),
                 Optional.of(availability),
                 Optional.empty(),
+                Optional.empty(),
                 LabelPatch.UNCHANGED);
     }
 
     /** Returns an input that changes only labels. */
     public static NodeInput of(LabelPatch labels) {
         return new NodeInput(
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
@@ -58,7 +63,8 @@ public record NodeInput(
                 was.keyPin(),
                 availability.orElse(was.availability()),
                 coefficientMilli.orElse(was.coefficientMilli()),
-                was.standInSeconds());
+                was.standInSeconds(),
+                purposes.orElse(was.purposes()));
         return standInSeconds.map(now::standingIn).orElse(now);
     }
 

@@ -3,6 +3,7 @@ package dev.covey.master.cluster.membership;
 import dev.covey.master.platform.http.IntRange;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.NodeLink;
+import dev.covey.model.NodePurpose;
 import dev.covey.model.NodeRole;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -87,6 +88,11 @@ public final class NodeInputParser {
                 .sorted()
                 .map(r -> r.name().toLowerCase(Locale.ROOT))
                 .collect(Collectors.joining(","));
+    }
+
+    /** Formats purposes, separated by commas. */
+    static String purposeNames(Set<NodePurpose> purposes) {
+        return purposes.stream().sorted().map(NodePurpose::word).collect(Collectors.joining(","));
     }
 
     /**

@@ -7,6 +7,7 @@ import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.master.platform.metrics.NodeMetrics;
 import dev.covey.model.NodeLink;
 import dev.covey.model.NodePorts;
+import dev.covey.model.NodePurpose;
 import dev.covey.model.NodeRole;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
@@ -18,6 +19,7 @@ import java.util.Optional;
 /**
  * A node as the API returns it.
  *
+ * @param purposes What it may be given as a worker.
  * @param standInSeconds How long another master must be lost before this worker takes its place; null: never.
  * @param slow Why a ready node is slow; absent if it is not.
  * @param machines What it offers to virtual machines; absent if it cannot run any.
@@ -25,6 +27,7 @@ import java.util.Optional;
 public record NodeView(
         @JsonUnwrapped ResourceHeader header,
         List<NodeRole> roles,
+        List<NodePurpose> purposes,
         String zone,
         List<NodeLink> links,
         String publicAddress,
@@ -48,6 +51,7 @@ public record NodeView(
         return new NodeView(
                 ResourceHeader.of(resource),
                 spec.roles().stream().sorted().toList(),
+                spec.purposes().stream().sorted().toList(),
                 spec.zone(),
                 spec.links(),
                 spec.publicAddress(),

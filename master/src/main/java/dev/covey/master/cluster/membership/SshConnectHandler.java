@@ -9,12 +9,14 @@ import dev.covey.master.platform.operations.StartOperation;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Kind;
+import dev.covey.model.NodePurpose;
 import dev.covey.model.NodeRole;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.ids.IdGenerator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -33,9 +35,17 @@ public final class SshConnectHandler {
      *
      * @param name of the node or cluster; empty for the server's host name
      * @param roles of a node, comma-separated
+     * @param purposes of a node, comma-separated
      */
     public record Parameters(
-            String host, int port, String user, String hostKey, String name, String zone, Optional<String> roles) {}
+            String host,
+            int port,
+            String user,
+            String hostKey,
+            String name,
+            String zone,
+            Optional<String> roles,
+            Optional<String> purposes) {}
 
     /** Starts operations that this provisioner carries out. */
     public SshConnectHandler(CommandExecutor executor, ServerProvisioner provisioner, IdGenerator ids) {
@@ -47,6 +57,7 @@ public final class SshConnectHandler {
     ApiResponse connect(ApiCall call) {
         var body = call.body(ConnectNodeRequest.class);
         Set<NodeRole> roles = NodeInputParser.roles(body.role());
+        Set<NodePurpose> purposes = body.purposes().map(NodePurpose::checked).orElse(NodePurpose.ALL);
         String name = body.name().orElse("");
         String zone = body.zone().orElse("");
         var server = body.server();
@@ -62,7 +73,8 @@ public final class SshConnectHandler {
                 access,
                 name,
                 zone,
-                Optional.of(NodeInputParser.roleNames(roles)));
+                Optional.of(NodeInputParser.roleNames(roles)),
+                Optional.of(NodeInputParser.purposeNames(purposes)));
     }
 
     /** Bootstraps a cluster on the server. Its name must be unused, because it is linked here afterwards. */
@@ -77,7 +89,7 @@ public final class SshConnectHandler {
         if (executor.reader().local().named(Type.CLUSTER, name).isPresent()) {
             throw new ProblemException(new Problem.AlreadyExists(Kind.CLUSTER, name));
         }
-        return started(call, ServerProvisioner.CLUSTER_CONNECT, access, name, zone, Optional.empty());
+        return started(call, ServerProvisioner.CLUSTER_CONNECT, access, name, zone, Optional.empty(), Optional.empty());
     }
 
     /** Returns a 409 response with the server's host key, for the caller to verify. */
@@ -99,7 +111,8 @@ public final class SshConnectHandler {
             ServerProvisioner.Access access,
             String name,
             String zone,
-            Optional<String> roles) {
+            Optional<String> roles,
+            Optional<String> purposes) {
         if (access.hostKey().isEmpty()) {
             return unconfirmed(access);
         }
@@ -108,7 +121,14 @@ public final class SshConnectHandler {
             provisioner.remember(id, access);
         }
         var parameters = new Parameters(
-                access.host(), access.port(), access.user(), access.hostKey().orElseThrow(), name, zone, roles);
+                access.host(),
+                access.port(),
+                access.user(),
+                access.hostKey().orElseThrow(),
+                name,
+                zone,
+                roles,
+                purposes);
         String subject = access.user() + "@" + access.host();
         return executor.accept(call, new StartOperation(id, type, subject, parameters));
     }
@@ -117,12 +137,14 @@ public final class SshConnectHandler {
      * The request to connect the node.
      *
      * @param role worker (the default), master, master,worker, witness or observer.
+     * @param purposes What it may be given as a worker. Default: all.
      * @param name Default: the server's host name.
      * @param zone Its failure domain.
      * @param server How to log in to it.
      */
     record ConnectNodeRequest(
             Optional<String> role,
+            Optional<List<NodePurpose>> purposes,
             Optional<String> name,
             Optional<String> zone,
             NodeInputParser.SshServerRequest server) {}

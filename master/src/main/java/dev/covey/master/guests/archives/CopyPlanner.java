@@ -15,6 +15,7 @@ import dev.covey.model.InstanceSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.LaunchSettings;
+import dev.covey.model.NodePurpose;
 import dev.covey.model.PublishedPort;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
@@ -66,6 +67,7 @@ record CopyPlanner(CopyInstanceRequest target, String operation, String node, Li
     Command createVolumes(InstanceManifest manifest) {
         return new Step(Kind.VOLUME, "create", context -> {
             TransactionBuilder builder = context.newTransaction();
+            NodePurpose.INSTANCES.require("node", context.resources().require(Type.NODE, node));
             long reserved = 0;
             Set<String> names = new HashSet<>();
             for (int i = 0; i < manifest.disks().size(); i++) {

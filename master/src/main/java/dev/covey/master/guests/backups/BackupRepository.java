@@ -10,6 +10,7 @@ import dev.covey.model.BackupSchedule;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Key;
 import dev.covey.model.NoStatus;
+import dev.covey.model.NodePurpose;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.OperationSpec;
@@ -105,7 +106,7 @@ record BackupRepository(Key key, String name, RepositorySpec spec) {
     /** Returns the ready workers that should be able to open it. */
     Stream<Resource<NodeSpec, NodeStatus>> workers(Resources resources) {
         return resources.list(Type.NODE).stream()
-                .filter(each -> each.spec().worker()
+                .filter(each -> each.spec().serves(NodePurpose.INSTANCES)
                         && (spec.node().isEmpty() || each.id().equals(spec.node())))
                 .filter(each -> each.status()
                         .filter(status -> status.state() == NodeStatus.State.READY)

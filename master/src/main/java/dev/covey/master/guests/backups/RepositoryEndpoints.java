@@ -29,6 +29,7 @@ import dev.covey.model.InstanceSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
+import dev.covey.model.NodePurpose;
 import dev.covey.model.ProblemException;
 import dev.covey.model.RepositorySchedule;
 import dev.covey.model.RepositorySpec;
@@ -62,8 +63,10 @@ public record RepositoryEndpoints(
      * @param name Its name: up to 128 printable characters.
      * @param to A directory, or s3://BUCKET/PREFIX.
      * @param passphrase Encrypts the backups; at least 8 characters.
-     * @param node The worker that has the directory, or through which the bucket is reached.
-     * @param shared Whether every worker has mounted the same directory.
+     * @param node The worker that has the directory, or through which the bucket is reached. No other worker gets the
+     *     passphrase. Default: the only worker for instances.
+     * @param shared Whether every worker for instances opens it, and so can read and delete all its backups. They must
+     *     all have mounted a directory.
      * @param endpoint For a bucket: the URL of its service. Default: Amazon S3.
      * @param region For a bucket: its region.
      * @param accessKey For a bucket: the id of the access key.
@@ -177,6 +180,9 @@ public record RepositoryEndpoints(
         public CommandPlan plan(CommandContext context) {
             FieldChecks.maxCount(
                     "repositories", context.resources().list(Type.REPOSITORY).size() + 1, MAX_REPOSITORIES);
+            context.resources()
+                    .get(Type.NODE, repository.spec().node())
+                    .ifPresent(node -> NodePurpose.INSTANCES.require("node", node));
             TransactionBuilder builder = context.newTransaction()
                     .expectUnchanged(Key.specPrefix(Kind.REPOSITORY))
                     .create(
@@ -302,21 +308,24 @@ public record RepositoryEndpoints(
         boolean shared = body.shared().orElse(false);
         if (body.node().isPresent()) {
             var node = resources.find(Type.NODE, body.node().orElseThrow());
-            FieldChecks.that(node.spec().worker(), "node", "a worker", node.name());
-            FieldChecks.require(!shared, "node", "cannot be set for a shared directory.");
+            NodePurpose.INSTANCES.require("node", node);
+            FieldChecks.require(!shared, "node", "cannot be set for a shared repository.");
             return node.id();
         }
-        if (shared || bucket) {
+        if (shared) {
             return "";
         }
         var workers = resources.list(Type.NODE).stream()
-                .filter(node -> node.spec().worker())
+                .filter(node -> node.spec().serves(NodePurpose.INSTANCES))
                 .toList();
         FieldChecks.require(
                 workers.size() == 1,
                 "node",
-                "is required: name the worker that has the directory (--on), unless all workers mount it"
-                        + " (--shared).");
+                bucket
+                        ? "is required: name the worker that gets the passphrase (--on), unless every worker may read"
+                                + " and delete all backups (--shared)."
+                        : "is required: name the worker that has the directory (--on), unless all workers mount it"
+                                + " (--shared).");
         return workers.getFirst().id();
     }
 

@@ -3,6 +3,7 @@ package dev.covey.master.guests.instances;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.InstanceSpec.Placement;
 import dev.covey.model.InstanceStatus;
+import dev.covey.model.NodePurpose;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
@@ -31,7 +32,7 @@ final class AffinityValidator {
 
     private static Placement at(Resources resources, Placement placement) {
         Resource<NodeSpec, NodeStatus> node = resources.find(Type.NODE, placement.node());
-        FieldChecks.that(node.spec().worker(), "node", "a worker", node.name());
+        NodePurpose.INSTANCES.require("node", node);
         String zone = node.spec().zone();
         FieldChecks.that(
                 placement.zone().isEmpty() || placement.zone().equals(zone),

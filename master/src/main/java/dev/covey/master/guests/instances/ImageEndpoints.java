@@ -10,8 +10,10 @@ import dev.covey.master.platform.api.BlobChunks;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.EndpointHandler;
+import dev.covey.master.platform.auth.ForwardedHeaders;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.kinds.KindEndpoints;
 import dev.covey.master.platform.kinds.ResourceKind;
@@ -20,6 +22,7 @@ import dev.covey.master.platform.operations.OperationView;
 import dev.covey.model.ImageChecksum;
 import dev.covey.model.ImageSpec;
 import dev.covey.model.KindDescription.Column;
+import dev.covey.model.NodePurpose;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Type;
@@ -176,8 +179,13 @@ public final class ImageEndpoints {
         }
     }
 
-    /** Serves image content to nodes only, because images may contain secrets. */
+    /** Serves image content only to masters and workers for instances, because images may contain secrets. */
     private ApiResponse download(ApiCall call) {
+        if (ForwardedHeaders.node(call.request(), executor.reader().local())
+                .filter(node -> node.spec().master() || node.spec().serves(NodePurpose.INSTANCES))
+                .isEmpty()) {
+            throw HttpErrors.noSuchPath();
+        }
         return BlobChunks.download(call, executor.reader(), blobs);
     }
 

@@ -15,6 +15,7 @@ import dev.covey.model.Kind;
 import dev.covey.model.LaunchSettings;
 import dev.covey.model.MachineSettings;
 import dev.covey.model.NoStatus;
+import dev.covey.model.NodePurpose;
 import dev.covey.model.PublishedPort;
 import dev.covey.model.Resource;
 import dev.covey.model.SealedSecret;
@@ -71,7 +72,7 @@ record InstanceEditor(Resources resources, Key key, InstanceChanges changes, Sto
     /** Returns the best processor model that every worker with QEMU can run. */
     private static String commonCpuModel(Resources resources) {
         int level = resources.list(Type.NODE).stream()
-                .filter(node -> node.spec().worker())
+                .filter(node -> node.spec().serves(NodePurpose.INSTANCES))
                 .flatMap(node -> ObservedNode.of(resources.view(), node.id()).machines().stream())
                 .mapToInt(machines -> MachineSettings.PORTABLE_CPU_MODELS.indexOf(machines.cpuModel()))
                 .min()

@@ -76,6 +76,9 @@ record InstanceRescheduler(
 
     /** Returns the reason to leave an instance on a silent worker, if there is one. */
     private Optional<String> whyItMayServe(Resource<WorkerInstanceSpec, InstanceStatus> instance, String node) {
+        if (resources.get(Type.NODE, node).isEmpty()) {
+            return Optional.empty(); // a compromised worker may well go on serving
+        }
         ServingWitnesses witnesses = new ServingWitnesses(resources, silence);
         if (witnesses.confirm(instance)) {
             return Optional.of("Its worker is not heard from, but it still serves.");

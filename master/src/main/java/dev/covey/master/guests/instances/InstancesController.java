@@ -51,7 +51,7 @@ public final class InstancesController implements Controller {
     public static final String ALL = "all";
 
     /** Ends a transaction early enough for one more instance with all its volumes to fit. */
-    private static final int MAX_CONDITIONS = 80;
+    private static final int MAX_CONDITIONS = 79;
 
     /** Poll interval while an instance moves; neither leases nor operations wake the controller. */
     private static final Duration MOVING = Duration.ofSeconds(1);
@@ -135,6 +135,7 @@ public final class InstancesController implements Controller {
         boolean migrating = false;
         Set<String> moving = new HashSet<>();
         int changed = 0;
+        boolean placed = false;
         for (Resource<InstanceSpec, InstanceStatus> instance : all) {
             migrating |=
                     InstanceMigration.active(resources.view(), instance.id()).isPresent();
@@ -147,12 +148,17 @@ public final class InstancesController implements Controller {
             }
             if (!instance.status().equals(Optional.of(status))) {
                 changed++;
+                placed |= !status.node()
+                        .equals(instance.status().map(InstanceStatus::node).orElse(""));
                 builder.status(instance.key(), status);
                 emitEvents(context, builder, instance, status);
             }
             if (isFull(builder)) {
                 break;
             }
+        }
+        if (placed) {
+            builder.expectUnchanged(Key.specPrefix(Kind.NODE)); // no worker loses its purpose meanwhile
         }
         volumes.planOthers(() -> !isFull(builder));
         if (isFull(builder)) {

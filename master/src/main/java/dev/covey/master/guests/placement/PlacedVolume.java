@@ -100,6 +100,13 @@ public record PlacedVolume(
                 .filter(node -> !node.isEmpty() && location.provisioned());
     }
 
+    /** Returns whether a worker has the volume or its replica, or is to get one of them. */
+    public boolean involves(String node) {
+        return location.node().equals(node)
+                || replicaNode().filter(node::equals).isPresent()
+                || spec().replication().filter(each -> each.node().equals(node)).isPresent();
+    }
+
     /** Returns the name of the replica, which becomes the volume's copy at the next failover. */
     public String replicaCopy() {
         return id() + "-r" + location.failovers();

@@ -5,6 +5,7 @@ import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.model.FlavorSpec;
 import dev.covey.model.InstanceStatus;
+import dev.covey.model.NodePurpose;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
@@ -163,6 +164,9 @@ public final class WorkerInventory {
     }
 
     private Optional<String> closed(Resource<NodeSpec, NodeStatus> node, ObservedNode observed) {
+        if (!node.spec().serves(NodePurpose.INSTANCES)) {
+            return Optional.of("without the purpose instances");
+        }
         if (node.status().filter(s -> s.state() == NodeStatus.State.READY).isEmpty() || silent.test(node.id())) {
             return Optional.of("not ready");
         }

@@ -11,6 +11,7 @@ import dev.covey.model.ImageSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
+import dev.covey.model.NodePurpose;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.PoolSpec;
@@ -86,7 +87,7 @@ public record CreateVolume(CreateVolumeRequest request) implements Command {
     /** Returns the id of a worker; refuses one that lacks the pool. */
     static String workerWith(Resources resources, Optional<PoolSpec> pool, String name) {
         Resource<NodeSpec, NodeStatus> node = resources.find(Type.NODE, name);
-        FieldChecks.that(node.spec().worker(), "node", "a worker", node.name());
+        NodePurpose.INSTANCES.require("node", node);
         FieldChecks.that(
                 pool.map(spec -> spec.nodes().contains(node.id())).orElse(true),
                 "node",

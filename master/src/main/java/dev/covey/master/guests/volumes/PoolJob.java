@@ -11,6 +11,7 @@ import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.master.platform.operations.StartOperation;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.NodePurpose;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.PluralForms;
@@ -109,7 +110,7 @@ public record PoolJob(NodeRequestBroker broker, JobCommandRunner commands) imple
     private static List<Resource<NodeSpec, NodeStatus>> candidates(
             Resources resources, PoolSpec wanted, List<String> known) {
         return resources.list(Type.NODE).stream()
-                .filter(node -> node.spec().worker() && !known.contains(node.id()))
+                .filter(node -> node.spec().serves(NodePurpose.INSTANCES) && !known.contains(node.id()))
                 .filter(node -> wanted.nodes().isEmpty()
                         ? node.status()
                                 .filter(status -> status.state() == NodeStatus.State.READY)

@@ -32,6 +32,9 @@ public final class AgentSession {
     long heard;
     long asked = Long.MIN_VALUE;
 
+    /** The time of the agent's last message before one of its assignments was last withdrawn. */
+    long lostAssignmentAt = Long.MIN_VALUE;
+
     /** The alerts that the node reported last. */
     private List<HostAlert> alerts = List.of();
 

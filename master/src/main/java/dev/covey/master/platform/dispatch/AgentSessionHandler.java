@@ -48,6 +48,7 @@ final class AgentSessionHandler {
     private final NodeAdmission admission;
     private final List<DispatchFeature> features;
     private final Supplier<Masters> masters;
+    private final StatusReportCheck reportCheck;
     private Duration nodeTimeout = OwnClusterSpec.DEFAULT_NODE_TIMEOUT;
 
     AgentSessionHandler(
@@ -59,12 +60,14 @@ final class AgentSessionHandler {
         this.admission = admission;
         this.features = features;
         this.masters = masters;
+        this.reportCheck = new StatusReportCheck(context);
     }
 
     /** Closes the sessions that have been silent for too long. Call it every second. */
     void closeIdleSessions() {
         nodeTimeout = admission.nodeTimeout();
         context.sessions().all().forEach(this::closeIfIdle);
+        reportCheck.prune();
     }
 
     private void closeIfIdle(AgentSession session) {
@@ -257,8 +260,12 @@ final class AgentSessionHandler {
     }
 
     private void report(AgentSession session, FromAgent message) {
+        if (!reportCheck.admit(session.node())) {
+            return;
+        }
         StatusReport report = message.getReport();
         if (report.getItemsCount() <= MAX_ITEMS_A_REPORT) {
+            reportCheck.checkItems(session, report.getItemsList());
             report.getItemsList().forEach(item -> context.assignments().reported(session.node(), item));
         }
         features.forEach(feature -> feature.received(session, message));

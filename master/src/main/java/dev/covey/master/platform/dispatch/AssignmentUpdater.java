@@ -100,6 +100,9 @@ public final class AssignmentUpdater {
         was.ifPresent(node -> itemChanged(node, name, had));
         is.filter(node -> !was.equals(Optional.of(node)))
                 .ifPresent(node -> itemChanged(node, name, catalog.node(node).with(name, null)));
+        was.filter(_ -> !was.equals(is))
+                .flatMap(sessions::of)
+                .ifPresent(session -> session.lostAssignmentAt = session.heard);
         if (was.isPresent() && is.isEmpty()) {
             observed.delete(name);
         }

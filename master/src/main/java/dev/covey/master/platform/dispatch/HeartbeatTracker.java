@@ -1,5 +1,6 @@
 package dev.covey.master.platform.dispatch;
 
+import dev.covey.runtime.time.SingletonTimeouts;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -122,10 +123,14 @@ public final class HeartbeatTracker {
         lastTwoWayContact.put(node, now());
     }
 
+    /** Forgets a removed node, but keeps its last contact until its singletons' leases have certainly expired. */
     void forget(String node) {
         beats.remove(node);
         gapAt.remove(node);
         lateAt.remove(node);
-        lastTwoWayContact.remove(node);
+        long expired = now() - SingletonTimeouts.RESCHEDULED.toNanos();
+        lastTwoWayContact
+                .entrySet()
+                .removeIf(each -> !beats.containsKey(each.getKey()) && each.getValue() - expired < 0);
     }
 }

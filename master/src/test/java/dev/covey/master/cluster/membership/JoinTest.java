@@ -466,4 +466,19 @@ final class JoinTest {
         assertThat(nobody.post("/v1/leave", "{}").code()).isEqualTo("not_a_member");
         assertThat(root.post("/v1/leave", "{}").code()).isEqualTo("not_a_member");
     }
+
+    @Test
+    void aNodeGetsItsPurposesFromTheJoinStringAndCannotWidenThem() {
+        assertThat(root.post(STRINGS, "{\"purposes\":[]}").code()).isEqualTo("invalid");
+        ObjectNode body = request(invite("{\"purposes\":[\"balancer\",\"vpn\"]}"), key, "192.0.2.9", "worker");
+        String node = "/v1/clusters/self/nodes/" + join(body).path("nodeId").asString();
+        assertThat(root.get(node).json().path("purposes").toString()).isEqualTo("[\"vpn\",\"balancer\"]");
+
+        root.patch(node, "{\"purposes\":[\"vpn\"]}");
+        assertThat(join(body).has("nodeId"))
+                .as("it has never reported, so it may join again")
+                .isTrue();
+        root.patch(node, "{\"zone\":\"de\"}");
+        assertThat(root.get(node).json().path("purposes").toString()).isEqualTo("[\"vpn\"]");
+    }
 }

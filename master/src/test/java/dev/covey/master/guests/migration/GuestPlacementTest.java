@@ -20,6 +20,7 @@ import dev.covey.model.InstanceSpec;
 import dev.covey.model.Kind;
 import dev.covey.model.LaunchSettings;
 import dev.covey.model.MachineSettings;
+import dev.covey.model.NodePurpose;
 import dev.covey.model.NodeRole;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.OperationSpec;
@@ -42,6 +43,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -338,5 +340,38 @@ final class GuestPlacementTest {
                 ObservedVolume.PREFIX + "data",
                 new ObservedVolume("a", "data-0", 2, ReportedState.ACTIVE, "", false, Optional.empty()));
         assertThat(PlacedVolume.find(resources(), "data").isUsableOn("c")).isTrue();
+    }
+
+    @Test
+    void aWorkerWithoutThePurposeGetsNoGuestByMigrationOrFailover() {
+        engine.seed.create("nfs", new PoolSpec(PoolSpec.Driver.SHARED, "/mnt/nfs", List.of("a", "b", "c")));
+        for (String node : List.of("b", "c")) {
+            engine.seed.change(Type.NODE, node, spec -> spec.withPurposes(Set.of(NodePurpose.VPN)));
+        }
+        createGuest("nfs", Optional.empty());
+        assertRefused(USUAL, "without the purpose instances");
+        lose("a");
+        assertOwner("a", "root-0");
+        assertThat(resources()
+                        .require(Type.INSTANCE, "vm")
+                        .status()
+                        .orElseThrow()
+                        .why())
+                .contains("without the purpose instances");
+        engine.seed.change(Type.NODE, "c", spec -> spec.withPurposes(NodePurpose.ALL));
+        engine.settle();
+        assertOwner("c", "root-0");
+    }
+
+    @Test
+    void aSingletonOnARemovedWorkerFailsOverToItsReplica() {
+        createGuest("", Optional.of(new VolumeSpec.Replication("c", 5)));
+        put(
+                ObservedVolume.REPLICA_PREFIX + "root",
+                new ObservedVolume(
+                        "c", "root-r0", 1, ReportedState.ACTIVE, "", false, Optional.of(engine.clock.instant())));
+        engine.seed.delete(Type.NODE, "a");
+        lose("a");
+        assertOwner("c", "root-r0");
     }
 }

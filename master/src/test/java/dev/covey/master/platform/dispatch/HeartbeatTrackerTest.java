@@ -57,4 +57,17 @@ final class HeartbeatTrackerTest {
         listen(120);
         assertThat(tracker.isLate("w1")).isFalse();
     }
+
+    @Test
+    void theLastContactOfARemovedNodeIsKeptUntilItsLeasesHaveExpired() {
+        listen(100);
+        tracker.beat("w1", false, Optional.empty());
+        tracker.recordTwoWayContact("w1");
+        tracker.forget("w1");
+        assertThat(tracker.lastTwoWayContact("w1")).contains(now);
+
+        listen(100);
+        tracker.forget("w2");
+        assertThat(tracker.lastTwoWayContact("w1")).isEmpty();
+    }
 }

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.covey.master.vpn.ProbeCoordinator;
 import dev.covey.master.vpn.ProbeVerdict;
 import dev.covey.model.NodeLink;
+import dev.covey.model.NodePurpose;
 import dev.covey.model.NodeRole;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.Type;
@@ -26,6 +27,7 @@ import dev.covey.wire.v1.Register;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
@@ -77,6 +79,36 @@ final class ProbeCoordinatorTest {
         workers(2);
         block("i1");
         assertThat(after(9)).isEqualTo(Map.of("i1", SUSPECT));
+    }
+
+    @Test
+    void aWorkerThatIsNotForTheVpnIsAskedToProbeNothing() {
+        workers(2);
+        bench.seed
+                .node("w3", NodeRole.WORKER)
+                .change(Type.NODE, "w3", spec -> spec.withPurposes(Set.of(NodePurpose.INSTANCES)));
+        connect("w3", true);
+        block("i1");
+        assertThat(after(9)).isEqualTo(Map.of("i1", SUSPECT));
+    }
+
+    @Test
+    void answersThatNobodyAskedForAreSetAsideWithAnAlarm() {
+        workers(3);
+        bench.seed.node("w4", NodeRole.WORKER).inbound("i4", "w4", "");
+        after(2);
+        assertThat(new Resources(bench.store.view()).list(Type.EVENT)).isEmpty();
+        FakeAgent liar = Objects.requireNonNull(agents.get("w2"));
+        for (long round = 1; round < 20; round++) {
+            liar.say(FromAgent.newBuilder()
+                    .setProbes(ProbeReport.newBuilder().setRound(round).putOutcomes("i4", ProbeOutcome.FAILED)));
+        }
+        assertThat(after(3)).isEmpty();
+        assertThat(new Resources(bench.store.view()).list(Type.EVENT))
+                .extracting(event -> event.spec().text())
+                .singleElement()
+                .asString()
+                .startsWith("Node 'w2' reported probes");
     }
 
     @Test

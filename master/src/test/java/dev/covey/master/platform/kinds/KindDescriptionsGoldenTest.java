@@ -189,7 +189,7 @@ final class KindDescriptionsGoldenTest {
             case "String" -> "string";
             case "Boolean" -> "boolean";
             case "Integer", "Long", "long" -> "integer";
-            case "List<String>" -> "csv";
+            case "List<String>", "List<dev.covey.model.NodePurpose>" -> "csv";
             default -> throw new IllegalArgumentException("No option can set " + field);
         };
         return new Option(

@@ -36,8 +36,8 @@ public final class ConnectJob implements OperationJob {
 
     /** Issues and revokes join strings. Thread-safe; may block. */
     public interface JoinStringSource {
-        /** Creates a one-time join string for these roles. */
-        String make(String roles);
+        /** Creates a one-time join string for these roles and purposes, which are comma-separated. */
+        String make(String roles, String purposes);
 
         /** Revokes a join string and removes any node it admitted. */
         void withdraw(String joinString);
@@ -99,7 +99,9 @@ public final class ConnectJob implements OperationJob {
                 given.zone(),
                 dependencies.masters().get(),
                 () -> {
-                    invited.set(dependencies.source().make(given.roles().orElseThrow()));
+                    invited.set(dependencies
+                            .source()
+                            .make(given.roles().orElseThrow(), given.purposes().orElseThrow()));
                     return invited.get();
                 },
                 node -> ready(context, node),

@@ -1,0 +1,84 @@
+package dev.covey.master.cluster.compromise;
+
+import dev.covey.master.cluster.certificates.DomainOrderHistory;
+import dev.covey.master.platform.operations.JobCommandRunner;
+import dev.covey.master.platform.operations.JobContext;
+import dev.covey.master.platform.operations.OperationJob;
+import dev.covey.master.platform.operations.StartOperation;
+import dev.covey.model.DomainSpec;
+import dev.covey.model.PluralForms;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.model.json.Json;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Pattern;
+
+/** Orders new certificates for the domains that a removed node served, and logs what an administrator must replace. */
+public record CompromisedNodeJob(JobCommandRunner steps) implements OperationJob {
+
+    static final String TYPE = "node-compromised";
+
+    private static final String LIST = "List what you must replace";
+    private static final String ORDER = "Order certificates with new keys";
+
+    /** Matches one line of the log, which cuts longer ones. */
+    private static final Pattern LINE = Pattern.compile(".{1,450}(?= |$)");
+
+    /**
+     * What the node knew at its removal.
+     *
+     * @param domains ids
+     * @param manual sentences for the administrator
+     */
+    record Parameters(List<String> domains, List<String> manual) {}
+
+    @Override
+    public String type() {
+        return TYPE;
+    }
+
+    @Override
+    public List<String> stages() {
+        return List.of(LIST, ORDER);
+    }
+
+    @Override
+    public boolean resumable() {
+        return true;
+    }
+
+    @Override
+    public String run(JobContext job) throws InterruptedException {
+        Parameters known = job.parameters(Parameters.class);
+        job.stage(LIST);
+        known.manual().stream()
+                .flatMap(sentence -> LINE.matcher(sentence).results())
+                .forEach(line -> job.log(line.group().strip()));
+        job.stage(ORDER);
+        int ordered = 0;
+        for (String domain : known.domains()) {
+            ordered += order(job, domain) ? 1 : 0;
+        }
+        return PluralForms.count(ordered, "certificate") + " ordered; the log lists what you must replace";
+    }
+
+    /** Returns whether the domain still needs one. The order's id is the same in all attempts, so it is placed once. */
+    private boolean order(JobContext job, String id) throws InterruptedException {
+        job.step();
+        String order = UUID.nameUUIDFromBytes(Json.utf8(job.operation() + id)).toString();
+        Optional<String> name = job.resources()
+                .get(Type.DOMAIN, id)
+                .filter(domain -> domain.spec().acme().isPresent())
+                .map(Resource::name);
+        if (name.isPresent() && job.resources().get(Type.OPERATION, order).isEmpty()) {
+            steps.run(
+                    job,
+                    id,
+                    new StartOperation(order, DomainSpec.OPERATION, name.get(), Map.of(DomainOrderHistory.DOMAIN, id)));
+        }
+        return name.isPresent();
+    }
+}

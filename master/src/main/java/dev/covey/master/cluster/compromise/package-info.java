@@ -1,0 +1,8 @@
+/**
+ * Works out what a node knew when it is removed as compromised, replaces what Covey can, and lists the rest (decision
+ * 61). The removal itself is in {@link dev.covey.master.cluster.membership}.
+ */
+@NullMarked
+package dev.covey.master.cluster.compromise;
+
+import org.jspecify.annotations.NullMarked;
