@@ -123,6 +123,6 @@ public final class CertCommands {
         ObjectNode body = ApiRequests.body("what", authority || database ? shared : "nodes", "node", node);
         JsonNode started =
                 options.client().post(ApiRequests.of(ALL) + ":rotate", body).json();
-        follow.await(options, started, clock);
+        follow.awaitResult(options, started, clock, "Done:");
     }
 }
