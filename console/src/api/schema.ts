@@ -231,6 +231,7 @@ export interface Cluster {
   self: boolean;
   profileTitle: string;
   supportUrl: string;
+  guestAllowedNetworks?: string[];
   electionTimeoutMillis?: number;
   nodeTimeoutMillis?: number;
   subscriptionUrls?: string[];
@@ -2176,6 +2177,7 @@ export interface UpdateClusterRequest {
   } | null;
   profileTitle?: string | null;
   supportUrl?: string | null;
+  guestAllowedNetworks?: string[] | null;
   electionTimeoutMillis?: number | null;
   nodeTimeoutMillis?: number | null;
   subscriptionUrls?: string[] | null;
@@ -2273,6 +2275,7 @@ export interface UpdateOwnClusterRequest {
   name?: string | null;
   profileTitle?: string | null;
   supportUrl?: string | null;
+  guestAllowedNetworks?: string[] | null;
   electionTimeoutMillis?: number | null;
   nodeTimeoutMillis?: number | null;
   subscriptionUrls?: string[] | null;

@@ -72,6 +72,7 @@ function Form(props: { self: Cluster }) {
     subscriptionPort: String(self.subscriptionPort || ""),
     consoleNetworks: (self.consoleNetworks ?? []).join(", "),
     trustedProxies: (self.trustedProxies ?? []).join(", "),
+    guestNetworks: (self.guestAllowedNetworks ?? []).join(", "),
     electionTimeout: String(self.electionTimeoutMillis ?? ""),
     nodeTimeout: String(self.nodeTimeoutMillis ?? ""),
   }));
@@ -84,7 +85,7 @@ function Form(props: { self: Cluster }) {
 
   function submit(event: FormEvent) {
     event.preventDefault();
-    const { electionTimeout, nodeTimeout, subscriptionPort, ...others } = patch;
+    const { guestNetworks, electionTimeout, nodeTimeout, subscriptionPort, ...others } = patch;
     const { subscriptionUrls, consoleNetworks, trustedProxies, ...rest } = others;
     edit.save({
       ...rest,
@@ -92,6 +93,7 @@ function Form(props: { self: Cluster }) {
       ...(subscriptionPort !== undefined && { subscriptionPort: port(subscriptionPort) }),
       ...(consoleNetworks !== undefined && { consoleNetworks: list(consoleNetworks) }),
       ...(trustedProxies !== undefined && { trustedProxies: list(trustedProxies) }),
+      ...(guestNetworks !== undefined && { guestAllowedNetworks: list(guestNetworks) }),
       ...(electionTimeout !== undefined && { electionTimeoutMillis: Number(electionTimeout) || 0 }),
       ...(nodeTimeout !== undefined && { nodeTimeoutMillis: Number(nodeTimeout) || 0 }),
     });
@@ -136,6 +138,14 @@ function Form(props: { self: Cluster }) {
           />
         ))}
         <TextField
+          label="Networks that instances can reach"
+          optional
+          hint="Private ranges such as 10.20.0.0/16, separated by commas. Empty blocks all."
+          value={fields.guestNetworks}
+          onChange={set("guestNetworks")}
+          error={fieldError(problem, "guestAllowedNetworks")}
+        />
+        <TextField
           label="Election timeout (ms)"
           hint="How long the active master may be silent. Raise it for slow networks or disks."
           value={fields.electionTimeout}
@@ -157,6 +167,7 @@ function Form(props: { self: Cluster }) {
             "profileTitle",
             "supportUrl",
             ...EXPOSURE.map((field) => field.key),
+            "guestAllowedNetworks",
             "electionTimeoutMillis",
             "nodeTimeoutMillis",
           ]}

@@ -1,6 +1,7 @@
 package dev.covey.model;
 
 import java.net.InetAddress;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -40,6 +41,17 @@ public record CidrBlock(InetAddress address, int bits) {
         int maxBits = address.getAddress().length * Byte.SIZE;
         int bits = parts.length == 2 ? Integer.parseInt(parts[1]) : maxBits;
         return bits <= maxBits ? Optional.of(new CidrBlock(address, bits)) : Optional.empty();
+    }
+
+    /** Checks a list of ranges that are opened to VPN users or to guests. */
+    static void checkAllowList(String field, List<String> networks) {
+        FieldChecks.maxCount(field, networks.size(), 32);
+        for (String network : networks) {
+            FieldChecks.require(
+                    !parse(field, network).address().isLinkLocalAddress(),
+                    field,
+                    "cannot include a link-local range, where clouds serve the machine's credentials.");
+        }
     }
 
     /** Returns whether the range has exactly one address. */

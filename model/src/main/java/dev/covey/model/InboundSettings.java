@@ -44,13 +44,7 @@ public record InboundSettings(
         FieldChecks.require(!ownSite || port == SharedPorts.TLS, "port", "must be 443 to share it with an own site.");
         FieldChecks.require(!proxyProtocol || localPort != 0, "proxyProtocol", "needs a local port.");
         allowedNetworks = List.copyOf(allowedNetworks);
-        FieldChecks.maxCount("allowedNetworks", allowedNetworks.size(), 32);
-        for (String network : allowedNetworks) {
-            FieldChecks.require(
-                    !CidrBlock.parse("allowedNetworks", network).address().isLinkLocalAddress(),
-                    "allowedNetworks",
-                    "cannot include a link-local range, where clouds serve the machine's credentials.");
-        }
+        CidrBlock.checkAllowList("allowedNetworks", allowedNetworks);
     }
 
     /** Returns a copy in the given route; empty for none. */

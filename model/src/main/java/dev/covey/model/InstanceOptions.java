@@ -63,6 +63,24 @@ public record InstanceOptions(
                 size, restart, shutdownSeconds, bootOrder, bootDelaySeconds, others, sshKey, machine);
     }
 
+    /** Returns the worker's bridges that a virtual machine joins. */
+    public List<String> bridges() {
+        return machine.map(MachineSettings::bridges).orElse(List.of());
+    }
+
+    /** Returns a copy that joins no bridge. */
+    public InstanceOptions withoutBridges() {
+        return new InstanceOptions(
+                size,
+                restart,
+                shutdownSeconds,
+                bootOrder,
+                bootDelaySeconds,
+                volumes,
+                sshKey,
+                machine.map(old -> new MachineSettings(old.firmware(), old.cpuModel(), List.of())));
+    }
+
     /** Returns a copy with another shutdown timeout. */
     public InstanceOptions withShutdownSeconds(int seconds) {
         return new InstanceOptions(size, restart, seconds, bootOrder, bootDelaySeconds, volumes, sshKey, machine);

@@ -10,6 +10,7 @@ import java.util.Optional;
  * @param profileTitle what client applications show above the routes
  * @param supportUrl where users are sent for help; empty for none
  * @param firewallPorts ports that administrators should open; informational
+ * @param guestAllowedNetworks the private address ranges that instances may reach, if there are any
  * @param backups the backup destination and schedule
  * @param mail the outgoing mail server
  * @param webhook the HTTP receiver of events
@@ -24,6 +25,7 @@ public record OwnClusterSpec(
         String profileTitle,
         String supportUrl,
         List<Integer> firewallPorts,
+        Optional<List<String>> guestAllowedNetworks,
         Optional<BackupSchedule> backups,
         Optional<MailSettings> mail,
         Optional<WebhookSettings> webhook,
@@ -51,6 +53,9 @@ public record OwnClusterSpec(
         nodeTimeoutMillis.ifPresent(millis -> FieldChecks.range("nodeTimeoutMillis", millis, 12_000, 300_000));
         firewallPorts = List.copyOf(firewallPorts);
         FieldChecks.maxCount("firewallPorts", firewallPorts.size(), 64);
+        guestAllowedNetworks =
+                guestAllowedNetworks.filter(networks -> !networks.isEmpty()).map(List::copyOf);
+        guestAllowedNetworks.ifPresent(networks -> CidrBlock.checkAllowList("guestAllowedNetworks", networks));
     }
 
     /** Returns the settings of a new cluster. */
@@ -59,6 +64,7 @@ public record OwnClusterSpec(
                 profileTitle,
                 "",
                 List.of(),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
@@ -77,6 +83,7 @@ public record OwnClusterSpec(
                 title,
                 url,
                 firewallPorts,
+                guestAllowedNetworks,
                 backups,
                 mail,
                 webhook,
@@ -94,6 +101,7 @@ public record OwnClusterSpec(
                 profileTitle,
                 supportUrl,
                 firewallPorts,
+                guestAllowedNetworks,
                 backups,
                 mail,
                 webhook,
@@ -105,12 +113,31 @@ public record OwnClusterSpec(
                 Optional.of(required));
     }
 
+    /** Returns a copy with another allow list for instances. */
+    public OwnClusterSpec withGuestAllowedNetworks(Optional<List<String>> networks) {
+        return new OwnClusterSpec(
+                profileTitle,
+                supportUrl,
+                firewallPorts,
+                networks,
+                backups,
+                mail,
+                webhook,
+                address,
+                acme,
+                electionTimeoutMillis,
+                nodeTimeoutMillis,
+                exposure,
+                requireTotp);
+    }
+
     /** Returns a copy that shows other things, or to others. */
     public OwnClusterSpec withExposure(ExposureSettings other) {
         return new OwnClusterSpec(
                 profileTitle,
                 supportUrl,
                 firewallPorts,
+                guestAllowedNetworks,
                 backups,
                 mail,
                 webhook,
@@ -177,6 +204,7 @@ public record OwnClusterSpec(
                 profileTitle,
                 supportUrl,
                 firewallPorts,
+                guestAllowedNetworks,
                 newBackups,
                 newMail,
                 newWebhook,

@@ -145,6 +145,7 @@ enum DeclaredKind {
                         "subscriptionPort",
                         "consoleNetworks",
                         "trustedProxies",
+                        "guestAllowedNetworks",
                         "electionTimeoutMillis",
                         "nodeTimeoutMillis");
             default -> Set.of();

@@ -308,6 +308,14 @@ public final class ClusterCommands {
                     String profileTitle,
             @Option(names = "--support-url", paramLabel = "URL", description = "Support URL shown to users.") @Nullable
                     String supportUrl,
+            @ApiField("guestAllowedNetworks")
+                    @Option(
+                            names = "--guest-allow-network",
+                            paramLabel = "CIDR",
+                            split = ",",
+                            description = "Private address ranges that every instance can reach; '' for none.")
+                    @Nullable
+                    List<String> guestNetworks,
             @ApiField("electionTimeoutMillis")
                     @Option(
                             names = "--election-timeout",
@@ -326,6 +334,9 @@ public final class ClusterCommands {
                     String nodeTimeout) {
         ObjectNode body = elastic.body("name", name, "profileTitle", profileTitle, "supportUrl", supportUrl);
         exposure.addTo(body);
+        if (guestNetworks != null) {
+            guestNetworks.stream().filter(each -> !each.isEmpty()).forEach(body.putArray("guestAllowedNetworks")::add);
+        }
         if (electionTimeout != null) {
             body.put(
                     "electionTimeoutMillis",

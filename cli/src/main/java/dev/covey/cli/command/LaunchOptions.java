@@ -35,7 +35,7 @@ final class LaunchOptions {
             names = "--cap-add",
             paramLabel = "CAPABILITY",
             split = ",",
-            description = "Grants MKNOD or NET_RAW, which are dropped by default; '' for neither.")
+            description = "Grants MKNOD, NET_RAW, or NEW_PRIVILEGES for sudo; '' for none.")
     @Nullable
     List<String> capabilities;
 

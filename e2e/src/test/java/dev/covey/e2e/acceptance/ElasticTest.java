@@ -168,9 +168,14 @@ final class ElasticTest {
             String ask = "curl -s -m 2 http://%s:%s/version".formatted(one.address(), port);
             assertThat(two.run(ask)).contains("first");
             assertThat(master.exitOf(SHORT, ask)).as("a stranger").isNotZero();
+            machines.covey(master, "cluster update --guest-allow-network " + one.address());
+            until(
+                    "guests may reach that worker",
+                    () -> two.run("nft list ruleset").contains(one.address() + " goto pass"));
             assertThat(two.exitOf(SHORT, inside(two) + ask))
                     .as("a guest on a balancer's worker")
                     .isNotZero();
+            machines.covey(master, "cluster update --guest-allow-network ''");
         }
 
         /** Returns the prefix for a command in the network namespace of a member on this worker. */

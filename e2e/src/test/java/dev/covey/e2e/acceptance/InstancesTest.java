@@ -87,30 +87,36 @@ final class InstancesTest {
 
     @Test
     @Order(8)
+    void aGuestReachesOnlyTheInternetAndTheAllowList() {
+        CLUSTER.get().filterEgress();
+    }
+
+    @Test
+    @Order(9)
     void instancesReachEachOtherOnlyInTheirNetwork() {
         CLUSTER.get().useNetworks();
     }
 
     @Test
-    @Order(9)
+    @Order(10)
     void theInstanceThatWroteTooMuchIsStopped() {
         CLUSTER.get().itWasStopped();
     }
 
     @Test
-    @Order(10)
+    @Order(11)
     void instancesRunWithoutAgentAndMaster() {
         CLUSTER.get().loseAgentAndMaster();
     }
 
     @Test
-    @Order(11)
+    @Order(12)
     void anInstanceStopsStartsAndIsDeleted() {
         CLUSTER.get().itStopsStartsAndGoes();
     }
 
     @Test
-    @Order(12)
+    @Order(13)
     void theLogOfACrashOutlivesItsContainer() {
         CLUSTER.get().readOldLog();
     }
@@ -149,7 +155,8 @@ final class InstancesTest {
             until(
                     "the workers say what they have",
                     () -> machines.exit(master, create("a", "--apart web --env GREETING=hello")) == 0);
-            machines.covey(master, create("b", "--apart web --cap-add NET_RAW,MKNOD --max-processes 77"));
+            machines.covey(
+                    master, create("b", "--apart web --cap-add NET_RAW,MKNOD,NEW_PRIVILEGES --max-processes 77"));
             assertThat(machines.tried(master, create("c", "--apart web")))
                     .contains("No worker can take it", "2 with another 'web'");
             serves("a");
@@ -160,6 +167,68 @@ final class InstancesTest {
 
             assertPrivileges("a", 0, 2048);
             assertPrivileges("b", MKNOD_AND_NET_RAW, 77);
+            assertThat(machines.covey(master, "instance exec a cat /proc/1/status"))
+                    .contains("NoNewPrivs:\t1");
+            assertThat(machines.covey(master, "instance exec a cat /proc/self/status"))
+                    .contains("NoNewPrivs:\t1");
+            assertThat(machines.covey(master, "instance exec b cat /proc/1/status"))
+                    .contains("NoNewPrivs:\t0");
+        }
+
+        void filterEgress() {
+            LabHost place = placeOf("a");
+            LabHost outside = machines.host("outside", 40);
+            for (String address : List.of("11.77.0.40", "10.78.0.40", "169.254.169.254")) {
+                outside.address(address + "/32");
+                place.route(address + " dev eth0");
+            }
+            outside.start("web", "busybox httpd -f -p 8000");
+            place.start("web", "busybox httpd -f -p 8000");
+            until("the worker reaches them all", () -> reached(place, "").size() == 7);
+
+            // A network with the range of other machines gives no access to them.
+            machines.covey(master, "network create wide --range 10.78.0.0/16");
+            machines.covey(
+                    master,
+                    "instance create sly --image web --flavor small --network wide --node %s %s"
+                            .formatted(place.name(), "-- /bin/sh -c 'trap exit TERM; while sleep 1; do :; done'"));
+            place.run(inside("sly") + " ip route add 10.78.0.40 via 10.78.0.1");
+            assertThat(reached(place, inside("sly"))).containsExactly("internet");
+            machines.covey(master, "instance delete sly --yes");
+            machines.covey(master, "network delete wide --yes");
+
+            String guest = inside("a");
+            assertThat(reached(place, guest)).containsExactly("internet");
+            machines.covey(master, "cluster update --guest-allow-network 0.0.0.0/0");
+            until(
+                    "a range opens no node",
+                    () -> reached(place, guest).equals(List.of("internet", "neighbour", "routed")));
+            machines.covey(master, "cluster update --guest-allow-network " + place.address());
+            until("an address does", () -> reached(place, guest).equals(List.of("internet", "worker")));
+            machines.covey(master, "cluster update --guest-allow-network ''");
+            until("all is closed again", () -> reached(place, guest).equals(List.of("internet")));
+
+            place.run("nft delete table inet $(nft list tables | grep -o 'cvy-.*-egress')");
+            until("the filter returns", () -> reached(place, guest).equals(List.of("internet")));
+        }
+
+        /** Returns which of some ports accept a connection from a command with this prefix. */
+        private List<String> reached(LabHost place, String prefix) {
+            return place.run(BOUND, """
+        try() { ! %s timeout 5 bash -c ": </dev/tcp/${2/://}" 2>/dev/null || echo $1; }
+        try internet 11.77.0.40:8000; try metadata 169.254.169.254:8000; try neighbour 10.77.0.40:8000
+        try routed 10.78.0.40:8000
+        try worker %s:8000; try console 10.77.0.1:8443; try agents 10.77.0.1:8444
+        """.formatted(prefix, place.address()))
+                    .lines()
+                    .toList();
+        }
+
+        private String inside(String instance) {
+            return "nsenter -n -t $(podman inspect -f '{{.State.Pid}}' covey-%s)"
+                    .formatted(TestMachines.asked(master, "instances/" + instance)
+                            .path("id")
+                            .asString(""));
         }
 
         void useNetworks() {
@@ -352,6 +421,10 @@ final class InstancesTest {
         }
 
         private RunningProcess theyReachEachOtherInTheirNetworkOnly(RunningProcess agent) {
+            until(
+                    "only the bridge of instances without a network is there",
+                    () -> interfaces(one).size() == 1 && interfaces(two).size() == 1);
+            List<List<String>> shared = List.of(interfaces(one), interfaces(two));
             master.run("ssh-keygen -q -t ed25519 -N '' -f /root/key");
             master.run("printf '#!/bin/sh\nhostname >/www/first\n' >/root/first.sh");
             machines.covey(master, "keypair create ops --public-key /root/key.pub");
@@ -383,9 +456,13 @@ final class InstancesTest {
             machines.covey(master, "keypair delete ops --yes");
             until(
                     "nothing is left of the networks",
-                    () -> one.exitOf(SHORT, "ls /sys/class/net | grep cvy-") != 0
-                            && two.exitOf(SHORT, "ls /sys/class/net | grep cvy-") != 0);
+                    () -> interfaces(one).equals(shared.get(0))
+                            && interfaces(two).equals(shared.get(1)));
             return restarted;
+        }
+
+        private static List<String> interfaces(LabHost host) {
+            return host.run("ls /sys/class/net | grep cvy- || :").lines().toList();
         }
 
         /** Restarts the agent, whose session must hold nothing that containers depend on. */
@@ -428,13 +505,7 @@ final class InstancesTest {
 
         /** What an instance gets from an address. */
         private String heard(LabHost place, String instance, String address) {
-            String id = TestMachines.asked(master, "instances/" + instance)
-                    .path("id")
-                    .asString("");
-            return place.tried(
-                            SHORT,
-                            "nsenter -n -t $(podman inspect -f '{{.State.Pid}}' covey-%s) curl -s -m 5 http://%s/first"
-                                    .formatted(id, address))
+            return place.tried(SHORT, "%s curl -s -m 5 http://%s/first".formatted(inside(instance), address))
                     .strip();
         }
 
@@ -485,6 +556,10 @@ final class InstancesTest {
                     () -> place.run("podman ps -aq").isBlank()
                             && !place.run("podman images").contains("covey")
                             && master.run("ls /var/lib/covey/images").isBlank());
+            until(
+                    "nor of their bridge and filter",
+                    () -> interfaces(place).isEmpty()
+                            && !place.run("nft list tables").contains("-egress"));
             until(
                     "its environment is erased",
                     () -> place.run("grep -rla -D skip GREETING /var/lib/covey || :")

@@ -50,6 +50,9 @@ final class VirtualMachineTest {
         lab.covey("instance create box --image web --memory 64M --network back -- httpd -f -h /bin");
         lab.awaitExec("box", "busybox timeout 5 busybox wget -q -O - http://vm/");
         lab.awaitExec("vm", "timeout 5 wget -q -O /dev/null http://box/sh");
+        assertThat(lab.exec("vm", "timeout 20 wget -O /dev/null http://10.77.0.1:8443/ 2>&1; true"))
+                .as("its worker")
+                .contains("Connection refused");
         lab.covey("instance delete box --yes");
 
         String qemu = "/proc/$(pgrep qemu-system)";

@@ -16,6 +16,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.TransactionBuilder;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -31,6 +32,7 @@ public record ChangeCluster(
         Optional<String> name,
         Optional<String> profileTitle,
         Optional<String> supportUrl,
+        Optional<List<String>> guestAllowedNetworks,
         Optional<Long> electionTimeoutMillis,
         Optional<Long> nodeTimeoutMillis,
         LabelPatch labels,
@@ -54,7 +56,8 @@ public record ChangeCluster(
         ClusterSpec was = old.spec();
         ClusterSpec spec = switch (was) {
             case OwnClusterSpec own ->
-                own.withSettings(
+                own.withGuestAllowedNetworks(guestAllowedNetworks.or(own::guestAllowedNetworks))
+                        .withSettings(
                                 profileTitle.orElse(own.profileTitle()),
                                 supportUrl.orElse(own.supportUrl()),
                                 electionTimeoutMillis.or(own::electionTimeoutMillis),

@@ -92,6 +92,7 @@ public final class ClusterEndpoints {
                 body.name(),
                 body.profileTitle(),
                 body.supportUrl(),
+                body.guestAllowedNetworks(),
                 body.electionTimeoutMillis(),
                 body.nodeTimeoutMillis(),
                 new LabelPatch(body.labels()),
@@ -120,6 +121,7 @@ public final class ClusterEndpoints {
      * @param name A new name.
      * @param profileTitle The title that users' apps show.
      * @param supportUrl Where users are sent for help; empty for none.
+     * @param guestAllowedNetworks Private address ranges (CIDR) that every instance can reach.
      * @param electionTimeoutMillis How long the active master may be silent before the others elect a new one: 500 to
      *     30000.
      * @param nodeTimeoutMillis How long a node may be silent before it is lost: 12000 to 300000. A slow node gets five
@@ -136,6 +138,7 @@ public final class ClusterEndpoints {
             Optional<String> name,
             Optional<String> profileTitle,
             Optional<String> supportUrl,
+            Optional<List<String>> guestAllowedNetworks,
             Optional<Long> electionTimeoutMillis,
             Optional<Long> nodeTimeoutMillis,
             Optional<List<String>> subscriptionUrls,

@@ -38,6 +38,7 @@ import java.util.Optional;
 /**
  * This cluster, a linked cluster or an elastic cluster as the API returns it.
  *
+ * @param guestAllowedNetworks Private address ranges (CIDR) that every instance can reach.
  * @param electionTimeoutMillis How long the active master may be silent before the others elect a new one: 500 to
  *     30000.
  * @param nodeTimeoutMillis How long a node may be silent before it is lost: 12000 to 300000. A slow node gets five
@@ -54,6 +55,7 @@ public record ClusterView(
         boolean self,
         String profileTitle,
         String supportUrl,
+        @OmittedIfEmpty Optional<List<String>> guestAllowedNetworks,
         @OmittedIfEmpty Optional<Long> electionTimeoutMillis,
         @OmittedIfEmpty Optional<Long> nodeTimeoutMillis,
         @OmittedIfEmpty Optional<List<String>> subscriptionUrls,
@@ -123,6 +125,7 @@ public record ClusterView(
                 self,
                 settings.profileTitle(),
                 settings.supportUrl(),
+                Optional.of(settings.guestAllowedNetworks().orElse(List.of())).filter(_ -> self),
                 Optional.of(settings.electionTimeout().toMillis()).filter(_ -> self),
                 Optional.of(settings.nodeTimeout().toMillis()).filter(_ -> self),
                 exposure.map(ExposureSettings::subscriptionUrls),

@@ -41,6 +41,7 @@ import java.util.Optional;
 public record LoadBalancerAssignments(DispatchContext context) implements AssignmentSource {
     private static final int MAX_MEMBERS = 1_000;
     private static final int MAX_FAILED_CHECKS = 100;
+    private static final int MAX_PORTS = 4;
 
     @Override
     public Kind kind() {
@@ -177,7 +178,14 @@ public record LoadBalancerAssignments(DispatchContext context) implements Assign
         Optional<ObservedBalancer.Floating> floating = Optional.of(reported.getFloating())
                 .filter(_ -> reported.hasFloating())
                 .map(status -> new ObservedBalancer.Floating(status.getHeld(), ObservedNode.cut(status.getProblem())));
-        return new ObservedBalancer(node, ObservedStatusRows.state(reported), why, members, failedChecks, floating);
+        return new ObservedBalancer(
+                node,
+                ObservedStatusRows.state(reported),
+                why,
+                members,
+                failedChecks,
+                reported.getPortsList().stream().limit(MAX_PORTS).toList(),
+                floating);
     }
 
     private static Health health(MemberStatus member) {

@@ -12,6 +12,7 @@ import dev.covey.master.cluster.membership.MemberSessions;
 import dev.covey.master.cluster.membership.NodeAddresses;
 import dev.covey.master.elastic.LoadBalancerAssignments;
 import dev.covey.master.elastic.MemberPortAssigner;
+import dev.covey.master.guests.instances.GuestEgressAssigner;
 import dev.covey.master.guests.instances.InstanceAssignments;
 import dev.covey.master.guests.instances.SegmentAssignments;
 import dev.covey.master.guests.migration.MigrationWatcher;
@@ -47,6 +48,7 @@ public final class DispatchWiring {
                     new UserAssigner(context, users),
                     new InboundAssignments(unsealer, addresses::current),
                     new InstanceAssignments(context),
+                    new GuestEgressAssigner(context, addresses::current),
                     new LoadBalancerAssignments(context),
                     new MemberPortAssigner(context),
                     new SegmentAssignments(),

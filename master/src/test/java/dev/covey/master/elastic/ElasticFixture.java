@@ -317,6 +317,7 @@ public final class ElasticFixture {
                                 "",
                                 members,
                                 failedChecks(members),
+                                balancer.spec().ports(),
                                 Optional.of(new ObservedBalancer.Floating(
                                         holders.contains(balancer.spec().node()), "")))
                         .put(balancer.id()));

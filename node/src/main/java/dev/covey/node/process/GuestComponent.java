@@ -2,6 +2,7 @@ package dev.covey.node.process;
 
 import dev.covey.agent.guests.archives.ArchiveTasks;
 import dev.covey.agent.guests.docker.ContainerMigration;
+import dev.covey.agent.guests.egress.GuestEgressFilter;
 import dev.covey.agent.guests.instances.AssignmentHistory;
 import dev.covey.agent.guests.instances.BootSequence;
 import dev.covey.agent.guests.instances.DiskQuotaEnforcer;
@@ -148,6 +149,14 @@ final class GuestComponent implements AutoCloseable {
         engines.storage().mounts().recover();
         DiskQuotaEnforcer disks = new DiskQuotaEnforcer(desired, engines.docker());
         BootSequence boot = new BootSequence();
+        GuestEgressFilter egress = new GuestEgressFilter(
+                context.node().nodeId(),
+                desired,
+                new HostPrograms(System.getenv().getOrDefault("PATH", "")),
+                report,
+                context.clock());
+        StepLoop filter = loop("guest-egress", egress);
+        desired.onChange(filter::wake);
         for (InstanceEngine engine : List.of(engines.docker(), engines.qemu())) {
             boolean containers = engine.workload() == InstanceEngine.Workload.CONTAINERS;
             var dependencies = new InstanceReconciler.Dependencies(
@@ -163,6 +172,7 @@ final class GuestComponent implements AutoCloseable {
                     exits,
                     marks,
                     boot,
+                    egress::beforeStart,
                     context.tasks()::executeHeavy);
             String name = containers ? "instances" : "machines";
             reconcilers.add(loop(name, new InstanceReconciler(desired, dependencies, report, memory(name))));
@@ -184,6 +194,7 @@ final class GuestComponent implements AutoCloseable {
         context.images().onSettled(this::wake);
         reconcilers.forEach(StepLoop::start);
         Stream.of(
+                        filter,
                         loop("gauge", sampler),
                         loop("disks", disks),
                         loop("pools", new PoolMonitor(desired, engines.volumes(), report)),

@@ -1,7 +1,9 @@
 package dev.covey.node.process;
 
+import dev.covey.agent.guests.egress.GuestEgressFilter;
 import dev.covey.agent.guests.instances.InstanceEngine;
 import dev.covey.agent.guests.instances.InstanceException;
+import dev.covey.agent.guests.network.HostPrograms;
 import dev.covey.agent.guests.network.TunnelException;
 import dev.covey.model.Problem;
 import dev.covey.node.directory.DataDirectory;
@@ -94,17 +96,23 @@ public final class NodeRetirement {
         }
         try (TaskRunner tasks = new TaskRunner("retirement")) {
             GuestEngines engines = GuestEngines.of(directory, node, Clock.system(), IdGenerator.secure(), tasks);
-            stopAll(engines.qemu(), delete);
+            boolean stopped = stopAll(engines.qemu(), delete);
             if (containers) {
-                stopAll(engines.docker(), delete);
+                stopped &= stopAll(engines.docker(), delete);
             }
             DriverFactory.tunnels(directory, node, IdGenerator.secure()).reconcile(List.of());
+            if (stopped) {
+                GuestEgressFilter.remove(
+                        node.nodeId(), new HostPrograms(System.getenv().getOrDefault("PATH", "")));
+            }
         } catch (InstanceException | TunnelException | IOException e) {
             LOG.error("instances or tunnels may still be running: {}", e.getMessage());
         }
     }
 
-    private static void stopAll(InstanceEngine engine, boolean delete) throws InstanceException {
+    /** Returns whether all have stopped. */
+    private static boolean stopAll(InstanceEngine engine, boolean delete) throws InstanceException {
+        boolean stopped = true;
         for (String instance : engine.containers().keySet()) {
             try {
                 if (delete) {
@@ -114,10 +122,12 @@ public final class NodeRetirement {
                 }
             } catch (InstanceException e) {
                 LOG.error("instance covey-{} is still running: {}", instance, e.getMessage());
+                stopped = false;
             }
         }
         if (delete) {
             engine.keepImages(Set.of());
         }
+        return stopped;
     }
 }

@@ -150,6 +150,7 @@ public final class SimulatedAgent {
                         new ExitInspector(new OomKillLog(body.clock()), body.clock()::millis),
                         new InstanceMarks(body.disk().shelf("instance-marks")),
                         new BootSequence(),
+                        () -> {},
                         Runnable::run),
                 report,
                 body.disk().shelf("instances"));

@@ -8,9 +8,12 @@ import dev.covey.wire.v1.BalancerItem;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.ItemStatus;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,6 +29,9 @@ public final class LoadBalancerReconciler implements StepLoop.Step {
     private final LoadBalancerDriver driver;
     private final Optional<FloatingAddressDriver> floating;
     private final StatusReporter report;
+
+    /** The ports that each load balancer had when it last served. */
+    private final Map<String, List<Integer>> bound = new HashMap<>();
 
     /** Creates a reconciler that holds no floating addresses. */
     public LoadBalancerReconciler(DesiredState desired, LoadBalancerDriver driver, StatusReporter report) {
@@ -59,6 +65,7 @@ public final class LoadBalancerReconciler implements StepLoop.Step {
         if (!wanted.isEmpty()) {
             driver.share(wanted.values());
         }
+        bound.keySet().retainAll(wanted.keySet());
         Map<String, ItemStatus> statuses = new TreeMap<>();
         wanted.values().forEach(one -> statuses.put(PREFIX + one.getId(), serve(one)));
         floating.ifPresent(addresses -> addresses.claim(wanted.values(), statuses, PREFIX));
@@ -67,16 +74,29 @@ public final class LoadBalancerReconciler implements StepLoop.Step {
     }
 
     private ItemStatus serve(BalancerItem balancer) {
-        ItemStatus.Builder status =
-                ItemStatus.newBuilder().setKey(PREFIX + balancer.getId()).setGeneration(balancer.getGeneration());
+        ItemStatus.Builder status = ItemStatus.newBuilder()
+                .setKey(PREFIX + balancer.getId())
+                .setGeneration(balancer.getGeneration())
+                .addAllPorts(bound.getOrDefault(balancer.getId(), List.of()));
         try {
             if (balancer.getClosing()) {
                 return status.setState(
                                 driver.drain(balancer.getId()) ? ItemStatus.State.STOPPED : ItemStatus.State.DRAINING)
                         .build();
             }
+            status.addAllMembers(driver.serve(balancer));
+            List<Integer> ports = Stream.of(
+                            balancer.getPort(),
+                            balancer.getTlsPort(),
+                            balancer.getSite().getHttpPort(),
+                            balancer.getSite().getTlsPort())
+                    .filter(port -> port > 0)
+                    .distinct()
+                    .toList();
+            bound.put(balancer.getId(), ports);
             return status.setState(ItemStatus.State.ACTIVE)
-                    .addAllMembers(driver.serve(balancer))
+                    .clearPorts()
+                    .addAllPorts(ports)
                     .build();
         } catch (LoadBalancerException e) {
             LOG.debug("the load balancer on port {} is not serving", balancer.getPort(), e);

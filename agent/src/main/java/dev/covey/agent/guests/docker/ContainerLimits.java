@@ -28,6 +28,9 @@ final class ContainerLimits {
         for (String name : ContainerPrivileges.DROPPED_BY_DEFAULT) {
             (instance.getCapabilitiesList().contains(name) ? added : dropped).add(name);
         }
+        if (!instance.getCapabilitiesList().contains(ContainerPrivileges.NEW_PRIVILEGES)) {
+            host.putArray("SecurityOpt").add("no-new-privileges");
+        }
         return host;
     }
 

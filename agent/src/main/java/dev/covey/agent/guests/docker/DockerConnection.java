@@ -86,6 +86,18 @@ final class DockerConnection {
                 .query("stderr", true);
     }
 
+    /**
+     * Returns whether the engine is Podman, and throws if that is too old. A request for /version would make Podman
+     * read its list of registries, and ignore later changes to it.
+     */
+    boolean isPodman() throws IOException {
+        String version = request("GET", "/_ping").responseHeader("Libpod-Api-Version");
+        if (version.matches("[0-3]\\..*")) {
+            throw new IOException("this worker needs Podman 4 or later, or Docker");
+        }
+        return !version.isEmpty();
+    }
+
     JsonNode inspect(String instance) throws IOException {
         return container("GET", instance, "/json").json();
     }

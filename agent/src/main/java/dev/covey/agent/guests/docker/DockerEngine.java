@@ -272,10 +272,13 @@ public final class DockerEngine implements InstanceEngine {
         }
         applied.save(instance);
         access.call("to create the container", docker -> {
-            docker.request("POST", "/containers/create")
-                    .query("name", DockerConnection.name(instance.getId()))
-                    .body(settings(docker, instance, image))
-                    .send();
+            // Its network must not be pruned before the container exists.
+            synchronized (networks) {
+                docker.request("POST", "/containers/create")
+                        .query("name", DockerConnection.name(instance.getId()))
+                        .body(settings(docker, instance, image))
+                        .send();
+            }
             if (bootstrap) {
                 copyBootstrapFiles(docker, instance);
             }
@@ -303,6 +306,8 @@ public final class DockerEngine implements InstanceEngine {
         ArrayNode binds = host.putArray("Binds");
         if (instance.hasNetwork()) {
             networks.attach(docker, instance.getNetwork(), container);
+        } else {
+            networks.attachAlone(docker, instance, container);
         }
         for (VolumeItem volume : instance.getVolumesList()) {
             binds.add(storage.mounts().mountPoint(volume) + ":" + volume.getPath() + ":rw");
@@ -541,7 +546,9 @@ public final class DockerEngine implements InstanceEngine {
             e.rethrowUnless(404); // already deleted
             return;
         }
-        networks.prune(docker);
+        synchronized (networks) {
+            networks.prune(docker);
+        }
     }
 
     /** Returns whether the instance had a root image. */

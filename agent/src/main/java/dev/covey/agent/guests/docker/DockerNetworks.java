@@ -6,6 +6,7 @@ import dev.covey.agent.guests.network.HostPrograms;
 import dev.covey.agent.guests.network.HostsFiles;
 import dev.covey.model.PrivateSubnet;
 import dev.covey.model.json.Json;
+import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.NetworkAttachmentItem;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -42,21 +43,55 @@ record DockerNetworks(String node, HostsFiles files, HostPrograms programs) {
                 .put("IPv4Address", attachment.getAddress());
     }
 
-    /** Creates the network if it is missing and returns its name. */
-    private String ensureNetwork(DockerConnection docker, NetworkAttachmentItem attachment) throws IOException {
-        String name = BridgeNames.name(node, attachment.getNetwork());
-        boolean there = docker.request("GET", "/networks")
+    /**
+     * Configures a new container that is in no network. It does not join the engine's default bridge, where the filter
+     * could not tell it from the administrator's own containers.
+     */
+    void attachAlone(DockerConnection docker, InstanceItem instance, ObjectNode container) throws IOException {
+        String name = instance.getNode() ? BridgeNames.forNodes(node) : BridgeNames.shared(node);
+        if (!exists(docker, name)) {
+            createWithAnyRange(docker, name);
+        }
+        container.withObjectProperty("HostConfig").put("NetworkMode", name);
+    }
+
+    /** Podman's Docker API always adds a name server, which needs port 53 and lists the other containers. */
+    private void createWithAnyRange(DockerConnection docker, String name) throws IOException {
+        if (!docker.isPodman()) {
+            docker.request("POST", "/networks/create").body(bridge(name)).send();
+            return;
+        }
+        ObjectNode network = Json.object()
+                .put("name", name)
+                .put("driver", "bridge")
+                .put("network_interface", name)
+                .put("dns_enabled", false);
+        network.putObject("labels").put(DockerEngine.NODE, node);
+        docker.request("POST", "/v4.0.0/libpod/networks/create").body(network).send();
+    }
+
+    private ObjectNode bridge(String name) {
+        ObjectNode network = Json.object().put("Name", name).put("Driver", "bridge");
+        network.putObject("Labels").put(DockerEngine.NODE, node);
+        network.putObject("Options").put("com.docker.network.bridge.name", name);
+        return network;
+    }
+
+    private static boolean exists(DockerConnection docker, String name) throws IOException {
+        return docker.request("GET", "/networks")
                 .query("filters", Json.text(Map.of("name", List.of(name))))
                 .json()
                 .valueStream()
                 .anyMatch(network -> network.path("Name").asString("").equals(name));
-        if (!there) {
+    }
+
+    /** Creates the network if it is missing and returns its name. */
+    private String ensureNetwork(DockerConnection docker, NetworkAttachmentItem attachment) throws IOException {
+        String name = BridgeNames.name(node, attachment.getNetwork());
+        if (!exists(docker, name)) {
             PrivateSubnet range = PrivateSubnet.parse(attachment.getRange());
-            ObjectNode network = Json.object().put("Name", name).put("Driver", "bridge");
-            network.putObject("Labels").put(DockerEngine.NODE, node);
-            network.putObject("Options")
-                    .put("com.docker.network.bridge.name", name)
-                    .put("com.docker.network.driver.mtu", MTU);
+            ObjectNode network = bridge(name);
+            network.withObjectProperty("Options").put("com.docker.network.driver.mtu", MTU);
             network.putObject("IPAM")
                     .putArray("Config")
                     .addObject()

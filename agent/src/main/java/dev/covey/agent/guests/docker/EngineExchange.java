@@ -21,6 +21,7 @@ import java.util.function.BooleanSupplier;
 import org.apache.hc.core5.http.ClassicHttpRequest;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.HttpException;
+import org.apache.hc.core5.http.MessageHeaders;
 import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
 
@@ -41,7 +42,7 @@ final class EngineExchange extends Socket implements ByteChannel {
     private final BooleanSupplier cancelled;
 
     /** A response whose body is not read yet. Closing the body closes the connection. */
-    record Reply(int status, InputStream body) {}
+    record Reply(int status, MessageHeaders headers, InputStream body) {}
 
     /** Connects. A later read or write fails once it has waited for {@code silence}, or is cancelled. */
     EngineExchange(Path socket, Duration silence, BooleanSupplier cancelled) throws IOException {
@@ -67,7 +68,7 @@ final class EngineExchange extends Socket implements ByteChannel {
                 http.receiveResponseEntity(response);
                 content = response.getEntity().getContent();
             }
-            return new Reply(response.getCode(), new FilterInputStream(content) {
+            return new Reply(response.getCode(), response, new FilterInputStream(content) {
                 // The library would read to the end first, and a followed log has none.
                 @Override
                 public void close() throws IOException {

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.StringJoiner;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.http.io.entity.InputStreamEntity;
 import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
@@ -99,13 +100,25 @@ final class EngineRequest {
 
     /** Sends the request and returns the body of the response, which the caller closes. */
     InputStream open() throws IOException {
+        return reply().body();
+    }
+
+    /** Sends the request and returns one header of the response; empty if it has none. */
+    String responseHeader(String name) throws IOException {
+        EngineExchange.Reply reply = reply();
+        reply.body().close();
+        Header header = reply.headers().getFirstHeader(name);
+        return header == null ? "" : header.getValue();
+    }
+
+    private EngineExchange.Reply reply() throws IOException {
         message.setPath(message.getPath() + query);
         if (message.getEntity() == null && message.getMethod().equals("POST")) {
             message.setHeader("Content-Length", 0);
         }
         EngineExchange.Reply reply = new EngineExchange(engine.socket(), silence, cancelled).send(message);
         if (reply.status() / 100 == 2) {
-            return reply.body();
+            return reply;
         }
         try (InputStream body = reply.body()) {
             throw new Refused(reply.status(), reason(body.readNBytes(MAX_MESSAGE_BYTES)));

@@ -288,6 +288,7 @@ final class InstanceLifecycle {
 
     /** What runs once is marked first, so that neither a crash of the agent nor a power cut makes it run again. */
     private void startProcess(InstanceItem one) throws InstanceException {
+        dependencies.beforeStart().require();
         if (!runsOnce(one)) {
             engine.start(one);
             return;
@@ -352,6 +353,10 @@ final class InstanceLifecycle {
         }
         marks.set(one, InstanceMarks.Mark.TAKEN_OVER);
         try {
+            // A virtual machine cannot have arrived without nftables, and must not stay paused.
+            if (!one.hasMachine()) {
+                dependencies.beforeStart().require();
+            }
             engine.start(one);
         } catch (InstanceException e) {
             if (one.hasMachine()

@@ -59,6 +59,13 @@ public final class InstanceReconciler implements StepLoop.Step {
     private long prunedAt;
     private boolean wasSettled;
 
+    /** What must hold on the worker before any instance starts. */
+    @FunctionalInterface
+    public interface StartCheck {
+        /** Makes it hold, or throws. */
+        void require() throws InstanceException;
+    }
+
     /**
      * The reconciler's dependencies. All but the first two are shared between the engines.
      *
@@ -68,6 +75,7 @@ public final class InstanceReconciler implements StepLoop.Step {
      * @param leases decides which singletons may run
      * @param sampler samples the instances' load
      * @param disks enforces disk limits
+     * @param beforeStart closes the network before an instance runs
      * @param background runs shutdowns and rebuilds, which must not hold up other instances
      */
     public record Dependencies(
@@ -82,6 +90,7 @@ public final class InstanceReconciler implements StepLoop.Step {
             ExitInspector exits,
             InstanceMarks marks,
             BootSequence boot,
+            StartCheck beforeStart,
             Executor background) {}
 
     /**

@@ -32,4 +32,14 @@ public final class BridgeNames {
             throw new IllegalStateException("every Java platform has SHA-256", e);
         }
     }
+
+    /** Returns the bridge of a node's containers that are in no network. */
+    public static String shared(String node) {
+        return name(node, "no network");
+    }
+
+    /** Returns the bridge of a node's containers that are in no network and are nodes themselves. */
+    public static String forNodes(String node) {
+        return name(node, "nodes");
+    }
 }

@@ -5,10 +5,10 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** Keeps one table of nftables at a given content, also after another program has flushed all rules. For one thread. */
-final class NftablesTable {
+public final class NftablesTable {
 
     /** How often it checks that the table still exists. */
-    static final Duration REPAIR_INTERVAL = Duration.ofSeconds(10);
+    public static final Duration REPAIR_INTERVAL = Duration.ofSeconds(10);
 
     private final String name;
     private final HostPrograms programs;
@@ -18,7 +18,8 @@ final class NftablesTable {
 
     private long checkedAt;
 
-    NftablesTable(String name, HostPrograms programs) {
+    /** Creates the keeper of a table in the family {@code inet}; changes nothing yet. */
+    public NftablesTable(String name, HostPrograms programs) {
         this.name = name;
         this.programs = programs;
     }
@@ -28,7 +29,7 @@ final class NftablesTable {
      *
      * @param content its sets and chains; empty to delete the table
      */
-    void apply(String content, long now) throws IOException {
+    public void apply(String content, long now) throws IOException {
         if (applied.equals(Optional.of(content)) && (content.isEmpty() || isPresent(now))) {
             return;
         }

@@ -5,21 +5,15 @@ import dev.covey.agent.guests.network.TunnelException;
 import dev.covey.agent.platform.host.NftablesGeneration;
 import dev.covey.agent.platform.process.ManagedDaemon;
 import dev.covey.model.CidrBlock;
-import dev.covey.model.HostLiterals;
 import dev.covey.wire.v1.NodeAddress;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,14 +29,13 @@ public final class EgressFilter {
             new HostPrograms(System.getenv().getOrDefault("PATH", ""));
     private final ManagedDaemon core;
     private final TrafficClasses classes;
-    private final Map<String, List<InetAddress>> resolved = new ConcurrentHashMap<>();
+    private final NodeResolver resolver = new NodeResolver();
     private volatile Map<String, EgressPolicy> policies = Map.of();
     private Map<String, Integer> assigned = Map.of();
     private @Nullable EgressRuleset installed;
     private String failure = "";
     private OptionalInt checkedGeneration = OptionalInt.empty();
     private Map<String, List<InetAddress>> installedNames = Map.of();
-    private volatile List<String> names = List.of();
 
     /**
      * Creates a filter; installs nothing yet.
@@ -57,10 +50,6 @@ public final class EgressFilter {
     /** Enforces the policies of all inbounds, by inbound id. A failure shows in {@link #warnings}. */
     public synchronized void enforce(Map<String, EgressPolicy> wanted) {
         policies = new TreeMap<>(wanted);
-        names = nodeAddresses().stream()
-                .map(NodeAddress::getHost)
-                .filter(host -> !HostLiterals.isAddress(host))
-                .toList();
         assigned = classes.assign(policies);
         install();
     }
@@ -77,15 +66,7 @@ public final class EgressFilter {
 
     /** Returns the public TCP ports of the cluster's nodes by address, as far as names are resolved. */
     public Map<InetAddress, Set<Integer>> nodes() {
-        Map<InetAddress, Set<Integer>> nodes = new LinkedHashMap<>();
-        for (NodeAddress node : nodeAddresses()) {
-            List<InetAddress> addresses = HostLiterals.isAddress(node.getHost())
-                    ? List.of(InetAddress.ofLiteral(node.getHost()))
-                    : resolved.getOrDefault(node.getHost(), List.of());
-            addresses.forEach(address ->
-                    nodes.computeIfAbsent(address, _ -> new TreeSet<>()).addAll(node.getPublicPortsList()));
-        }
-        return nodes;
+        return resolver.ports(nodeAddresses(), NodeAddress::getPublicPortsList);
     }
 
     private List<NodeAddress> nodeAddresses() {
@@ -97,19 +78,7 @@ public final class EgressFilter {
 
     /** Looks up the nodes that have DNS names, for the next {@link #repair}. Slow; false if there are none. */
     public boolean resolveNames() {
-        resolved.keySet().retainAll(names);
-        for (String name : names) {
-            try {
-                resolved.put(
-                        name,
-                        Stream.of(InetAddress.getAllByName(name))
-                                .filter(each -> !each.isLinkLocalAddress())
-                                .toList());
-            } catch (UnknownHostException e) {
-                LOG.debug("keeping the last addresses of {}", name, e);
-            }
-        }
-        return !names.isEmpty();
+        return resolver.resolve(nodeAddresses());
     }
 
     /** Installs the table again if it is missing, for example after {@code nft flush ruleset}. */
@@ -118,7 +87,7 @@ public final class EgressFilter {
             LOG.warn("another program removed the VPN egress filter; installing it again");
             installed = null;
         }
-        if (isNeeded() && (installed == null || !resolved.equals(installedNames))) {
+        if (isNeeded() && (installed == null || !resolver.snapshot().equals(installedNames))) {
             install();
         }
     }
@@ -137,7 +106,7 @@ public final class EgressFilter {
     }
 
     private void install() {
-        installedNames = Map.copyOf(resolved);
+        installedNames = resolver.snapshot();
         Map<Integer, List<CidrBlock>> allowed = new TreeMap<>();
         policies.forEach((inbound, policy) -> allowed.put(classOf(inbound), policy.allowed()));
         allowed.remove(TrafficClasses.INTERNET);
@@ -176,7 +145,6 @@ public final class EgressFilter {
     /** Removes the table. Stop the core first. */
     public synchronized void remove() {
         policies = Map.of();
-        names = List.of();
         installed = null;
         removeTable(core);
     }

@@ -1,13 +1,12 @@
 package dev.covey.agent.vpn.egress;
 
+import static dev.covey.agent.vpn.egress.DestinationRules.chain;
+
 import dev.covey.model.CidrBlock;
-import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -65,9 +64,9 @@ record EgressRuleset(int uid, Map<Integer, List<CidrBlock>> allowed, Map<InetAdd
         text.append(bothFamilies(HANDSHAKE_SETS)).append(CHAINS.replace("$uid", Integer.toString(uid)));
         text.append(chain("input", "type filter hook input priority 0;\n" + bothFamilies(ANSWER_RULE)));
         text.append(chain("handshake", bothFamilies(HANDSHAKE_RULES) + "goto pass\n"));
-        text.append(chain("nodes", nodeRules()));
-        text.append(chain("internet", "jump nodes\n" + match(SpecialNetworks.ALL, "goto refuse") + "goto pass\n"));
-        allowed.forEach((number, networks) -> text.append(chain("allow_" + number, allowRules(networks))));
+        text.append(DestinationRules.chains(nodes, "oif lo"));
+        allowed.forEach(
+                (number, networks) -> text.append(chain("allow_" + number, DestinationRules.allowing(networks))));
         return text.append(chain("classify", classRules())).append("}\n").toString();
     }
 
@@ -81,57 +80,8 @@ record EgressRuleset(int uid, Map<Integer, List<CidrBlock>> allowed, Map<InetAdd
         return "ip ttl " + map + "ip6 hoplimit " + map;
     }
 
-    /** A range does not open the nodes in it; a single address does. */
-    private static String allowRules(List<CidrBlock> networks) {
-        List<CidrBlock> single =
-                networks.stream().filter(CidrBlock::isSingleAddress).toList();
-        return match(SpecialNetworks.METADATA, "goto refuse")
-                + match(single, "goto pass")
-                + "jump nodes\n"
-                + match(networks, "goto pass")
-                + "goto internet\n";
-    }
-
-    private String nodeRules() {
-        Map<String, Set<String>> open = new TreeMap<>();
-        nodes.forEach(
-                (address, ports) -> ports.forEach(port -> open.computeIfAbsent(family(address), _ -> new TreeSet<>())
-                        .add(address.getHostAddress() + " . " + port)));
-        return rules(open, "daddr . tcp dport", "return")
-                + match(nodes.keySet().stream().map(EgressRuleset::single).toList(), "goto refuse")
-                // Every address of this machine, whether the masters know it or not.
-                + "oif lo goto refuse\n"
-                + "fib daddr type { broadcast, anycast } goto refuse\n";
-    }
-
-    private static String match(List<CidrBlock> networks, String verdict) {
-        Map<String, Set<String>> elements = new TreeMap<>();
-        networks.forEach(each -> elements.computeIfAbsent(family(each.address()), _ -> new TreeSet<>())
-                .add(each.toString()));
-        return rules(elements, "daddr", verdict);
-    }
-
-    private static String rules(Map<String, Set<String>> byFamily, String key, String verdict) {
-        StringBuilder rules = new StringBuilder();
-        byFamily.forEach((family, elements) ->
-                rules.append("%s %s { %s } %s\n".formatted(family, key, String.join(", ", elements), verdict)));
-        return rules.toString();
-    }
-
-    private static String chain(String name, String rules) {
-        return "chain " + name + " {\n" + rules + "}\n";
-    }
-
     private static String bothFamilies(String template) {
         return template.replace("$ip", "ip").replace("$type", "ipv4_addr")
                 + template.replace("$ip", "ip6").replace("$type", "ipv6_addr");
-    }
-
-    private static String family(InetAddress address) {
-        return address instanceof Inet4Address ? "ip" : "ip6";
-    }
-
-    private static CidrBlock single(InetAddress address) {
-        return new CidrBlock(address, address.getAddress().length * Byte.SIZE);
     }
 }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.guests.instances.InstanceOperations;
 import dev.covey.agent.guests.instances.LogArchive;
+import dev.covey.agent.guests.network.BridgeNames;
 import dev.covey.agent.guests.network.HostPrograms;
 import dev.covey.agent.guests.network.HostsFiles;
 import dev.covey.agent.guests.volumes.VolumeMounts;
@@ -213,6 +214,20 @@ abstract class ContainerEngineConformance {
         out.closed = true;
         String sizes = PROGRAMS.output("find", directory.toString(), "-name", "*.log*", "-printf", "%s\\n");
         assertThat(sizes.lines().mapToLong(Long::parseLong).sum()).isBetween(1L, 22_000_000L);
+    }
+
+    @Test
+    void aContainerGainsNoPrivilegesAndIsOnCoveysBridge() throws Exception {
+        start(instance("plain", IDLE).build());
+        start(instance("sudo", IDLE).addCapabilities("NEW_PRIVILEGES").build());
+
+        assertThat(run("plain", "cat /proc/1/status")).contains("NoNewPrivs:\t1");
+        assertThat(run("sudo", "cat /proc/1/status")).contains("NoNewPrivs:\t0");
+        assertThat(PROGRAMS.output(
+                        "cat",
+                        "/proc/%d/net/dev"
+                                .formatted(Objects.requireNonNull(service).pid())))
+                .contains(BridgeNames.shared("n"));
     }
 
     @Test

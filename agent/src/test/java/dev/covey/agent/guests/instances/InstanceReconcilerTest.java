@@ -171,6 +171,7 @@ final class InstanceReconcilerTest {
                         new ExitInspector(oomKills, () -> now / 1_000_000),
                         marks,
                         new BootSequence(),
+                        () -> {},
                         Runnable::run),
                 report,
                 MasterAddressBook.TextStorage.file(directory.resolve("instances")));

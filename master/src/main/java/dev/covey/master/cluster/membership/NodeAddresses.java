@@ -1,11 +1,14 @@
 package dev.covey.master.cluster.membership;
 
+import dev.covey.master.guests.groups.ObservedBalancer;
 import dev.covey.master.platform.dispatch.AgentSession;
 import dev.covey.master.platform.dispatch.DispatchContext;
 import dev.covey.master.platform.dispatch.DispatchFeature;
 import dev.covey.model.ExposureSettings;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.LoadBalancerSpec;
+import dev.covey.model.NoStatus;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
@@ -13,6 +16,7 @@ import dev.covey.model.StableAddress;
 import dev.covey.model.Type;
 import dev.covey.model.VirtualIp;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.NodeAddress;
 import dev.covey.wire.v1.Register;
 import java.time.Duration;
@@ -28,8 +32,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists the cluster's own addresses for workers, which keep VPN users away from them. Each new list makes every worker
- * replace its filter, so in a large cluster the changes that follow one closely are sent together. For one thread.
+ * Lists the cluster's own addresses for workers, which keep VPN users and guests away from them. Each new list makes
+ * every worker replace its filter, so in a large cluster the changes that follow one closely are sent together. For one
+ * thread.
  */
 public final class NodeAddresses implements DispatchFeature {
 
@@ -85,6 +90,14 @@ public final class NodeAddresses implements DispatchFeature {
     }
 
     @Override
+    public void received(AgentSession session, FromAgent message) {
+        if (message.getReport().getItemsList().stream()
+                .anyMatch(item -> item.getKey().startsWith("load-balancer/"))) {
+            context.reports().then("addresses", this::refresh);
+        }
+    }
+
+    @Override
     public void everySecond() {
         if (outdated) {
             refresh();
@@ -121,10 +134,16 @@ public final class NodeAddresses implements DispatchFeature {
                 .list(Type.INBOUND)
                 .forEach(each ->
                         ports(byNode, each.spec().node()).add(each.spec().port()));
-        resources
-                .list(Type.LOAD_BALANCER)
-                .forEach(each ->
-                        ports(byNode, each.spec().node()).addAll(each.spec().ports()));
+        Map<String, Set<Integer>> balancersByNode = new HashMap<>();
+        Map<String, Set<Integer>> balancersByHost = new HashMap<>();
+        for (Resource<LoadBalancerSpec, NoStatus> balancer : resources.list(Type.LOAD_BALANCER)) {
+            List<Integer> bound = boundPorts(resources, balancer);
+            ports(balancersByNode, balancer.spec().node()).addAll(bound);
+            String floating = balancer.spec().listener().floatingAddress();
+            if (!floating.isEmpty()) {
+                ports(balancersByHost, floating).addAll(bound);
+            }
+        }
         Optional<String> virtualIp = resources
                 .ownCluster()
                 .flatMap(cluster -> cluster.spec().address())
@@ -142,18 +161,24 @@ public final class NodeAddresses implements DispatchFeature {
             hosts.addAll(node.spec().hosts());
             virtualIp.filter(_ -> node.spec().master()).ifPresent(hosts::add);
             hosts.forEach(host -> ports(byHost, host).addAll(open));
+            hosts.forEach(host -> ports(balancersByHost, host).addAll(ports(balancersByNode, node.id())));
         }
-        resources.list(Type.LOAD_BALANCER).stream()
-                .map(Resource::spec)
-                .filter(each -> !each.listener().floatingAddress().isEmpty())
-                .forEach(
-                        each -> ports(byHost, each.listener().floatingAddress()).addAll(each.ports()));
+        balancersByHost.forEach((host, bound) -> ports(byHost, host).addAll(bound));
         return byHost.entrySet().stream()
                 .map(each -> NodeAddress.newBuilder()
                         .setHost(each.getKey())
                         .addAllPublicPorts(each.getValue())
+                        .addAllBalancerPorts(ports(balancersByHost, each.getKey()))
                         .build())
                 .toList();
+    }
+
+    /** An operator chooses a load balancer's ports, and could name one that the worker's SSH server has. */
+    private static List<Integer> boundPorts(Resources resources, Resource<LoadBalancerSpec, NoStatus> balancer) {
+        List<Integer> bound = ObservedBalancer.of(resources.view(), balancer.id())
+                .map(ObservedBalancer::ports)
+                .orElse(List.of());
+        return balancer.spec().ports().stream().filter(bound::contains).toList();
     }
 
     private static Set<Integer> ports(Map<String, Set<Integer>> all, String key) {

@@ -167,7 +167,17 @@ public record InstanceCopyJob(
             job.log("It does not start, because port %d is taken.".formatted(taken.getFirst())
                     + " Choose another with 'covey instance update --port'.");
         }
-        images.steps().run(job, "instance", planner.createInstance(manifest, running, seals));
+        // An operator may upload any archive, but may not add a bridge.
+        boolean unbridged = job.spec().type().equals(IMPORT)
+                && !manifest.options().bridges().isEmpty();
+        if (unbridged) {
+            job.log("An imported instance joins no bridge. Add one with 'covey instance update --bridge'.");
+        }
+        images.steps()
+                .run(
+                        job,
+                        "instance",
+                        planner.createInstance(unbridged ? manifest.withoutBridges() : manifest, running, seals));
     }
 
     private static void noteMissing(JobContext job, Type<?, ?> type, String name) {

@@ -77,6 +77,11 @@ public record InstanceManifest(
                 "describes neither a container nor a virtual machine.");
     }
 
+    InstanceManifest withoutBridges() {
+        return new InstanceManifest(
+                format, labels, command, environment, ports, kind, access, options.withoutBridges(), disks);
+    }
+
     /** Returns why an instance cannot be copied now. */
     public static Optional<String> obstacle(
             Resources resources, Resource<WorkerInstanceSpec, InstanceStatus> instance) {

@@ -5,6 +5,7 @@ import dev.covey.model.json.Json;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -14,6 +15,7 @@ import java.util.Optional;
  * @param why one sentence if it does not serve
  * @param members how the instances behind it are, by id
  * @param failedChecks what the last health check got, by the id of an instance that is down
+ * @param ports those that it has bound
  * @param floating absent if it has no floating address
  */
 public record ObservedBalancer(
@@ -22,6 +24,7 @@ public record ObservedBalancer(
         String why,
         Map<String, Health> members,
         Map<String, String> failedChecks,
+        List<Integer> ports,
         Optional<Floating> floating) {
 
     /**
@@ -47,11 +50,12 @@ public record ObservedBalancer(
     public ObservedBalancer {
         members = Map.copyOf(members);
         failedChecks = Map.copyOf(failedChecks);
+        ports = List.copyOf(ports);
     }
 
-    /** Creates a report without failed checks or a floating address. */
+    /** Creates a report without failed checks, ports or a floating address. */
     public ObservedBalancer(String node, ReportedState state, String why, Map<String, Health> members) {
-        this(node, state, why, members, Map.of(), Optional.empty());
+        this(node, state, why, members, Map.of(), List.of(), Optional.empty());
     }
 
     /** The key of a load balancer's row. */

@@ -71,7 +71,11 @@ public record ChangeInstance(String instance, UpdateInstanceRequest request, Sto
             MemberRequests.requireNoRelease(old);
         }
         InstanceSpec spec = switch (old.spec()) {
-            case WorkerInstanceSpec onWorker -> changed(context.resources(), old.narrowedTo(onWorker), builder);
+            case WorkerInstanceSpec onWorker -> {
+                InstanceEditor.requireAdminForBridges(
+                        request.settings(), onWorker.options().bridges(), context.actor());
+                yield changed(context.resources(), old.narrowedTo(onWorker), builder);
+            }
             case CloudServerSpec server -> unchanged(old, server);
         };
         if (request.settings().running().isPresent() && MemberRequests.isBalanced(context.resources(), spec)) {

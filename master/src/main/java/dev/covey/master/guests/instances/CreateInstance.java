@@ -83,6 +83,7 @@ public record CreateInstance(CreateInstanceRequest request, StoreSealer seals) i
     @Override
     public CommandPlan plan(CommandContext context) {
         Resources resources = context.resources();
+        InstanceEditor.requireAdminForBridges(request.settings(), List.of(), context.actor());
         FieldChecks.require(request.settings().image().isPresent(), "image", "is required.");
         Resource<ImageSpec, NoStatus> image = ImageChecks.requireComplete(
                 resources, request.settings().image().orElseThrow());

@@ -172,7 +172,8 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
                 .setId(instance.id())
                 .setGeneration(instance.meta().generation())
                 .setName(instance.name())
-                .setSingleton(spec.kind() == InstanceClass.SINGLETON);
+                .setSingleton(spec.kind() == InstanceClass.SINGLETON)
+                .setNode(MemberRequests.isNode(resources, spec));
         if (InstanceShape.isMachine(resources, spec)) {
             item.setMachine(
                     spec.options().machine().map(GuestItemBuilder::machine).orElse(MachineItem.getDefaultInstance()));

@@ -89,7 +89,10 @@ public record InstanceChanges(
         Optional<String> sshKey,
         @RequestOption(format = ValueFormat.FILE) Optional<String> userData,
 
-        @RequestOption(name = "--cap-add", label = "CAPABILITY", help = "MKNOD or NET_RAW; '' for neither.")
+        @RequestOption(
+                name = "--cap-add",
+                label = "CAPABILITY",
+                help = "MKNOD, NET_RAW, or NEW_PRIVILEGES for sudo; '' for none.")
         Optional<List<String>> capabilities,
 
         @RequestOption(help = "Defaults to 2048.") @IntRange(min = 1, max = ContainerPrivileges.HIGHEST_PROCESS_LIMIT)

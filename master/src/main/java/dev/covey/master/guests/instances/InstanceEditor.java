@@ -2,7 +2,9 @@ package dev.covey.master.guests.instances;
 
 import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.guests.scheduler.InstanceShape;
+import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.model.AccessRole;
 import dev.covey.model.ContainerPrivileges;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.FlavorSpec;
@@ -67,6 +69,13 @@ record InstanceEditor(Resources resources, Key key, InstanceChanges changes, Sto
                 Optional.empty(),
                 LaunchSettings.NONE,
                 options);
+    }
+
+    /** A card in a worker's bridge bypasses every filter, so only an administrator adds one. */
+    static void requireAdminForBridges(InstanceChanges changes, List<String> present, CommandActor actor) {
+        if (!present.containsAll(changes.bridges().orElse(List.of()))) {
+            actor.require(AccessRole.ADMIN);
+        }
     }
 
     /** Returns the best processor model that every worker with QEMU can run. */

@@ -37,9 +37,14 @@ final class MemberRequests {
                 .isPresent();
     }
 
+    /** Returns whether an instance joins this cluster as a worker. */
+    static boolean isNode(Resources resources, InstanceSpec instance) {
+        return cluster(resources, instance).flatMap(ElasticSpec::vpn).isPresent();
+    }
+
     /** Refuses to change or enter an instance that is a node, unless the actor has the role admin. */
     static void requireAdminForNode(Resources resources, InstanceSpec instance, CommandActor actor) {
-        if (cluster(resources, instance).flatMap(ElasticSpec::vpn).isPresent()) {
+        if (isNode(resources, instance)) {
             actor.require(AccessRole.ADMIN);
         }
     }

@@ -14,6 +14,7 @@ import dev.covey.master.wiring.TestApiClient;
 import dev.covey.model.AccessRole;
 import dev.covey.model.ElasticClusterSpec;
 import dev.covey.model.ElasticSpec;
+import dev.covey.model.ImageSpec;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.LaunchSettings;
@@ -134,6 +135,29 @@ final class RolesTest {
                         operator.post(one + "/snapshots", "{\"name\":\"copy\"}")))
                 .extracting(TestApiClient.Answer::code)
                 .containsOnly("insufficient_role");
+    }
+
+    @Test
+    void anOperatorCannotOpenTheWorkersNetworksToAGuest() {
+        new ResourceSeeder(fixture.store)
+                .create("disk", new ImageSpec("a".repeat(64), 1 << 20, ImageSpec.Layout.QCOW2, true));
+        TestApiClient operator = token(root, "olga", "'role':'operator'");
+        String bridged = "{\"name\":\"vm\",\"image\":\"disk\",\"class\":\"replica\",\"bridges\":[\"vmbr0\"]}";
+        String allowed = "{\"guestAllowedNetworks\":[\"10.0.0.0/8\"]}";
+
+        assertThat(operator.post(SELF + "instances", bridged).code()).isEqualTo("insufficient_role");
+        TestApiClient.Answer created = root.post(SELF + "instances", bridged);
+        assertThat(created.status()).as(created.text()).isEqualTo(201);
+        assertThat(operator.patch(SELF + "instances/vm", "{\"bridges\":[\"vmbr0\",\"vmbr1\"]}")
+                        .code())
+                .isEqualTo("insufficient_role");
+        assertThat(operator.patch(SELF + "instances/vm", "{\"bridges\":[]}").status())
+                .isEqualTo(200);
+        assertThat(operator.patch("/v1/clusters/self", allowed).code()).isEqualTo("insufficient_role");
+        assertThat(root.patch("/v1/clusters/self", allowed).text()).contains("10.0.0.0/8");
+        assertThat(root.patch("/v1/clusters/self", allowed.replace("10.0.0.0/8", "169.254.169.254"))
+                        .text())
+                .contains("link-local");
     }
 
     @Test

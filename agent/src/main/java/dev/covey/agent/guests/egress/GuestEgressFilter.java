@@ -1,0 +1,143 @@
+package dev.covey.agent.guests.egress;
+
+import dev.covey.agent.guests.instances.InstanceException;
+import dev.covey.agent.guests.instances.InstanceReconciler;
+import dev.covey.agent.guests.network.BridgeNames;
+import dev.covey.agent.guests.network.HostPrograms;
+import dev.covey.agent.guests.network.NftablesTable;
+import dev.covey.agent.platform.desired.DesiredState;
+import dev.covey.agent.platform.host.KernelFiles;
+import dev.covey.agent.platform.report.StatusReporter;
+import dev.covey.agent.vpn.egress.NodeResolver;
+import dev.covey.model.CidrBlock;
+import dev.covey.runtime.task.StepLoop;
+import dev.covey.runtime.time.Clock;
+import dev.covey.wire.v1.EgressItem;
+import dev.covey.wire.v1.InstanceItem;
+import dev.covey.wire.v1.Item;
+import dev.covey.wire.v1.NodeAddress;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+/**
+ * Keeps the nftables table that limits where this worker's guests connect. The table stays while the agent is down, and
+ * until the last guest's interface is gone. Methods block and are thread-safe.
+ */
+public final class GuestEgressFilter implements StepLoop.Step {
+    private static final String PREFIX = "guest-egress/";
+    private static final Duration IDLE = Duration.ofSeconds(30);
+
+    /** With systemd-resolved, the first file names only a stub on loopback. */
+    private static final List<Path> RESOLVER_FILES =
+            List.of(Path.of("/etc/resolv.conf"), Path.of("/run/systemd/resolve/resolv.conf"));
+
+    private final String node;
+    private final DesiredState desired;
+    private final NftablesTable table;
+    private final StatusReporter report;
+    private final Clock clock;
+    private final NodeResolver resolver = new NodeResolver();
+
+    /** Empty while there is no guest, or none has been assigned since the agent started. */
+    private String rules = "";
+
+    /** Creates the filter of the node with this id; installs nothing yet. */
+    public GuestEgressFilter(
+            String node, DesiredState desired, HostPrograms programs, StatusReporter report, Clock clock) {
+        this.node = node;
+        this.desired = desired;
+        this.table = table(node, programs);
+        this.report = report;
+        this.clock = clock;
+    }
+
+    private static NftablesTable table(String node, HostPrograms programs) {
+        return new NftablesTable(BridgeNames.name(node, "") + "-egress", programs);
+    }
+
+    /** Removes the table of a node whose guests have stopped, while no agent runs. */
+    public static void remove(String node, HostPrograms programs) throws IOException {
+        table(node, programs).apply("", 0);
+    }
+
+    @Override
+    public Duration step(long now) {
+        resolver.resolve(assigned().getNodesList());
+        List<String> warnings = new ArrayList<>();
+        try {
+            enforce();
+        } catch (IOException e) {
+            warnings.add(
+                    "Instances can reach this worker and its private networks. Run Covey as root with nftables installed: "
+                            + e.getMessage());
+        }
+        report.warnings("guest-egress", warnings);
+        synchronized (this) {
+            return rules.isEmpty() ? IDLE : NftablesTable.REPAIR_INTERVAL;
+        }
+    }
+
+    /** Installs the table before a guest starts. An agent without root cannot, and only warns. */
+    public void beforeStart() throws InstanceException {
+        try {
+            enforce();
+        } catch (IOException e) {
+            if ("root".equals(System.getProperty("user.name"))) {
+                throw new InstanceException("Cannot filter its traffic on this worker: " + e.getMessage(), e);
+            }
+        }
+    }
+
+    private EgressItem assigned() {
+        return desired.withPrefix(PREFIX).items().values().stream()
+                .map(Item::getGuestEgress)
+                .findFirst()
+                .orElse(EgressItem.getDefaultInstance());
+    }
+
+    private synchronized void enforce() throws IOException {
+        Collection<Item> instances = desired.withPrefixes(InstanceReconciler.PREFIX, InstanceReconciler.HELD_PREFIX)
+                .items()
+                .values();
+        if (!instances.isEmpty()) {
+            EgressItem egress = assigned();
+            rules = new GuestEgressRuleset(
+                            node,
+                            egress.getAllowedNetworksList().stream()
+                                    .flatMap(range -> CidrBlock.tryParse(range).stream())
+                                    .toList(),
+                            resolver.ports(egress.getNodesList(), NodeAddress::getBalancerPortsList),
+                            nameServers(),
+                            instances.stream()
+                                    .map(Item::getInstance)
+                                    .filter(each -> each.getNode() && each.hasNetwork())
+                                    .map(InstanceItem::getNetwork)
+                                    .toList())
+                    .text();
+        } else if (!hasGuestInterface()) {
+            rules = "";
+        } else if (rules.isEmpty()) {
+            return; // an earlier agent's table guards guests that the masters do not know
+        }
+        table.apply(rules, clock.nanos());
+    }
+
+    private static boolean hasGuestInterface() {
+        String[] names = new File("/sys/class/net").list((_, name) -> name.startsWith("cvy-"));
+        return names != null && names.length > 0;
+    }
+
+    private static List<CidrBlock> nameServers() {
+        return RESOLVER_FILES.stream()
+                .flatMap(file -> KernelFiles.read(file).lines())
+                .map(line -> line.strip().split("\\s+", 3))
+                .filter(words -> words.length > 1 && words[0].equals("nameserver"))
+                .flatMap(words -> CidrBlock.tryParse(words[1]).stream())
+                .toList();
+    }
+}
