@@ -187,6 +187,11 @@ public final class XrayDriver implements VpnDriver {
             // A crash left two versions of one inbound. An empty fingerprint gets both replaced.
             served.merge(tag.id(), new Served(tag.fingerprint(), users), (_, _) -> new Served("", users));
         }
+        // The core may have carried out a removal whose answer came too late.
+        connections.users().forEach((inbound, users) -> {
+            users.removeAll(admitted.getOrDefault(inbound, Set.of()));
+            disconnect(inbound, users);
+        });
         return served;
     }
 
@@ -271,6 +276,10 @@ public final class XrayDriver implements VpnDriver {
             api.removeUsers(tag.toString(), users);
         }
         admitted.getOrDefault(inbound, Set.of()).removeAll(users);
+        disconnect(inbound, users);
+    }
+
+    private void disconnect(String inbound, Collection<Long> users) {
         for (Long user : users) {
             killer.kill(connections.expel(new UserConnections.Owner(user, inbound)));
         }

@@ -62,6 +62,35 @@ final class XrayDriverTest extends XrayFixture {
     }
 
     @Test
+    void aUserWhoseRemovalWasNeverAcknowledgedIsDisconnected() throws Exception {
+        driver.ensureRunning();
+        InboundConfig inbound = inbound("a", RealCore.freePort());
+        driver.open(inbound, Map.of(1L, ONE, 2L, TWO));
+        try (VpnClient one = client(inbound, ONE);
+                VpnClient two = client(inbound, TWO);
+                Socket cut = one.connect(lab.echo().port());
+                Socket spared = two.connect(lab.echo().port())) {
+            echo(cut, 1_000);
+            echo(spared, 1_000);
+            await().atMost(LONG)
+                    .until(() -> driver.read()
+                            .map(reading -> reading.inbounds().get("a"))
+                            .filter(load -> load.users().size() == 2)
+                            .isPresent());
+            VpnDriver other = driver();
+            other.ensureRunning();
+            other.served();
+            other.removeUsers("a", List.of(1L));
+            other.stop(VpnDriver.StopMode.GOES_ON);
+            echo(cut, 1_000);
+
+            driver.served();
+            assertCut(cut);
+            echo(spared, 1_000);
+        }
+    }
+
+    @Test
     void tlsInsideTheTunnelIsCountedWhileItFlows() throws Exception {
         driver.ensureRunning();
         InboundConfig inbound = inbound("a", RealCore.freePort());
