@@ -83,6 +83,10 @@ final class GuestVolumesTest {
         lab.covey("instance create app --image db --memory 64M --volume data:/data --env OLD=1" + SERVICE);
         assertThat(lab.refused("instance create bad --image db --volume data:/data"))
                 .contains("is attached to instance 'app'");
+        assertThat(lab.exec("app", "cat /proc/1/uid_map")).contains("1610612736");
+        assertThat(lab.exec("app", "busybox stat -c %u:%g /data"))
+                .as("its root owns what root owns on the disk")
+                .isEqualTo("0:0");
         assertThat(lab.exec("app", "busybox fallocate -l 400M /data/big 2>&1 || :"))
                 .contains("No space left");
         assertThat(lab.refused("volume detach data")).contains("covey instance stop app");

@@ -44,7 +44,7 @@ final class FileWritesTest {
             "deletes copies that nothing uses",
             "QemuEngine",
             "the kernel's settings in /proc and /sys",
-            "ConnectionHandover ControlGroups WireGuardDriver ServiceReconciler");
+            "ConnectionHandover ControlGroups WireGuardDriver ServiceReconciler IdMappedMount");
 
     /** Patterns of the members that change files, by their class. */
     private static final Map<String, String> WRITES = Map.of(

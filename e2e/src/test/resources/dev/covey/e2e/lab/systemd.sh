@@ -17,6 +17,8 @@ if [ $$ = 1 ]; then
     umount -R /sys/fs/cgroup
     mount_groups
     mount -o remount,bind,ro /sys
+    # Containers with a user namespace need a /proc that nothing covers.
+    mkdir -p /.proc && mount -t proc proc /.proc
     mount -o bind,ro /proc/sys /proc/sys
     mount --bind /proc/sys/net /proc/sys/net && mount -o remount,bind,rw /proc/sys/net
     [ ! -e /dev/console ] || mount --bind /dev/null /dev/console

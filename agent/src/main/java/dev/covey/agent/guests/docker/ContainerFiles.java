@@ -1,7 +1,6 @@
 package dev.covey.agent.guests.docker;
 
 import dev.covey.agent.guests.network.HostPrograms;
-import dev.covey.agent.platform.host.KernelFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -63,9 +62,10 @@ final class ContainerFiles implements AutoCloseable {
         this.programs = programs;
         this.mounts = mountPoints(process);
         this.trees = ContainerRoots.anonymousVolumes(container);
-        boolean sameUsers = KernelFiles.read(process.resolve("uid_map")).matches("\\s*0\\s+0\\s+4294967295\\s*");
-        if (!sameUsers || !mounts.containsAll(List.of("", "proc")) || !mounts.containsAll(trees.keySet())) {
-            throw new IOException("the container has a user namespace, a chroot or a volume behind a link");
+        if (!UserNamespaces.isKnown(process)
+                || !mounts.containsAll(List.of("", "proc"))
+                || !mounts.containsAll(trees.keySet())) {
+            throw new IOException("the container has a foreign user namespace, a chroot or a volume behind a link");
         }
         this.holder = command(process.resolve("root"), List.of("cat")).start();
         trees.put("", Path.of("/proc", String.valueOf(holder.pid()), "cwd"));
@@ -193,7 +193,7 @@ final class ContainerFiles implements AutoCloseable {
                     .redirectInput(list.toFile())
                     .start();
             try (InputStream content = tar.getInputStream()) {
-                ContainerRoots.append(content, prefix, List.of(), to);
+                ContainerRoots.append(content, prefix, List.of(), _ -> {}, to);
                 content.transferTo(OutputStream.nullOutputStream());
                 requireSuccess(tar, "tar");
             } finally {

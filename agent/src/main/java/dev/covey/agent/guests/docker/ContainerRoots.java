@@ -8,10 +8,14 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
@@ -54,22 +58,39 @@ public record ContainerRoots(DockerConnection access, String repository) {
     /** Writes a container's files as a tar file, without those in Covey's volumes. */
     public void export(String instance, Path file) throws InstanceException {
         access.call("to save the container's files", docker -> {
-            List<String> anonymous =
-                    List.copyOf(anonymousVolumes(docker.inspect(instance)).keySet());
+            SortedMap<String, Path> volumes = anonymousVolumes(docker.inspect(instance));
+            List<String> anonymous = List.copyOf(volumes.keySet());
             try (TarArchiveOutputStream tar = createTar(file)) {
-                append(docker.container("GET", instance, "/export"), "", anonymous, tar);
-                for (String path : anonymous) {
+                append(docker.container("GET", instance, "/export"), "", anonymous, _ -> {}, tar);
+                for (Map.Entry<String, Path> volume : volumes.entrySet()) {
+                    String path = volume.getKey();
                     append(
                             docker.container("GET", instance, "/archive").query("path", "/" + path),
                             path + "/",
                             anonymous.stream()
                                     .filter(other -> other.startsWith(path + "/"))
                                     .toList(),
+                            entry ->
+                                    readOwner(volume.getValue(), entry.getName().substring(path.length()), entry),
                             tar);
                 }
             }
             return null;
         });
+    }
+
+    /** In an archive of a directory, Podman gives all files to the container's user. */
+    private static void readOwner(Path volume, String name, TarArchiveEntry entry) {
+        try {
+            Map<String, Object> ids =
+                    Files.readAttributes(Path.of(volume + name), "unix:uid,gid", LinkOption.NOFOLLOW_LINKS);
+            if (ids.get("uid") instanceof Integer user && ids.get("gid") instanceof Integer group) {
+                entry.setUserId(Integer.toUnsignedLong(user));
+                entry.setGroupId(Integer.toUnsignedLong(group));
+            }
+        } catch (IOException | InvalidPathException e) {
+            LOG.debug("cannot read the owner of a file in a volume", e);
+        }
     }
 
     /** Returns the engine's directories for the volumes that the image declares, by {@link #plain} mount point. */
@@ -102,10 +123,14 @@ public record ContainerRoots(DockerConnection access, String repository) {
     }
 
     private static void append(
-            EngineRequest request, String directory, List<String> excluded, TarArchiveOutputStream to)
+            EngineRequest request,
+            String directory,
+            List<String> excluded,
+            Consumer<TarArchiveEntry> correct,
+            TarArchiveOutputStream to)
             throws IOException {
         try (InputStream archive = request.timeout(EngineRequest.COPY_TIMEOUT).open()) {
-            append(archive, directory, excluded, to);
+            append(archive, directory, excluded, correct, to);
         }
     }
 
@@ -113,8 +138,14 @@ public record ContainerRoots(DockerConnection access, String repository) {
      * Copies the entries of an archive, except those in some directories.
      *
      * @param directory where its first entry belongs; empty to keep all names
+     * @param correct gets each entry with its new name
      */
-    static void append(InputStream archive, String directory, List<String> excluded, TarArchiveOutputStream to)
+    static void append(
+            InputStream archive,
+            String directory,
+            List<String> excluded,
+            Consumer<TarArchiveEntry> correct,
+            TarArchiveOutputStream to)
             throws IOException {
         TarArchiveInputStream from = new TarArchiveInputStream(new BufferedInputStream(archive));
         TarArchiveEntry entry = from.getNextEntry();
@@ -124,6 +155,8 @@ public record ContainerRoots(DockerConnection access, String repository) {
             String name = directory + relative(entry.getName(), top);
             if (excluded.stream().noneMatch(path -> (name + "/").startsWith(path + "/"))) {
                 entry.setName(name);
+                correct.accept(entry);
+                UserNamespaces.restoreOwner(entry);
                 entry.setLinkName(
                         entry.isLink() ? directory + relative(entry.getLinkName(), top) : entry.getLinkName());
                 to.putArchiveEntry(entry);

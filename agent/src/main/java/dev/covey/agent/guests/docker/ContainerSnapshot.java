@@ -87,6 +87,7 @@ record ContainerSnapshot(ContainerRoots roots, String instance, List<String> com
         boolean emptied = EMPTIED.contains(name) || IdentityFiles.isEmptied(name);
         long size = entry.getSize();
         entry.setSize(emptied ? 0 : size);
+        UserNamespaces.restoreOwner(entry);
         to.putArchiveEntry(entry);
         entry.setSize(size); // the reader finds the next entry by it
         if (!emptied) {

@@ -68,6 +68,7 @@ public final class DockerEngine implements InstanceEngine {
     private final AppliedSettings applied;
     private final SecretMounts secrets;
     private final ContainerRoots roots;
+    private final UserNamespaces users;
     private final Set<String> inSnapshot = ConcurrentHashMap.newKeySet();
 
     /** The assignment whose sizes each running container has; none since its last start. */
@@ -106,6 +107,7 @@ public final class DockerEngine implements InstanceEngine {
         this.clock = clock;
         this.applied = new AppliedSettings(storage.directory());
         this.secrets = new SecretMounts(storage.directory());
+        this.users = new UserNamespaces(environment, Path.of("/proc"));
         this.node = node;
         this.logs = logs;
         this.repository = REPOSITORY + node;
@@ -123,6 +125,11 @@ public final class DockerEngine implements InstanceEngine {
     @Override
     public boolean isAvailable() {
         return access.isAvailable();
+    }
+
+    @Override
+    public List<String> warnings() {
+        return users.warnings();
     }
 
     /** Returns the log, command and image operations for these containers, which use {@code tasks}. */
@@ -313,7 +320,8 @@ public final class DockerEngine implements InstanceEngine {
             binds.add(storage.mounts().mountPoint(volume) + ":" + volume.getPath() + ":rw");
         }
         secrets.write(instance).forEach(binds::add);
-        command(docker, instance, image, container);
+        users.configure(docker, container);
+        new InstanceBootstrapFiles(instance).setCommand(docker, image, container);
         return container;
     }
 
@@ -392,23 +400,6 @@ public final class DockerEngine implements InstanceEngine {
         create(instance);
     }
 
-    private static void command(DockerConnection docker, InstanceItem instance, String image, ObjectNode container)
-            throws IOException {
-        InstanceBootstrapFiles bootstrapFiles = new InstanceBootstrapFiles(instance);
-        if (bootstrapFiles.hasScript()) {
-            JsonNode own = docker.inspectImage(image).path("Config");
-            bootstrapFiles.entrypoint().forEach(container.putArray("Entrypoint")::add);
-            ArrayNode usual = container.putArray("Cmd");
-            own.path("Entrypoint").forEach(usual::add);
-            if (instance.getCommandCount() == 0) {
-                own.path("Cmd").forEach(usual::add);
-            }
-        }
-        for (String word : instance.getCommandList()) {
-            container.withArrayProperty("Cmd").add(word);
-        }
-    }
-
     /** Deletes the container if copying fails, so that the next attempt creates it again. */
     private static void copyBootstrapFiles(DockerConnection docker, InstanceItem instance) throws IOException {
         InstanceBootstrapFiles bootstrapFiles = new InstanceBootstrapFiles(instance);
@@ -435,8 +426,15 @@ public final class DockerEngine implements InstanceEngine {
         resized.remove(instance.getId());
         access.call("to start the container", docker -> {
             try {
-                EngineRequest start = docker.container("POST", instance.getId(), "/start");
-                storage.mounts().whileMounted(instance.getVolumesList(), start::send);
+                if (UserNamespaces.has(docker, instance.getId())) {
+                    storage.mounts()
+                            .whileMapped(instance.getVolumesList(), () -> users.start(docker, instance.getId()));
+                } else {
+                    storage.mounts()
+                            .whileMounted(
+                                    instance.getVolumesList(),
+                                    docker.container("POST", instance.getId(), "/start")::send);
+                }
                 networks.pinMacAddresses(docker, instance.getId());
             } catch (EngineRequest.Refused e) {
                 e.rethrowUnless(304); // already running

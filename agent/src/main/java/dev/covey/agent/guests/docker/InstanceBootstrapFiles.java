@@ -8,6 +8,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Builds the files that are copied into a new instance: its authorized SSH key and its user data. */
 record InstanceBootstrapFiles(InstanceItem instance) {
@@ -33,13 +36,29 @@ record InstanceBootstrapFiles(InstanceItem instance) {
     }
 
     /** Returns whether the user data is a script to run before the image's command. */
-    boolean hasScript() {
+    private boolean hasScript() {
         return instance.getUserData().startsWith("#!");
     }
 
     /** Returns the entrypoint that runs the script and then its own arguments. */
-    List<String> entrypoint() {
+    private List<String> entrypoint() {
         return List.of("/bin/sh", "-c", RUN_ONCE, instance.getId());
+    }
+
+    /** Sets the entry point and the command of a new container. */
+    void setCommand(DockerConnection docker, String image, ObjectNode container) throws IOException {
+        if (hasScript()) {
+            JsonNode own = docker.inspectImage(image).path("Config");
+            entrypoint().forEach(container.putArray("Entrypoint")::add);
+            ArrayNode usual = container.putArray("Cmd");
+            own.path("Entrypoint").forEach(usual::add);
+            if (instance.getCommandCount() == 0) {
+                own.path("Cmd").forEach(usual::add);
+            }
+        }
+        for (String word : instance.getCommandList()) {
+            container.withArrayProperty("Cmd").add(word);
+        }
     }
 
     /** Returns all files as a tar archive to extract in the root directory. */

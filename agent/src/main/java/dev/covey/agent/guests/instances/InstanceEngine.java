@@ -72,6 +72,11 @@ public interface InstanceEngine {
     /** Returns whether the engine is available, if possible without contacting it. */
     boolean isAvailable();
 
+    /** Returns the protections that this worker cannot give its instances, as messages. */
+    default List<String> warnings() {
+        return List.of();
+    }
+
     /** Returns this node's instances by id. */
     Map<String, Container> containers() throws InstanceException;
 

@@ -189,6 +189,7 @@ public final class InstanceReconciler implements StepLoop.Step {
 
     /** A failed cleanup is only a warning, because it affects no instance. */
     private void clean(Map<String, InstanceItem> assigned, Set<String> there, long incarnation, long now) {
+        report.warnings(source + "/engine", there.isEmpty() ? List.of() : engine.warnings());
         try {
             Set<String> present = withLeftovers(there, assigned.keySet());
             remove(assigned.keySet(), present, incarnation, now);

@@ -2,6 +2,7 @@ package dev.covey.agent.guests.volumes;
 
 import dev.covey.agent.guests.network.HostPrograms;
 import dev.covey.agent.guests.watchdog.FreezeGuard;
+import dev.covey.agent.platform.host.IdMappedMount;
 import dev.covey.model.disk.DurableFiles;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.runtime.task.TaskRunner;
@@ -75,6 +76,17 @@ public final class VolumeMounts implements VolumeUser {
         try (VolumeStore.Locks _ = store.lock(volumes)) {
             mountNext(volumes, work);
         }
+    }
+
+    /** Like {@link #whileMounted}, for a container with a user namespace. The ids on disk are those inside it. */
+    public void whileMapped(List<VolumeItem> volumes, MountedWork work) throws IOException {
+        whileMounted(volumes, () -> {
+            for (VolumeItem volume : volumes) {
+                List<String> command = IdMappedMount.command(mountPoint(volume).toString());
+                programs.output(onHost(command.toArray(String[]::new)));
+            }
+            work.run();
+        });
     }
 
     private void mountNext(List<VolumeItem> volumes, MountedWork work) throws IOException {

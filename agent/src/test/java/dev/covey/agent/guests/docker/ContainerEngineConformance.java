@@ -49,7 +49,7 @@ abstract class ContainerEngineConformance {
 
     private static final HostPrograms PROGRAMS = new HostPrograms(System.getenv("PATH"));
     private static final String IMAGE = "a".repeat(64);
-    private static final String IDLE = "trap exit TERM; while :; do sleep 1 & wait; done";
+    static final String IDLE = "trap exit TERM; while :; do sleep 1 & wait; done";
     private static final String LISTING = "cd /; find app data bin/tool -exec stat -c '%n %F %u:%g %a %N' {} + | sort;"
             + " find app data -type f -exec md5sum {} + | sort; stat -c %h app/new";
 
@@ -100,7 +100,7 @@ abstract class ContainerEngineConformance {
         loadImage(IMAGE, "", "{\"Env\":[\"PATH=/bin\",\"FROM_IMAGE=yes\"],\"Volumes\":{\"/data\":{}}}");
     }
 
-    private DockerEngine engine() {
+    DockerEngine engine() {
         return Objects.requireNonNull(engine);
     }
 
@@ -142,7 +142,7 @@ abstract class ContainerEngineConformance {
                                 .toList());
     }
 
-    private static InstanceItem.Builder instance(String id, String script) {
+    static InstanceItem.Builder instance(String id, String script) {
         return InstanceItem.newBuilder()
                 .setId(id)
                 .setName(id)
@@ -150,7 +150,7 @@ abstract class ContainerEngineConformance {
                 .addAllCommand(List.of("sh", "-c", script));
     }
 
-    private void start(InstanceItem instance) throws InstanceException {
+    void start(InstanceItem instance) throws InstanceException {
         engine().create(instance);
         engine().start(instance);
     }
@@ -186,7 +186,7 @@ abstract class ContainerEngineConformance {
         }
     }
 
-    private String run(String instance, String script) throws InstanceException {
+    String run(String instance, String script) throws InstanceException {
         LastOutput out = new LastOutput();
         RunCommand command = RunCommand.newBuilder()
                 .addAllCommand(List.of("sh", "-ec", script))
@@ -259,7 +259,7 @@ abstract class ContainerEngineConformance {
                 .setUserData("#!/bin/sh\n# private-script")
                 .build());
         run("source", """
-                echo kept >/app/new; mkdir -p /home/a/.ssh
+                echo kept >/app/new; chown 7:8 /app/new; mkdir -p /home/a/.ssh
                 for each in etc/machine-id etc/ssh/ssh_host_rsa_key home/a/.ssh/id_rsa root/.ash_history data/rows
                 do echo private-file >/$each; done
                 """);
@@ -279,6 +279,7 @@ abstract class ContainerEngineConformance {
                 .until(() -> !run("copy", "cat /etc/ssh/* || :").contains("No such"));
         assertThat(run("copy", "echo $FROM_IMAGE-$DB_PASSWORD; cat /app/new /etc/machine-id /data/seed"))
                 .isEqualTo("yes-\nkept\ndata/seed\n");
+        assertThat(run("copy", "stat -c %u:%g /app /app/new")).isEqualTo("0:0\n7:8\n");
     }
 
     @Test
