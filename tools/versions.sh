@@ -49,5 +49,8 @@ pebble_version=v2.10.3
 sing_box_version=v1.14.1
 sing_box_tags=with_utls
 
+# Mihomo, for tests only: a third client.
+mihomo_version=v1.19.2
+
 # etcd's benchmark program, for ./dev bench only.
 etcd_benchmark_version=v3.7.3

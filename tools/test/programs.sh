@@ -54,6 +54,19 @@ find_sing_box() {
         "$sing_box_tags"
 }
 
+# A third client. 'go install' refuses its go.mod, which replaces a module, so it is built in place.
+find_mihomo() {
+    local program source module=github.com/metacubex/mihomo@$mihomo_version
+    program=$(cache_dir)/mihomo-$mihomo_version/mihomo
+    [ -x "$program" ] || {
+        have go || return 1
+        say "getting mihomo $mihomo_version (Go module proxy; builds for two minutes)"
+        go mod download "$module" && source=$(go list -m -f '{{.Dir}}' "$module") &&
+            go_build "$source" . "$program"
+    }
+    [ -x "$program" ] && echo "$program"
+}
+
 # A server for the client that stores backups in buckets.
 find_s3_server() {
     go_program gofakes3 "$gofakes3_version" github.com/johannesboyne/gofakes3/cmd/gofakes3
@@ -85,9 +98,9 @@ need_history_checker() {
 # Builds the Go programs that are not in the cache, and tells the tests where all of them are.
 export_go_programs() {
     COVEY_XRAY=$(find_xray || get_xray) COVEY_SING_BOX=$(find_sing_box)
-    COVEY_S3_SERVER=$(find_s3_server) COVEY_PEBBLE=$(find_pebble)
+    COVEY_S3_SERVER=$(find_s3_server) COVEY_PEBBLE=$(find_pebble) COVEY_MIHOMO=$(find_mihomo)
     etcd=$(need_etcd) && fs=$(need_fs) && COVEY_LINEARIZABILITY=$(need_history_checker) || exit 1
-    export COVEY_XRAY COVEY_SING_BOX COVEY_S3_SERVER COVEY_PEBBLE COVEY_LINEARIZABILITY
+    export COVEY_XRAY COVEY_SING_BOX COVEY_MIHOMO COVEY_S3_SERVER COVEY_PEBBLE COVEY_LINEARIZABILITY
 }
 
 # Installs the generator of API clients if a chosen test needs it, and tells the test where it is.
