@@ -100,10 +100,20 @@ final class AvailabilityTest {
             until("three vote again", () -> masters().at("/quorum/reached").asInt() == 3);
             assertThat(machines.covey(two, "status")).contains("2 masters, 1 witness");
             assertThat(machines.covey(two, "cert rotate --database")).contains("the database's key is now");
-            assertThat(witness.run("grep -rlE 'after-the-swap|argon2' /var/lib/covey/store || true"))
-                    .isBlank();
+            theWitnessSeesNamesButNoContent();
             spare.powerOff();
             until("a master and the witness write", () -> machines.writes(two, "with-the-witness"));
+        }
+
+        /** A name is part of a row's key, which is not encrypted. Finding one shows that the row has arrived. */
+        private void theWitnessSeesNamesButNoContent() {
+            machines.covey(two, "user create named-in-a-key --note only-in-a-value");
+            String search = "grep -rlE '%s' /var/lib/covey/store || true";
+            until(
+                    "the witness has the row",
+                    () -> !witness.run(search.formatted("named-in-a-key")).isBlank());
+            assertThat(witness.run(search.formatted("only-in-a-value|argon2|leastLoaded")))
+                    .isBlank();
         }
 
         void loseTheQuorum() {
