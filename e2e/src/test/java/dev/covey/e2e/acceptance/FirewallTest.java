@@ -102,6 +102,9 @@ final class FirewallTest {
     void packetsGetThePredictedVerdicts() {
         FirewallLab lab = CLUSTER.get();
         FirewallLab.listen(lab.two, 22, 80, 7000, 7001, 7002);
+        // The worker itself listens on this port only on 127.0.0.1.
+        lab.two.start("https4", "socat TCP4-LISTEN:8443,bind=10.77.0.2,fork,reuseaddr PIPE");
+        lab.two.start("https6", "socat TCP6-LISTEN:8443,bind=[fd77::2],fork,reuseaddr PIPE");
         FirewallLab.listen(lab.client, 7000, 7001);
         lab.two.start(
                 "udp",

@@ -74,7 +74,8 @@ final class TestSelectionTest {
                 .containsExactlyInAnyOrder(
                         "dev.covey.master.wiring.ApplyCommandTest",
                         "dev.covey.master.wiring.DerivedCommandsTest",
-                        "dev.covey.master.wiring.SecretCommandsTest");
+                        "dev.covey.master.wiring.SecretCommandsTest",
+                        "dev.covey.master.wiring.WorkerTrustTest");
     }
 
     @Test
