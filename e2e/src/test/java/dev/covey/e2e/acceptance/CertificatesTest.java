@@ -104,10 +104,9 @@ final class CertificatesTest {
         /** A stranger who has the worker's key holds a connection to each port of each master. */
         private void nothingStaysOpen() {
             four.run("cp %s/pki/node.crt %1$s/pki/node.key /root".formatted(DATA));
-            for (LabHost master : List.of(one, two, three)) {
-                for (int port : new int[] {8443, 8444, 8445}) {
-                    hold(master, port);
-                }
+            // The agents' port comes last, because it closes a connection without calls after 15 s.
+            for (int port : new int[] {8443, 8445, 8444}) {
+                List.of(one, two, three).forEach(master -> hold(master, port));
             }
             String open = "pgrep -c openssl";
             until("they are open", () -> four.tried(SHORT, open).strip().equals("9"));
