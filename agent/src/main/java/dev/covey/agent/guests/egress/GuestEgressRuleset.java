@@ -50,8 +50,6 @@ record GuestEgressRuleset(
         }
         """.formatted(NetworkNames.SERVICE_RANGE);
 
-    // Neighbours are known by their route, since an operator could give a network the range of the worker's own.
-    // The rules of each network decide who may enter it.
     private static final String GUEST_RULES = """
         ct direction reply accept
         ct state related meta l4proto icmp accept
@@ -60,17 +58,17 @@ record GuestEgressRuleset(
         goto destination
         """;
 
-    private static final String NEIGHBOUR_RULES = """
-        ip daddr %s accept
-        fib daddr oifname { "%s", "%s" } goto refuse
-        meta nfproto ipv4 fib daddr type unicast fib daddr oifname "cvy-*" accept
-        iifname "%3$s" goto node_instance
-        """;
-
     /** Returns the content of the table. */
     String text() {
-        StringBuilder destination = new StringBuilder(NEIGHBOUR_RULES.formatted(
-                NetworkNames.SERVICE_RANGE, BridgeNames.shared(node), BridgeNames.forNodes(node)));
+        // Neighbours are known by their route, since an operator could give a network the range of the worker's own.
+        // The rules of each network decide who may enter it.
+        StringBuilder destination = new StringBuilder(
+                """
+            ip daddr %s accept
+            fib daddr oifname { "%s", "%s" } goto refuse
+            meta nfproto ipv4 fib daddr type unicast fib daddr oifname "cvy-*" accept
+            iifname "%3$s" goto node_instance
+            """.formatted(NetworkNames.SERVICE_RANGE, BridgeNames.shared(node), BridgeNames.forNodes(node)));
         nodeInstances.forEach(each -> destination.append("iifname \"%s\" ip saddr %s goto node_instance\n"
                 .formatted(BridgeNames.name(node, each.getNetwork()), CidrBlock.parse(each.getAddress()))));
         return CHAINS
