@@ -23,12 +23,10 @@ export function PurposeField(props: { value: Purposes; onChange(purposes: Purpos
   return (
     <CheckList
       label="Purposes"
-      all="Any"
       items={PURPOSES}
-      chosen={props.value.length === ALL_PURPOSES.length ? [] : props.value}
-      onChange={(chosen) =>
-        props.onChange(ALL_PURPOSES.filter((each) => chosen.length === 0 || chosen.includes(each)))
-      }
+      chosen={props.value}
+      error={props.value.length === 0 ? "Choose at least one." : undefined}
+      onChange={(chosen) => props.onChange(ALL_PURPOSES.filter((each) => chosen.includes(each)))}
     />
   );
 }

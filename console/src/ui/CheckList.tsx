@@ -1,10 +1,10 @@
 import { type ReactNode, useId } from "react";
 import styles from "./CheckList.module.css";
 
-/** A list of checkboxes in which an empty selection means "all". */
+/** A list of checkboxes. With `all`, the label of one more, an empty selection means all items. */
 export function CheckList(props: {
   label: string;
-  all: string;
+  all?: string;
   items: readonly { value: string; label: string }[];
   chosen: readonly string[];
   onChange(chosen: readonly string[]): void;
@@ -15,7 +15,9 @@ export function CheckList(props: {
   return (
     <fieldset className={styles["list"]} aria-describedby={props.error ? id : undefined}>
       <legend className={styles["label"]}>{props.label}</legend>
-      <Check label={props.all} checked={chosen.length === 0} onChange={() => onChange([])} />
+      {props.all === undefined ? null : (
+        <Check label={props.all} checked={chosen.length === 0} onChange={() => onChange([])} />
+      )}
       {props.items.map((item) => (
         <Check
           key={item.value}
