@@ -1,3 +1,4 @@
+import { useEffect } from "react";
 import type { ApiProblem } from "~/api/problem";
 import { Advice } from "~/app/Advice";
 import { Button } from "~/ui/Button";
@@ -11,7 +12,14 @@ export function FormProblem(props: {
   onOverwrite?: (() => void) | undefined;
 }) {
   const { problem, fields = [], onAgain, onOverwrite } = props;
-  if (problem === undefined || (problem.field !== undefined && fields.includes(problem.field))) {
+  const atField = problem?.field !== undefined && fields.includes(problem.field);
+  useEffect(() => {
+    // In a long form, the field may be out of view.
+    if (problem !== undefined && atField) {
+      document.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus();
+    }
+  }, [problem, atField]);
+  if (problem === undefined || atField) {
     return null;
   }
   if (problem.outcomeUnknown && onAgain !== undefined) {
