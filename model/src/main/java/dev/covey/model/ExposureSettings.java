@@ -22,8 +22,11 @@ public record ExposureSettings(
     private static final int MAX_URLS = 5;
     private static final int MAX_NETWORKS = 256;
 
+    /** The largest private range is fc00::/7. */
+    private static final int MIN_PROXY_BITS = 7;
+
     public ExposureSettings {
-        subscriptionUrls = List.copyOf(subscriptionUrls);
+        subscriptionUrls = subscriptionUrls.stream().distinct().toList();
         FieldChecks.maxCount("subscriptionUrls", subscriptionUrls.size(), MAX_URLS);
         subscriptionUrls.forEach(SubscriptionUrl::parse);
         FieldChecks.range("subscriptionPort", subscriptionPort, 0, 65535);
@@ -34,15 +37,15 @@ public record ExposureSettings(
         consoleNetworks = checked("consoleNetworks", consoleNetworks);
         trustedProxies = checked("trustedProxies", trustedProxies);
         FieldChecks.require(
-                blocks(trustedProxies).stream().allMatch(block -> block.bits() > 0),
+                blocks(trustedProxies).stream().allMatch(block -> block.bits() >= MIN_PROXY_BITS),
                 "trustedProxies",
-                "cannot include every address: any client could then choose its own.");
+                "cannot include every address, or a range larger than /7: any client in it could choose its own.");
     }
 
     private static List<String> checked(String field, List<String> networks) {
         FieldChecks.maxCount(field, networks.size(), MAX_NETWORKS);
         networks.forEach(network -> CidrBlock.parse(field, network));
-        return List.copyOf(networks);
+        return networks.stream().distinct().toList();
     }
 
     /** Parses a list of networks. */

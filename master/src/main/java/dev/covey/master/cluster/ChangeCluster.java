@@ -17,8 +17,11 @@ import dev.covey.model.ResourceMeta;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Changes a cluster; absent fields are unchanged.
@@ -38,6 +41,17 @@ public record ChangeCluster(
         LabelPatch labels,
         ExposureChange exposure)
         implements Command {
+
+    private static final Map<String, Function<OwnClusterSpec, Object>> SETTINGS = Map.of(
+            "profileTitle", OwnClusterSpec::profileTitle,
+            "supportUrl", OwnClusterSpec::supportUrl,
+            "guestAllowedNetworks", OwnClusterSpec::guestAllowedNetworks,
+            "electionTimeoutMillis", OwnClusterSpec::electionTimeoutMillis,
+            "nodeTimeoutMillis", OwnClusterSpec::nodeTimeoutMillis,
+            "subscriptionUrls", own -> own.exposureSettings().subscriptionUrls(),
+            "subscriptionPort", own -> own.exposureSettings().subscriptionPort(),
+            "consoleNetworks", own -> own.exposureSettings().consoleNetworks(),
+            "trustedProxies", own -> own.exposureSettings().trustedProxies());
 
     @Override
     public Kind kind() {
@@ -70,6 +84,18 @@ public record ChangeCluster(
         if (!spec.equals(was) || !next.equals(old.meta())) {
             builder.update(old, next.next(), spec);
         }
-        return CommandPlan.of(builder, old.key(), "name " + next.name());
+        return CommandPlan.of(builder, old.key(), "name " + next.name() + changedSettings(was, spec));
+    }
+
+    private static String changedSettings(ClusterSpec before, ClusterSpec after) {
+        if (!(before instanceof OwnClusterSpec was && after instanceof OwnClusterSpec now)) {
+            return "";
+        }
+        return SETTINGS.entrySet().stream()
+                .filter(each ->
+                        !each.getValue().apply(was).equals(each.getValue().apply(now)))
+                .map(each -> ", changed " + each.getKey())
+                .sorted()
+                .collect(Collectors.joining());
     }
 }

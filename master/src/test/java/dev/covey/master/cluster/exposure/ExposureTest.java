@@ -161,6 +161,7 @@ final class ExposureTest {
 
         restrict("");
         assertThat(statuses(STRANGER)).containsOnly(200);
+        assertThat(root.get("/v1/audit").text()).contains("changed consoleNetworks");
     }
 
     @Test
@@ -255,6 +256,7 @@ final class ExposureTest {
         assertThat(set("{'subscriptionPort':443}").text()).contains("needs a subscription URL");
         assertThat(set("{'consoleNetworks':['office']}").text()).contains("consoleNetworks must be an address range");
         assertThat(set("{'trustedProxies':['::/0']}").text()).contains("every address");
+        assertThat(set("{'trustedProxies':['0.0.0.0/1','128.0.0.0/1']}").text()).contains("every address");
         assertThat(set("{'subscriptionUrls':['https://a.example'],'subscriptionPort':8444}")
                         .code())
                 .isEqualTo("port_taken");
