@@ -80,8 +80,13 @@ final class OldLinkChapter {
         VpnTestCluster.until(
                 "the named worker answers",
                 () -> status(own + "/" + token) == 200 && status(usual + "/" + token) == 200);
+        String ask = "curl -skv -m 20 https://%s:2053/feed/%s -o /dev/null 2>&1".formatted(first.address(), token);
         VpnTestCluster.until(
-                "the master answers", () -> status(own.replace(third.address(), first.address()) + "/" + token) == 200);
+                "the master answers",
+                () -> phone.tried(Duration.ofSeconds(30), ask).contains(" 200"));
+        assertThat(phone.run(ask + " | grep -E 'issuer:|subject:'"))
+                .contains("issuer")
+                .doesNotContainIgnoringCase("covey");
         assertBare404(phone, "", "https://%s:2053/".formatted(first.address()));
         assertThat(publicPorts(second)).isEmpty();
 

@@ -141,12 +141,22 @@ public final class MasterApi implements AutoCloseable {
     private final SubscriptionListener subscriptionPort;
     private final List<TaskRunner.Cancel> backgroundTasks;
 
+    /** Starts a server whose subscription port has the same certificates as its HTTPS port. */
+    public MasterApi(ApiDependencies dependencies, EmbeddedHttpServer.Listen listen, Optional<Path> socket) {
+        this(dependencies, listen, listen, socket);
+    }
+
     /**
      * Starts the server; fails if the address is in use.
      *
+     * @param forLinks how the subscription port listens, apart from its number, which is a setting
      * @param socket a Unix socket that serves the same API, with the same tokens, to this machine
      */
-    public MasterApi(ApiDependencies dependencies, EmbeddedHttpServer.Listen listen, Optional<Path> socket) {
+    public MasterApi(
+            ApiDependencies dependencies,
+            EmbeddedHttpServer.Listen listen,
+            EmbeddedHttpServer.Listen forLinks,
+            Optional<Path> socket) {
         Wiring wiring = new Wiring(dependencies);
         TaskRunner tasks = dependencies.machine().tasks();
         Clock clock = dependencies.machine().clock();
@@ -164,7 +174,7 @@ public final class MasterApi implements AutoCloseable {
         var policy = new ListenerPolicy(access::trustedProxies, access::admits, true);
         server = EmbeddedHttpServer.start(listen.with(listen.port(), policy), handler, clock, tasks);
         Function<HostPort, EmbeddedHttpServer> onlyLinks = at -> EmbeddedHttpServer.start(
-                listen.with(at.port(), ListenerPolicy.terse(access::trustedProxies)),
+                forLinks.with(at.port(), ListenerPolicy.terse(access::trustedProxies)),
                 wiring.counted(links::onOwnPort),
                 clock,
                 tasks);

@@ -141,6 +141,13 @@ final class WelcomeBanner {
         TreeSet<Integer> open =
                 new TreeSet<>(List.of(node.ports().https(), node.ports().agents()));
         open.add(node.ports().raft());
+        int subscriptions = client.get(API + "/clusters/self")
+                .json()
+                .path("subscriptionPort")
+                .asInt(0);
+        if (subscriptions != 0) {
+            open.add(subscriptions);
+        }
         for (JsonNode inbound : client.get(API + "/inbounds").json().path("items")) {
             if (inbound.path("node").asString("").equals(node.nodeId())) {
                 open.add(inbound.path("port").asInt());

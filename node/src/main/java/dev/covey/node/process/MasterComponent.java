@@ -97,6 +97,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
@@ -183,7 +184,7 @@ final class MasterComponent implements MemberComponent {
         // Written before the API starts, because the previous token is no longer valid.
         new LocalAccess(context).write(token);
         Optional<Path> socket = Optional.of(context.directory().apiSocket());
-        api = stack.add(new MasterApi(apiPorts(token), listen(), socket));
+        api = stack.add(new MasterApi(apiPorts(token), listen(consoleAccess()::hidesFrom), listen(_ -> true), socket));
         context.tasks().every(RENEWAL_CHECK_INTERVAL, keyStore::renewOwn);
         context.tasks().every(RivalWatch.INTERVAL, new RivalWatch(context, store, time::now));
         context.tasks().every(ClusterTimeKeeper.INTERVAL, timeKeeper::step);
@@ -329,10 +330,13 @@ final class MasterComponent implements MemberComponent {
                         context.clock()));
     }
 
-    private EmbeddedHttpServer.Listen listen() {
-        var access = new ConsoleAccess(
+    private ConsoleAccess consoleAccess() {
+        return new ConsoleAccess(
                 () -> new Resources(store().view(), cache), context.node().nodeId(), time::now);
-        var strangers = new ReloadingKeyManager.Strangers(open(), selfSigned.shown(), access::hidesFrom);
+    }
+
+    private EmbeddedHttpServer.Listen listen(Predicate<String> hiddenFrom) {
+        var strangers = new ReloadingKeyManager.Strangers(open(), selfSigned.shown(), hiddenFrom);
         ReloadingKeyManager shown = ReloadingKeyManager.ofHttpsPort(server, keys.chosen()::everTrusted, strangers);
         MemberTrustManager trust = new MemberTrustManager(
                 context.store()::authorities,
