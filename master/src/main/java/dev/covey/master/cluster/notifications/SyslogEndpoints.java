@@ -21,10 +21,13 @@ import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** REST endpoints for the syslog server that receives the audit log. */
 public record SyslogEndpoints(CommandExecutor executor, SyslogSender sender, InstantSource time) {
 
+    private static final Logger LOG = LoggerFactory.getLogger(SyslogEndpoints.class);
     private static final String TAG = "audit";
     private static final String PATH = "/v1/syslog";
 
@@ -53,24 +56,45 @@ public record SyslogEndpoints(CommandExecutor executor, SyslogSender sender, Ins
                         PATH,
                         AccessLevel.ADMIN,
                         EndpointDoc.noContent(TAG, "Stops sending the audit log to syslog."),
-                        call -> executor.finish(call, change(Optional.empty()))));
+                        call -> CommandExecutor.withWriteHeaders(
+                                ApiResponse.empty(), call, replace(call, Optional.empty()))));
     }
 
     private ApiResponse set(ApiCall call) {
         SyslogTarget target =
                 SyslogTarget.parse(call.body(SetSyslogRequest.class).url());
         call.endDryRun("A test message is sent to " + target.url() + ", and from then on the audit log.");
-        String text = call.caller().actor().name() + " sends the audit log here.";
-        var test = new WebhookMessage(
-                "test-" + call.requestId(), time.instant(), new EventSpec(EventSpec.Severity.NOTICE, "test", "", text));
+        send(call, target, "test", "sends the audit log here");
+        return CommandExecutor.withWriteHeaders(view(Optional.of(target)), call, replace(call, Optional.of(target)));
+    }
+
+    /** Tells the former server who has ended its log, since it does not get that entry. */
+    private CommandResult replace(ApiCall call, Optional<SyslogTarget> next) {
+        Optional<SyslogTarget> former =
+                SyslogTarget.of(executor.reader().local().view());
+        CommandResult result = executor.execute(call, change(next));
+        if (former.isPresent() && !former.equals(next)) {
+            try {
+                send(call, former.get(), "syslog_ended", "no longer sends the audit log here");
+            } catch (ProblemException e) {
+                LOG.info("The former syslog server was not notified: {}", e.getMessage());
+            }
+        }
+        return result;
+    }
+
+    private void send(ApiCall call, SyslogTarget target, String reason, String action) {
+        String text = "%s %s.".formatted(call.caller().actor().name(), action);
+        var message = new WebhookMessage(
+                reason + "-" + call.requestId(),
+                time.instant(),
+                new EventSpec(EventSpec.Severity.NOTICE, reason, "", text));
         try {
-            sender.send(target, executor.reader().local().needOwnCluster().name(), List.of(test));
+            sender.send(target, executor.reader().local().needOwnCluster().name(), List.of(message));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ProblemException(new Problem.Unknown(call.requestId()));
         }
-        CommandResult result = executor.execute(call, change(Optional.of(target)));
-        return CommandExecutor.withWriteHeaders(view(Optional.of(target)), call, result);
     }
 
     private static Command change(Optional<SyslogTarget> target) {

@@ -13,7 +13,6 @@ import dev.covey.model.json.Json;
 import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.task.TaskRunner;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -111,7 +110,7 @@ final class SyslogTest {
     }
 
     @Test
-    void onlyAServerThatTakesTheTestMessageIsSaved() throws IOException {
+    void onlyAServerThatTakesTheTestMessageIsSaved() throws Exception {
         try (ApiFixture fixture = new ApiFixture();
                 ServerSocket server = new ServerSocket(0, 1, LOOPBACK)) {
             TestApiClient root = fixture.start().root();
@@ -123,7 +122,9 @@ final class SyslogTest {
             var _ = receive(server);
             assertThat(root.put("/v1/syslog", good).status()).isEqualTo(200);
             assertThat(root.get("/v1/syslog").text()).isEqualTo(good);
+            Future<String> last = receive(server);
             assertThat(root.delete("/v1/syslog").status()).isEqualTo(204);
+            assertThat(last.get()).contains("no longer sends the audit log here");
             assertThat(root.get("/v1/syslog").text()).isEqualTo("{}");
         }
     }
