@@ -141,10 +141,7 @@ final class WelcomeBanner {
         TreeSet<Integer> open =
                 new TreeSet<>(List.of(node.ports().https(), node.ports().agents()));
         open.add(node.ports().raft());
-        int subscriptions = client.get(API + "/clusters/self")
-                .json()
-                .path("subscriptionPort")
-                .asInt(0);
+        int subscriptions = client.get(API).json().path("subscriptionPort").asInt(0);
         if (subscriptions != 0) {
             open.add(subscriptions);
         }
