@@ -32,6 +32,7 @@ public final class PodmanSetup {
     /** The host's own view of them ends with its network namespace's /sys. */
     private static final String CONTROL_GROUPS = """
             [ ! -d /run/systemd/system ] || exit 0
+            mount --make-rshared / # as systemd does
             mount -t tmpfs cgroup /sys/fs/cgroup
             for each in cpu cpuacct cpuset memory devices freezer blkio pids; do
                 mkdir -p /sys/fs/cgroup/$each

@@ -87,8 +87,21 @@ record UserNamespaces(Map<String, String> environment, Path proc) {
         if (!hasUncoveredProc()) {
             return Optional.of("parts of /proc are hidden, as they are in a container");
         }
+        if (!environment.containsKey(EngineSocket.VARIABLE) && !hasSharedMounts()) {
+            return Optional.of("this worker's mounts are private (run 'mount --make-rshared /' at boot)");
+        }
         return Optional.of("volumes would need Linux 5.12 or later")
                 .filter(_ -> read("sys/kernel/osrelease").matches("([34]|5\\.([0-9]|1[01]))\\..*"));
+    }
+
+    /**
+     * Podman cleans up after such a container from a copy of the mount namespace. Unless that reaches the original, as
+     * under systemd, the old network stays, and published ports lead to it after the next start.
+     */
+    private boolean hasSharedMounts() {
+        return KernelFiles.read(proc.resolve("1/mountinfo"))
+                .lines()
+                .anyMatch(line -> line.matches("(\\S+ ){4}/ \\S+ shared:.*"));
     }
 
     /** A user namespace may mount /proc only if the machine has a mount of it with nothing mounted over its files. */

@@ -27,6 +27,7 @@ final class PodmanEngineTest extends ContainerEngineConformance {
         cgroup_manager = "cgroupfs"
         events_logger = "file"
         END
+        mount --make-rprivate / && mount --make-rshared /
         mount -t tmpfs run /run
         export CONTAINERS_CONF=$PWD/containers.conf
         exec podman --root "$PWD/storage" --runroot /run/storage system service --time=300 "unix://$PWD/api"

@@ -40,12 +40,19 @@ final class UserNamespacesTest {
         write(proc.resolve("sys/kernel/osrelease"), kernel);
         write(
                 proc.resolve("1/mountinfo"),
-                "2 1 0:5 / /proc rw - proc proc rw\n3 2 0:5 /%1$s /proc/%1$s ro - proc proc rw".formatted(covered));
+                "1 0 8:1 / / rw shared:1 - ext4 /dev/sda1 rw\n2 1 0:5 / /proc rw - proc proc rw\n3 2 0:5 /%1$s /proc/%1$s ro - proc proc rw"
+                        .formatted(covered));
 
         List<String> warnings = new UserNamespaces(Map.of("COVEY_USER_NAMESPACES", setting), proc).warnings();
 
         if (why == null) {
             assertThat(warnings).isEmpty();
+            Path mounts = proc.resolve("1/mountinfo");
+            Files.writeString(mounts, Files.readString(mounts).replace("shared:1 ", ""));
+            assertThat(new UserNamespaces(Map.of(), proc).warnings())
+                    .singleElement()
+                    .asString()
+                    .contains("make-rshared");
         } else {
             assertThat(warnings).singleElement().asString().contains(why);
         }
