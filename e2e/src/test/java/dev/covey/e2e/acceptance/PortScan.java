@@ -18,21 +18,6 @@ record PortScan(LabHost scanner) {
     /** An inbound shows its masquerade site, which the operator may have chosen for several nodes. */
     private static final String INBOUND_PORT = "443";
 
-    private static final String HANDSHAKES = """
-            for name in -noservername '-servername cluster.covey.internal' '-servername example.org'; do
-                timeout 20 openssl s_client -connect %s $name -showcerts </dev/null >/tmp/seen 2>/dev/null
-                sed -n '/^Acceptable client/,/^Requested/p' /tmp/seen | grep CN
-                openssl crl2pkcs7 -nocrl -certfile /tmp/seen 2>/dev/null |
-                    openssl pkcs7 -print_certs -text -noout 2>/dev/null
-            done; true""";
-
-    private static final String REQUESTS = """
-            for path in / /healthz /install.sh /v1/openapi.json /sub/x /%%zz; do
-                curl -ski --http1.1 -m 20 https://%1$s$path
-            done
-            curl -ski --http1.1 -m 20 -X PUT -H 'Expect: tea' https://%1$s/v1/login
-            curl -si -m 20 http://%1$s/; true""";
-
     /** The lines of a certificate that differ between unrelated servers: names, dates, and key or signature bytes. */
     private static final Pattern DISTINCTIVE =
             Pattern.compile(".*(CN ?=|IP Address:|Not Before|(\\p{XDigit}{2}:){14}).*");
@@ -46,7 +31,7 @@ record PortScan(LabHost scanner) {
         for (LabHost node : nodes) {
             for (String port : ports(node)) {
                 String at = node.address() + ":" + port;
-                String certificates = scanner.tried(BOUND, HANDSHAKES.formatted(at));
+                String certificates = scanner.tried(BOUND, handshakes(at));
                 assertThat(certificates).as(at).doesNotContainIgnoringCase("covey");
                 if (port.equals(INBOUND_PORT)) {
                     continue;
@@ -58,7 +43,7 @@ record PortScan(LabHost scanner) {
                         .forEach(line -> assertThat(seenOn.computeIfAbsent(line, _ -> node.name()))
                                 .as(line)
                                 .isEqualTo(node.name()));
-                assertThat(scanner.tried(BOUND, REQUESTS.formatted(at)).lines().map(String::strip))
+                assertThat(scanner.tried(BOUND, requests(at)).lines().map(String::strip))
                         .as(at)
                         .allMatch(NEUTRAL.asMatchPredicate());
             }
@@ -66,6 +51,25 @@ record PortScan(LabHost scanner) {
         assertThat(Set.copyOf(seenOn.values()))
                 .as("nodes that showed a certificate")
                 .hasSizeGreaterThan(2);
+    }
+
+    private static String handshakes(String at) {
+        return """
+            for name in -noservername '-servername cluster.covey.internal' '-servername example.org'; do
+                timeout 20 openssl s_client -connect %s $name -showcerts </dev/null >/tmp/seen 2>/dev/null
+                sed -n '/^Acceptable client/,/^Requested/p' /tmp/seen | grep CN
+                openssl crl2pkcs7 -nocrl -certfile /tmp/seen 2>/dev/null |
+                    openssl pkcs7 -print_certs -text -noout 2>/dev/null
+            done; true""".formatted(at);
+    }
+
+    private static String requests(String at) {
+        return """
+            for path in / /healthz /install.sh /v1/openapi.json /sub/x /%%zz; do
+                curl -ski --http1.1 -m 20 https://%1$s$path
+            done
+            curl -ski --http1.1 -m 20 -X PUT -H 'Expect: tea' https://%1$s/v1/login
+            curl -si -m 20 http://%1$s/; true""".formatted(at);
     }
 
     private static List<String> ports(LabHost node) {
