@@ -47,10 +47,10 @@ test("a server is limited to the VPN", async ({ page, enter, cluster }) => {
   await page.getByRole("button", { name: "lon-1", exact: true }).click();
   await page.getByRole("button", { name: "Edit…" }).click();
   for (const name of ["VPN", "Instances", "Load balancers"]) {
-    await dialogOf(page).getByRole("checkbox", { name }).uncheck();
+    await dialogOf(page).getByRole("checkbox", { name }).click();
   }
   await expect(dialogOf(page)).toContainText("Choose at least one.");
-  await dialogOf(page).getByRole("checkbox", { name: "VPN" }).check();
+  await dialogOf(page).getByRole("checkbox", { name: "VPN" }).click();
   await page.getByRole("button", { name: "Save" }).click();
   await expect(page.getByText("lon-1 is changed")).toBeVisible();
   expect(await cluster.api("GET", "nodes/lon-1")).toMatchObject({ purposes: ["vpn"] });
