@@ -81,9 +81,7 @@ final class OldLinkChapter {
                 "the named worker answers",
                 () -> status(own + "/" + token) == 200 && status(usual + "/" + token) == 200);
         String ask = "curl -skv -m 20 https://%s:2053/feed/%s -o /dev/null 2>&1".formatted(first.address(), token);
-        VpnTestCluster.until(
-                "the master answers",
-                () -> phone.tried(Duration.ofSeconds(30), ask).contains(" 200"));
+        VpnTestCluster.until("the master answers", () -> phone.tried(SHORT, ask).matches("(?s).*< HTTP/[0-9.]+ 200.*"));
         assertThat(phone.run(ask + " | grep -E 'issuer:|subject:'"))
                 .contains("issuer")
                 .doesNotContainIgnoringCase("covey");
