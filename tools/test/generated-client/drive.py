@@ -118,6 +118,7 @@ class Kind:
 def simple_kinds():
     for word, fields in {
         "route": {},
+        "plan": {"reset": "monthly"},
         "user": {"expiresAt": "2099-01-01T00:00:00Z"},
         "flavor": {"memoryBytes": 64 * MEBIBYTE},
         "keypair": {"publicKey": PUBLIC_KEY},

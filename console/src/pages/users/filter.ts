@@ -1,11 +1,19 @@
 import type { User } from "~/api/types/vpn";
 
-export type UserFilter = "all" | "online" | "active" | "limited" | "expired" | "disabled";
+export type UserFilter =
+  | "all"
+  | "online"
+  | "active"
+  | "onHold"
+  | "limited"
+  | "expired"
+  | "disabled";
 
 export const FILTERS: readonly { value: UserFilter; label: string }[] = [
   { value: "all", label: "All" },
   { value: "online", label: "Online" },
   { value: "active", label: "Active" },
+  { value: "onHold", label: "On hold" },
   { value: "limited", label: "Limited" },
   { value: "expired", label: "Expired" },
   { value: "disabled", label: "Disabled" },
@@ -36,6 +44,7 @@ export function countsOf(users: readonly User[]): Record<UserFilter, number> {
     all: users.length,
     online: 0,
     active: 0,
+    onHold: 0,
     limited: 0,
     expired: 0,
     disabled: 0,

@@ -1,5 +1,6 @@
 package dev.covey.model;
 
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Validates the fields of records and API inputs. Each failure is thrown as a {@link Problem.Invalid}. */
@@ -83,6 +84,12 @@ public final class FieldChecks {
     /** Validates that a number is within an inclusive range. */
     public static void range(String field, long value, long least, long most) {
         that(value >= least && value <= most, field, "a number from " + least + " to " + most, value);
+    }
+
+    /** Validates a number from 0 to a maximum and returns it; empty for 0, which stands for none. */
+    public static <N extends Number> Optional<N> positiveOrNone(String field, Optional<N> value, long most) {
+        value.ifPresent(number -> range(field, number.longValue(), 0, most));
+        return value.filter(number -> number.longValue() > 0);
     }
 
     /** Validates that a count does not exceed a maximum. */

@@ -14,6 +14,7 @@ public enum Kind {
     INBOUND("inbounds", InboundSpec.class, InboundStatus.class),
     ROUTE("routes", RouteSpec.class, RouteStatus.class),
     USER("users", UserSpec.class, UserStatus.class),
+    PLAN("plans", PlanSpec.class, NoStatus.class),
     IMAGE("images", ImageSpec.class, NoStatus.class),
     FLAVOR("flavors", FlavorSpec.class, NoStatus.class),
     INSTANCE("instances", InstanceSpec.class, InstanceStatus.class),

@@ -1,6 +1,7 @@
 package dev.covey.model;
 
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,6 +21,7 @@ import java.util.Optional;
  * @param nodeTimeoutMillis 12,000 to 300,000, if it was changed; see {@link #nodeTimeout}
  * @param exposure what the cluster shows to whom, if that was changed; see {@link #exposureSettings}
  * @param requireTotp whether every administrator needs a second factor, if that was changed; see {@link #requiresTotp}
+ * @param timeZone an IANA name, if it was changed; see {@link #zone}
  */
 public record OwnClusterSpec(
         String profileTitle,
@@ -34,7 +36,8 @@ public record OwnClusterSpec(
         Optional<Long> electionTimeoutMillis,
         Optional<Long> nodeTimeoutMillis,
         Optional<ExposureSettings> exposure,
-        Optional<Boolean> requireTotp)
+        Optional<Boolean> requireTotp,
+        Optional<String> timeZone)
         implements ClusterSpec {
 
     /** Outlasts the pauses of a busy machine. A crashed leader is replaced without this wait. */
@@ -51,6 +54,8 @@ public record OwnClusterSpec(
         FieldChecks.text("supportUrl", supportUrl, 0, 255);
         electionTimeoutMillis.ifPresent(millis -> FieldChecks.range("electionTimeoutMillis", millis, 500, 30_000));
         nodeTimeoutMillis.ifPresent(millis -> FieldChecks.range("nodeTimeoutMillis", millis, 12_000, 300_000));
+        timeZone.ifPresent(name -> FieldChecks.that(
+                ZoneId.getAvailableZoneIds().contains(name), "timeZone", "a name such as Europe/Berlin or UTC", name));
         firewallPorts = List.copyOf(firewallPorts);
         FieldChecks.maxCount("firewallPorts", firewallPorts.size(), 64);
         guestAllowedNetworks =
@@ -64,6 +69,7 @@ public record OwnClusterSpec(
                 profileTitle,
                 "",
                 List.of(),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
@@ -92,7 +98,8 @@ public record OwnClusterSpec(
                 electionMillis,
                 nodeMillis,
                 exposure,
-                requireTotp);
+                requireTotp,
+                timeZone);
     }
 
     /** Returns a copy that requires a second factor, or does not. */
@@ -110,7 +117,8 @@ public record OwnClusterSpec(
                 electionTimeoutMillis,
                 nodeTimeoutMillis,
                 exposure,
-                Optional.of(required));
+                Optional.of(required),
+                timeZone);
     }
 
     /** Returns a copy with another allow list for instances. */
@@ -128,7 +136,8 @@ public record OwnClusterSpec(
                 electionTimeoutMillis,
                 nodeTimeoutMillis,
                 exposure,
-                requireTotp);
+                requireTotp,
+                timeZone);
     }
 
     /** Returns a copy that shows other things, or to others. */
@@ -146,7 +155,32 @@ public record OwnClusterSpec(
                 electionTimeoutMillis,
                 nodeTimeoutMillis,
                 Optional.of(other).filter(settings -> !settings.equals(ExposureSettings.DEFAULT)),
-                requireTotp);
+                requireTotp,
+                timeZone);
+    }
+
+    /** Returns a copy with another time zone. */
+    public OwnClusterSpec withTimeZone(Optional<String> name) {
+        return new OwnClusterSpec(
+                profileTitle,
+                supportUrl,
+                firewallPorts,
+                guestAllowedNetworks,
+                backups,
+                mail,
+                webhook,
+                address,
+                acme,
+                electionTimeoutMillis,
+                nodeTimeoutMillis,
+                exposure,
+                requireTotp,
+                name);
+    }
+
+    /** Returns the time zone of users' dates and resets. */
+    public ZoneId zone() {
+        return ZoneId.of(timeZone.orElse("UTC"));
     }
 
     /** Returns what the cluster shows to whom. */
@@ -213,7 +247,8 @@ public record OwnClusterSpec(
                 electionTimeoutMillis,
                 nodeTimeoutMillis,
                 exposure,
-                requireTotp);
+                requireTotp,
+                timeZone);
     }
 
     /** Returns the address that follows the active master. */

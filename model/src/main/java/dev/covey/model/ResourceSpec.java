@@ -8,6 +8,7 @@ public sealed interface ResourceSpec
                 InboundSpec,
                 RouteSpec,
                 UserSpec,
+                PlanSpec,
                 ImageSpec,
                 CloudSpec,
                 FlavorSpec,

@@ -1,5 +1,7 @@
 package dev.covey.model;
 
+import java.util.Optional;
+
 /**
  * A VPN user's account.
  *
@@ -8,14 +10,17 @@ package dev.covey.model;
  * @param credential sealed secret from which the UUID for each inbound is derived
  * @param subscription sealed subscription token
  * @param subscriptionHash hex SHA-256 of the token, used to look up the user
+ * @param planTerms the user's plan as it was last copied into the settings
  */
+@OmitsAbsentFields
 public record UserSpec(
         long number,
         UserSettings settings,
         long usedOffsetBytes,
         SealedSecret credential,
         SealedSecret subscription,
-        String subscriptionHash)
+        String subscriptionHash,
+        Optional<PlanSpec> planTerms)
         implements ResourceSpec {
 
     public UserSpec {
@@ -23,18 +28,34 @@ public record UserSpec(
         FieldChecks.range("usedOffsetBytes", usedOffsetBytes, 0, Long.MAX_VALUE);
     }
 
+    /** Creates an account without a plan. */
+    public UserSpec(
+            long number,
+            UserSettings settings,
+            long usedOffsetBytes,
+            SealedSecret credential,
+            SealedSecret subscription,
+            String subscriptionHash) {
+        this(number, settings, usedOffsetBytes, credential, subscription, subscriptionHash, Optional.empty());
+    }
+
+    /** Returns a copy whose settings are based on other terms, or on none. */
+    public UserSpec withPlanTerms(Optional<PlanSpec> terms) {
+        return new UserSpec(number, settings, usedOffsetBytes, credential, subscription, subscriptionHash, terms);
+    }
+
     /** Returns a copy with other settings. */
     public UserSpec withSettings(UserSettings other) {
-        return new UserSpec(number, other, usedOffsetBytes, credential, subscription, subscriptionHash);
+        return new UserSpec(number, other, usedOffsetBytes, credential, subscription, subscriptionHash, planTerms);
     }
 
     /** Returns a copy with the given usage offset. */
     public UserSpec withUsageOffset(long bytes) {
-        return new UserSpec(number, settings, bytes, credential, subscription, subscriptionHash);
+        return new UserSpec(number, settings, bytes, credential, subscription, subscriptionHash, planTerms);
     }
 
     /** Returns a copy with new secrets. */
     public UserSpec withSecrets(SealedSecret newCredential, SealedSecret newSubscription, String newHash) {
-        return new UserSpec(number, settings, usedOffsetBytes, newCredential, newSubscription, newHash);
+        return new UserSpec(number, settings, usedOffsetBytes, newCredential, newSubscription, newHash, planTerms);
     }
 }

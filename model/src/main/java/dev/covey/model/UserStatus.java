@@ -1,13 +1,31 @@
 package dev.covey.model;
 
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * The access state of a VPN user, written by the access controller.
  *
  * @param since cluster time of the last state change
+ * @param nextResetAt when the usage returns to zero; in the past while that waits for a disabled or expired user
+ * @param unusedAtBytes the lifetime traffic that a first use exceeds; present while a hold or the webhook waits for it
+ * @param announcedExpiry the expiry date whose approach was sent to the webhook
+ * @param announcedLimit the data limit in bytes whose approach was sent to the webhook
  */
-public record UserStatus(State state, Instant since) implements ResourceStatus {
+@OmitsAbsentFields
+public record UserStatus(
+        State state,
+        Instant since,
+        Optional<Instant> nextResetAt,
+        Optional<Long> unusedAtBytes,
+        Optional<Instant> announcedExpiry,
+        Optional<Long> announcedLimit)
+        implements ResourceStatus {
+
+    /** Creates a status that waits for nothing. */
+    public UserStatus(State state, Instant since) {
+        this(state, since, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+    }
 
     /** Returns a user's state. Most users never have another than active, so that needs no stored status. */
     public static State stateOf(Resource<UserSpec, UserStatus> user) {
@@ -19,6 +37,13 @@ public record UserStatus(State state, Instant since) implements ResourceStatus {
         ACTIVE,
         DISABLED,
         LIMITED,
-        EXPIRED
+        EXPIRED,
+        /** May connect, which starts the account's time. */
+        ON_HOLD;
+
+        /** Returns whether a user in this state may connect. */
+        public boolean allowsAccess() {
+            return this == ACTIVE || this == ON_HOLD;
+        }
     }
 }

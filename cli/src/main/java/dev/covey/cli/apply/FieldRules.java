@@ -34,6 +34,8 @@ final class FieldRules {
                 switch (field) {
                     case "node", "nodes", "prefer", "replicateTo" -> DeclaredKind.NODE;
                     case "route", "routes", "vpnRoute" -> DeclaredKind.ROUTE;
+                    case "plan" -> DeclaredKind.PLAN;
+                    case "owner" -> DeclaredKind.ADMIN;
                     case "flavor" -> DeclaredKind.FLAVOR;
                     case "keypair" -> DeclaredKind.KEYPAIR;
                     case "secrets", "login" -> DeclaredKind.SECRET;

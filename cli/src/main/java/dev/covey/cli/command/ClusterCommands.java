@@ -308,6 +308,12 @@ public final class ClusterCommands {
                     String profileTitle,
             @Option(names = "--support-url", paramLabel = "URL", description = "Support URL shown to users.") @Nullable
                     String supportUrl,
+            @Option(
+                            names = "--time-zone",
+                            paramLabel = "ZONE",
+                            description = "Time zone of users' dates, such as Asia/Tehran.")
+                    @Nullable
+                    String timeZone,
             @ApiField("guestAllowedNetworks")
                     @Option(
                             names = "--guest-allow-network",
@@ -332,7 +338,8 @@ public final class ClusterCommands {
                                     "How long a node can be silent before it is lost, up to 5m." + " Defaults to 12s.")
                     @Nullable
                     String nodeTimeout) {
-        ObjectNode body = elastic.body("name", name, "profileTitle", profileTitle, "supportUrl", supportUrl);
+        ObjectNode body = elastic.body(
+                "name", name, "profileTitle", profileTitle, "supportUrl", supportUrl, "timeZone", timeZone);
         exposure.addTo(body);
         if (guestNetworks != null) {
             guestNetworks.stream().filter(each -> !each.isEmpty()).forEach(body.putArray("guestAllowedNetworks")::add);

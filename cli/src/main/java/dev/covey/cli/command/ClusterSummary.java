@@ -42,6 +42,7 @@ final class ClusterSummary {
                 Column.of("Subscription port", "subscriptionPort"),
                 Column.of("Console networks", "consoleNetworks"),
                 Column.of("Trusted proxies", "trustedProxies"),
+                Column.of("Time zone", "timeZone"),
                 Column.of("Guests reach", "guestAllowedNetworks"),
                 Column.text("Timeouts", "election {electionTimeoutMillis} ms, node {nodeTimeoutMillis} ms"));
     }

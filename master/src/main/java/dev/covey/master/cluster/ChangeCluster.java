@@ -35,6 +35,7 @@ public record ChangeCluster(
         Optional<String> name,
         Optional<String> profileTitle,
         Optional<String> supportUrl,
+        Optional<String> timeZone,
         Optional<List<String>> guestAllowedNetworks,
         Optional<Long> electionTimeoutMillis,
         Optional<Long> nodeTimeoutMillis,
@@ -43,15 +44,26 @@ public record ChangeCluster(
         implements Command {
 
     private static final Map<String, Function<OwnClusterSpec, Object>> SETTINGS = Map.of(
-            "profileTitle", OwnClusterSpec::profileTitle,
-            "supportUrl", OwnClusterSpec::supportUrl,
-            "guestAllowedNetworks", OwnClusterSpec::guestAllowedNetworks,
-            "electionTimeoutMillis", OwnClusterSpec::electionTimeoutMillis,
-            "nodeTimeoutMillis", OwnClusterSpec::nodeTimeoutMillis,
-            "subscriptionUrls", own -> own.exposureSettings().subscriptionUrls(),
-            "subscriptionPort", own -> own.exposureSettings().subscriptionPort(),
-            "consoleNetworks", own -> own.exposureSettings().consoleNetworks(),
-            "trustedProxies", own -> own.exposureSettings().trustedProxies());
+            "profileTitle",
+            OwnClusterSpec::profileTitle,
+            "supportUrl",
+            OwnClusterSpec::supportUrl,
+            "timeZone",
+            OwnClusterSpec::zone,
+            "guestAllowedNetworks",
+            OwnClusterSpec::guestAllowedNetworks,
+            "electionTimeoutMillis",
+            OwnClusterSpec::electionTimeoutMillis,
+            "nodeTimeoutMillis",
+            OwnClusterSpec::nodeTimeoutMillis,
+            "subscriptionUrls",
+            own -> own.exposureSettings().subscriptionUrls(),
+            "subscriptionPort",
+            own -> own.exposureSettings().subscriptionPort(),
+            "consoleNetworks",
+            own -> own.exposureSettings().consoleNetworks(),
+            "trustedProxies",
+            own -> own.exposureSettings().trustedProxies());
 
     @Override
     public Kind kind() {
@@ -76,6 +88,7 @@ public record ChangeCluster(
                                 supportUrl.orElse(own.supportUrl()),
                                 electionTimeoutMillis.or(own::electionTimeoutMillis),
                                 nodeTimeoutMillis.or(own::nodeTimeoutMillis))
+                        .withTimeZone(timeZone.or(own::timeZone))
                         .withExposure(exposure.applyTo(own.exposureSettings(), context.resources()));
             case LinkedClusterSpec _, ElasticClusterSpec _ -> was;
         };

@@ -92,6 +92,7 @@ public final class ClusterEndpoints {
                 body.name(),
                 body.profileTitle(),
                 body.supportUrl(),
+                body.timeZone(),
                 body.guestAllowedNetworks(),
                 body.electionTimeoutMillis(),
                 body.nodeTimeoutMillis(),
@@ -121,6 +122,7 @@ public final class ClusterEndpoints {
      * @param name A new name.
      * @param profileTitle The title that users' apps show.
      * @param supportUrl Where users are sent for help; empty for none.
+     * @param timeZone The time zone of users' dates and resets, such as Europe/Berlin.
      * @param guestAllowedNetworks Private address ranges (CIDR) that every instance can reach.
      * @param electionTimeoutMillis How long the active master may be silent before the others elect a new one: 500 to
      *     30000.
@@ -138,6 +140,7 @@ public final class ClusterEndpoints {
             Optional<String> name,
             Optional<String> profileTitle,
             Optional<String> supportUrl,
+            Optional<String> timeZone,
             Optional<List<String>> guestAllowedNetworks,
             Optional<Long> electionTimeoutMillis,
             Optional<Long> nodeTimeoutMillis,

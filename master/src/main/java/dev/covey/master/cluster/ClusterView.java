@@ -38,6 +38,7 @@ import java.util.Optional;
 /**
  * This cluster, a linked cluster or an elastic cluster as the API returns it.
  *
+ * @param timeZone The time zone of users' dates and resets, such as Europe/Berlin.
  * @param guestAllowedNetworks Private address ranges (CIDR) that every instance can reach.
  * @param electionTimeoutMillis How long the active master may be silent before the others elect a new one: 500 to
  *     30000.
@@ -55,6 +56,7 @@ public record ClusterView(
         boolean self,
         String profileTitle,
         String supportUrl,
+        @OmittedIfEmpty Optional<String> timeZone,
         @OmittedIfEmpty Optional<List<String>> guestAllowedNetworks,
         @OmittedIfEmpty Optional<Long> electionTimeoutMillis,
         @OmittedIfEmpty Optional<Long> nodeTimeoutMillis,
@@ -125,6 +127,7 @@ public record ClusterView(
                 self,
                 settings.profileTitle(),
                 settings.supportUrl(),
+                Optional.of(settings.zone().getId()).filter(_ -> self),
                 Optional.of(settings.guestAllowedNetworks().orElse(List.of())).filter(_ -> self),
                 Optional.of(settings.electionTimeout().toMillis()).filter(_ -> self),
                 Optional.of(settings.nodeTimeout().toMillis()).filter(_ -> self),

@@ -165,6 +165,7 @@ public final class FleetEndpoints {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 new LabelPatch(body.labels()),
                 ExposureChange.NONE);
         return executor.change(call, change);

@@ -66,6 +66,13 @@ public final class RouteKind {
         }
     }
 
+    static List<String> names(List<String> ids, ViewContext context) {
+        return ids.stream()
+                .map(route -> context.name(Type.ROUTE, route))
+                .map(name -> name.isEmpty() ? "(deleted)" : name)
+                .toList();
+    }
+
     private static List<Resource<InboundSpec, InboundStatus>> members(Resources resources, Resource<?, ?> route) {
         return resources.list(Type.INBOUND).stream()
                 .filter(inbound -> inbound.spec().route().equals(route.id()))

@@ -7,6 +7,7 @@ import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.auth.SecretIndex;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.master.platform.kinds.ResourceChange;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.ResourceSettings;
@@ -20,7 +21,9 @@ import dev.covey.model.UserSpec;
 import dev.covey.model.UserStatus;
 import dev.covey.model.ValueFormat;
 import dev.covey.runtime.resource.TransactionBuilder;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /** VPN users. What an administrator may set is in {@link UserSettings}. */
 public final class UserKind {
@@ -74,8 +77,25 @@ public final class UserKind {
                         Column.of("Expires", "expiresAt", ValueFormat.DATE).orElse("never"),
                         Column.of("Online", "online"),
                         Column.of("Routes", "routeNames").orElse("all").detail(),
+                        Column.of("Plan", "planName").detail(),
+                        Column.of("Owner", "ownerName").detail(),
+                        Column.of("Next reset", "status.nextResetAt", ValueFormat.DATE)
+                                .detail(),
+                        Column.of("After first use", "holdSeconds", ValueFormat.SECONDS)
+                                .detail(),
                         Column.of("Note", "note"));
     }
+
+    /**
+     * Whether a user may connect.
+     *
+     * @param since When the state last changed.
+     * @param nextResetAt When the usage returns to zero.
+     */
+    public record UserStatusView(
+            UserStatus.State state,
+            Instant since,
+            @OmittedIfEmpty Optional<Instant> nextResetAt) {}
 
     /** A VPN user as the API returns it. */
     public record UserView(
@@ -86,13 +106,19 @@ public final class UserKind {
             long upBytes,
             long downBytes,
             List<String> routeNames,
+            @OmittedIfEmpty Optional<String> planName,
+            @OmittedIfEmpty Optional<String> ownerName,
             int online,
-            UserStatus status) {
+            UserStatusView status) {
 
         /** Builds the view of a stored resource. */
         public static UserView of(Resource<?, ?> resource, UserSpec spec, ViewContext context) {
             UsageCounter counter = UsageCounter.of(context.resources().view(), spec.number());
-            var initial = spec.settings().enabled() ? UserStatus.State.ACTIVE : UserStatus.State.DISABLED;
+            var enabled = spec.settings().startsOnFirstUse() ? UserStatus.State.ON_HOLD : UserStatus.State.ACTIVE;
+            var initial = spec.settings().enabled() ? enabled : UserStatus.State.DISABLED;
+            UserStatus status = resource.status()
+                    .map(UserStatus.class::cast)
+                    .orElse(new UserStatus(initial, resource.meta().createdAt()));
             return new UserView(
                     ResourceHeader.of(resource),
                     spec.number(),
@@ -100,14 +126,11 @@ public final class UserKind {
                     counter.used(spec.usedOffsetBytes()),
                     counter.up(),
                     counter.down(),
-                    spec.settings().routes().stream()
-                            .map(route -> context.name(Type.ROUTE, route))
-                            .map(name -> name.isEmpty() ? "(deleted)" : name)
-                            .toList(),
+                    RouteKind.names(spec.settings().routes(), context),
+                    spec.settings().plan().map(id -> context.name(Type.PLAN, id)),
+                    spec.settings().owner().map(id -> context.name(Type.ADMIN, id)),
                     context.onlineUsers().contains(spec.number()) ? 1 : 0,
-                    resource.status()
-                            .map(UserStatus.class::cast)
-                            .orElse(new UserStatus(initial, resource.meta().createdAt())));
+                    new UserStatusView(status.state(), status.since(), status.nextResetAt()));
         }
     }
 

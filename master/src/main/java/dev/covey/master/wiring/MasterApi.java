@@ -97,6 +97,7 @@ import dev.covey.master.platform.server.EmbeddedHttpServer;
 import dev.covey.master.platform.server.ListenerPolicy;
 import dev.covey.master.platform.server.ListenerSet;
 import dev.covey.master.vpn.InboundKind;
+import dev.covey.master.vpn.PlanKind;
 import dev.covey.master.vpn.RouteKind;
 import dev.covey.master.vpn.UserKind;
 import dev.covey.master.vpn.UserLinkEndpoints;
@@ -484,6 +485,7 @@ public final class MasterApi implements AutoCloseable {
             all.addAll(kinds.of(
                     new InboundKind(trust.seals(), dependencies.outside().probe()).declare()));
             all.addAll(kinds.of(RouteKind.declare()));
+            all.addAll(kinds.of(PlanKind.declare()));
             all.addAll(kinds.of(UserKind.declare(trust.seals())));
             all.addAll(new UserLinkEndpoints(executor, subscriptions).endpoints());
             all.addAll(new SubscriptionEndpoint(subscriptions).endpoints());

@@ -1,6 +1,7 @@
 package dev.covey.model.json;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.covey.model.OmitsAbsentFields;
 import dev.covey.model.Setting;
 import dev.covey.model.StateEnum;
 import java.io.Serial;
@@ -27,7 +28,7 @@ final class ModelIntrospector extends JacksonAnnotationIntrospector {
     /** Leaves out a setting that has no value, instead of writing null. */
     @Override
     public JsonInclude.Value findPropertyInclusion(MapperConfig<?> config, Annotated member) {
-        return member.hasAnnotation(Setting.class)
+        return member.hasAnnotation(Setting.class) || member.hasAnnotation(OmitsAbsentFields.class)
                 ? JsonInclude.Value.empty().withValueInclusion(JsonInclude.Include.NON_ABSENT)
                 : super.findPropertyInclusion(config, member);
     }

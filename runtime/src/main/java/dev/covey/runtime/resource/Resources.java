@@ -19,6 +19,8 @@ import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -88,6 +90,11 @@ public final class Resources {
     /** Returns what the cluster shows to whom; the default until the cluster's row has arrived. */
     public ExposureSettings exposure() {
         return ownCluster().map(cluster -> cluster.spec().exposureSettings()).orElse(ExposureSettings.DEFAULT);
+    }
+
+    /** Returns the cluster's time zone; UTC until the cluster's row has arrived. */
+    public ZoneId timeZone() {
+        return ownCluster().map(cluster -> cluster.spec().zone()).orElse(ZoneOffset.UTC);
     }
 
     /** All resources of a kind, ordered by id. */

@@ -190,6 +190,7 @@ public final class ScriptCommandParser {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 LabelPatch.UNCHANGED,
                 ExposureChange.NONE);
     }

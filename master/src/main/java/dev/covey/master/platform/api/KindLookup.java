@@ -23,6 +23,7 @@ public final class KindLookup {
             case INBOUND -> Type.INBOUND;
             case ROUTE -> Type.ROUTE;
             case USER -> Type.USER;
+            case PLAN -> Type.PLAN;
             case IMAGE -> Type.IMAGE;
             case FLAVOR -> Type.FLAVOR;
             case INSTANCE -> Type.INSTANCE;

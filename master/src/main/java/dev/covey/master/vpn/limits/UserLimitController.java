@@ -121,7 +121,7 @@ public final class UserLimitController implements Controller {
                                 "user_expired",
                                 subject,
                                 "User '%s' has expired.".formatted(user.name())));
-            case ACTIVE, DISABLED -> {}
+            case ACTIVE, ON_HOLD, DISABLED -> {}
         }
         return ReconcilePlan.of(builder, user.name() + " is " + EnumNames.of(now));
     }

@@ -17,7 +17,7 @@ final class SubscriptionNotices {
     /** Why this account may not use the service; absent if it may. */
     static Optional<Notice> of(AccountSummary account) {
         return switch (account.state()) {
-            case ACTIVE -> Optional.empty();
+            case ACTIVE, ON_HOLD -> Optional.empty();
             case DISABLED -> Optional.of(new Notice("Access is switched off"));
             case LIMITED -> Optional.of(new Notice("Data used up: " + AmountFormatter.bytes(account.limit())));
             case EXPIRED -> account.expiresAt().map(end -> new Notice(expired(end)));

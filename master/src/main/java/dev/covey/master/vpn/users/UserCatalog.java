@@ -149,7 +149,7 @@ public final class UserCatalog implements SharedAssignments {
 
     private UserAssignment account(Resource<UserSpec, UserStatus> user, @Nullable UserAssignment before) {
         UserSpec spec = user.spec();
-        boolean allowed = spec.settings().enabled() && UserStatus.stateOf(user) == UserStatus.State.ACTIVE;
+        boolean allowed = spec.settings().enabled() && UserStatus.stateOf(user).allowsAccess();
         if (before != null && before.specRevision() == user.revision()) {
             return before.allowed(allowed && before.hasCredential());
         }

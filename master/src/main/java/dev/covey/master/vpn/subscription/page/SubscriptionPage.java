@@ -65,6 +65,7 @@ public final class SubscriptionPage {
     private static String state(State state) {
         return switch (state) {
             case ACTIVE -> "active";
+            case ON_HOLD -> "starts with the first use";
             case DISABLED -> "switched off";
             case LIMITED -> "data used up";
             case EXPIRED -> "expired";
