@@ -1,25 +1,50 @@
 package dev.covey.model;
 
+import dev.covey.model.json.Json;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What an administrator decides about an inbound.
  *
  * @param node Its worker.
  * @param route Its route; empty for none.
- * @param port The TCP port that it listens on. A new inbound gets the first free port from 8446.
- * @param masquerade HOST[:PORT] of the TLS 1.3 site that it looks like.
+ * @param port The TCP port that it listens on. A new inbound gets the first free port from 8446. Inbounds can share
+ *     one.
+ * @param masquerade HOST[:PORT] of the TLS 1.3 site that it looks like. Reality needs one.
  * @param blockTorrents Whether it blocks BitTorrent.
  * @param allowedNetworks Private address ranges (CIDR) that every user of this inbound can reach.
  * @param ownSite Whether the masquerade is a domain of this cluster. The inbound then shares port 443 with all sites.
  * @param localPort The port at 127.0.0.1 of a web server on its worker that serves the masquerade site; 0 for none.
  * @param proxyProtocol Whether the web server at the local port gets each visitor's address in a PROXY header.
+ * @param protocol Its protocol. VMess is legacy.
+ * @param transport What carries the protocol; ws is WebSocket.
+ * @param security Its encryption. The default is none for Shadowsocks, reality for VLESS where possible, otherwise tls.
+ * @param path The HTTP path, or the name of the gRPC service. The default is hard to guess.
+ * @param cipher The cipher of Shadowsocks. The default is 2022-blake3-aes-128-gcm; those without 2022 are legacy.
+ * @param serverNames The names that apps may ask for; they are given the first. TLS needs one. Reality defaults to the
+ *     masquerade site.
+ * @param advertise Addresses of a CDN or relay that apps get instead of the worker's, with optional ?sni=NAME,
+ *     host=NAME and security=tls as in a URL.
+ * @param enabled Whether its worker runs it.
+ * @param fallback Whether users get it in addition to their usual inbound of the route.
+ * @param selfSigned Whether Covey signs its certificate itself, instead of ordering one by ACME.
+ * @param acmeDirectory The ACME directory to order from, which accepts its terms. Defaults to that of the masters, or
+ *     to Let's Encrypt.
+ * @param certificate Your own certificate chain, in PEM.
+ * @param key The key of your own certificate, in PEM.
+ * @param privateKey An existing Reality key, in base64url.
+ * @param shortIds Existing Reality short ids, each 0-16 hexadecimal digits.
+ * @param serverKey An existing server key of Shadowsocks 2022, in base64.
  */
 public record InboundSettings(
         @Setting(fixed = true, refersTo = Kind.NODE) String node,
         @Setting(byDefault = "\"\"", refersTo = Kind.ROUTE) String route,
         @Setting(computed = true, min = 1, max = 65535) int port,
-        @Setting(label = "HOST[:PORT]") String masquerade,
+        @Setting(byDefault = "\"\"", label = "HOST[:PORT]") String masquerade,
         @Setting(byDefault = "false") boolean blockTorrents,
 
         @Setting(byDefault = "[]", option = "--allow-network", label = "CIDR")
@@ -27,17 +52,81 @@ public record InboundSettings(
 
         @Setting(byDefault = "false") boolean ownSite,
         @Setting(byDefault = "0", min = 0, max = 65535) int localPort,
-        @Setting(byDefault = "false") boolean proxyProtocol) {
+        @Setting(byDefault = "false") boolean proxyProtocol,
+        @Setting(fixed = true, byDefault = "\"vless\"") WayIn.Protocol protocol,
+        @Setting(fixed = true, byDefault = "\"tcp\"") WayIn.Transport transport,
 
-    /** Creates settings with a masquerade site on the internet. */
-    public InboundSettings(
-            String node, String route, int port, String masquerade, boolean blockTorrents, List<String> networks) {
-        this(node, route, port, masquerade, blockTorrents, networks, false, 0, false);
+        @Setting(fixed = true, computed = true, byDefault = "\"reality\"")
+        WayIn.Security security,
+
+        @Setting(computed = true, byDefault = "\"\"") String path,
+
+        @Setting(fixed = true, computed = true, byDefault = "\"\"")
+        String cipher,
+
+        @Setting(byDefault = "[]", option = "--server-name", label = "HOST")
+        List<String> serverNames,
+
+        @Setting(byDefault = "[]", label = "HOST[:PORT]") List<String> advertise,
+        @Setting(byDefault = "true") boolean enabled,
+        @Setting(byDefault = "false") boolean fallback,
+        @Setting(byDefault = "false") boolean selfSigned,
+        @Setting(byDefault = "\"\"", label = "URL") String acmeDirectory,
+
+        @Setting(writeOnly = true, format = ValueFormat.FILE)
+        Optional<String> certificate,
+
+        @Setting(writeOnly = true, format = ValueFormat.FILE)
+        Optional<String> key,
+
+        @Setting(writeOnly = true, format = ValueFormat.FILE)
+        Optional<String> privateKey,
+
+        @Setting(writeOnly = true, option = "--short-id", label = "HEX")
+        Optional<List<String>> shortIds,
+
+        @Setting(writeOnly = true, format = ValueFormat.FILE)
+        Optional<String> serverKey) {
+
+    /** Returns the default settings: VLESS with Reality, and a masquerade site on the internet. */
+    public static InboundSettings of(String node, String route, int port, String masquerade) {
+        return Json.read(
+                Json.tree(Map.of("node", node, "route", route, "port", port, "masquerade", masquerade)),
+                InboundSettings.class);
     }
 
     public InboundSettings {
         FieldChecks.port("port", port);
-        HostPort.parse("masquerade", masquerade, 443);
+        WayIn way = new WayIn(protocol, transport, security, path, cipher);
+        serverNames = serverNames.stream()
+                .map(name -> name.toLowerCase(Locale.ROOT))
+                .distinct()
+                .toList();
+        advertise = List.copyOf(advertise);
+        checkNames(security, masquerade, serverNames);
+        checkAdvertised(advertise, way, acceptedNames(serverNames, masquerade));
+        boolean reality = security == WayIn.Security.REALITY;
+        FieldChecks.require(
+                reality
+                        || !(ownSite
+                                || localPort != 0
+                                || privateKey.isPresent()
+                                || shortIds.filter(ids -> !ids.isEmpty()).isPresent()),
+                "security",
+                "must be reality for an own site, a local port, a private key or short ids.");
+        FieldChecks.require(
+                security == WayIn.Security.TLS || !(selfSigned || certificate.isPresent() || !acmeDirectory.isEmpty()),
+                "security",
+                "must be tls for a certificate.");
+        FieldChecks.require(
+                certificate.isPresent() == key.isPresent(), "key", "and the certificate must be given together.");
+        FieldChecks.require(
+                acmeDirectory.matches("|(https|acme)://[!-~]{2,240}"), "acmeDirectory", "must be an https URL.");
+        FieldChecks.require(
+                serverKey.map(String::strip).map(way::acceptsKey).orElse(true),
+                "serverKey",
+                "must be base64 of 16 bytes for 2022-blake3-aes-128-gcm, or of 32 for 2022-blake3-aes-256-gcm.");
+        FieldChecks.require(enabled || !ownSite, "enabled", "cannot be off while it passes visitors on to sites.");
         FieldChecks.range("localPort", localPort, 0, 65535);
         FieldChecks.require(localPort != port, "localPort", "cannot be the inbound's own port.");
         FieldChecks.require(!ownSite || localPort == 0, "localPort", "cannot be combined with an own site.");
@@ -47,9 +136,74 @@ public record InboundSettings(
         CidrBlock.checkAllowList("allowedNetworks", allowedNetworks);
     }
 
+    private static void checkNames(WayIn.Security security, String masquerade, List<String> names) {
+        FieldChecks.maxCount("serverNames", names.size(), 64);
+        names.forEach(name -> FieldChecks.host("serverNames", name));
+        if (security == WayIn.Security.REALITY) {
+            FieldChecks.require(!masquerade.isEmpty(), "masquerade", "is required.");
+            HostPort.parse("masquerade", masquerade, 443);
+        } else {
+            boolean tls = security == WayIn.Security.TLS;
+            FieldChecks.require(masquerade.isEmpty(), "masquerade", "is only for Reality.");
+            FieldChecks.require(
+                    names.isEmpty() != tls, "serverNames", tls ? "is required for TLS." : "needs TLS or Reality.");
+        }
+    }
+
+    private static void checkAdvertised(List<String> addresses, WayIn way, List<String> names) {
+        FieldChecks.maxCount("advertise", addresses.size(), 32);
+        boolean reality = way.security() == WayIn.Security.REALITY;
+        for (String text : addresses) {
+            AdvertisedAddress address = AdvertisedAddress.parse(text, 443);
+            FieldChecks.require(
+                    !address.tls() || !(reality || way.usesUdpPort()),
+                    "advertise",
+                    "cannot add TLS to Reality or Shadowsocks.");
+            FieldChecks.require(
+                    !reality || address.serverName().isEmpty() || names.contains(address.serverName()),
+                    "advertise",
+                    "has an sni that is not among the server names, so Reality would refuse it.");
+        }
+    }
+
+    /** How apps talk to it. */
+    public WayIn way() {
+        return new WayIn(protocol, transport, security, path, cipher);
+    }
+
+    /** The server names that it answers to; none without TLS or Reality. */
+    public List<String> acceptedNames() {
+        return acceptedNames(serverNames, masquerade);
+    }
+
+    private static List<String> acceptedNames(List<String> given, String masquerade) {
+        return given.isEmpty() && !masquerade.isEmpty()
+                ? List.of(HostPort.parse("masquerade", masquerade, 443).host().toLowerCase(Locale.ROOT))
+                : given;
+    }
+
+    /** Returns a copy with other values, by the names of their fields. */
+    public InboundSettings with(Map<String, ?> changes) {
+        ObjectNode fields = Json.tree(this);
+        fields.setAll(Json.tree(changes));
+        return Json.read(fields, InboundSettings.class);
+    }
+
+    /** Returns a copy without the write-only fields. */
+    public InboundSettings withoutKeys() {
+        return Json.read(
+                Json.tree(this).remove(List.of("certificate", "key", "privateKey", "shortIds", "serverKey")),
+                InboundSettings.class);
+    }
+
     /** Returns a copy in the given route; empty for none. */
     public InboundSettings inRoute(String other) {
-        return new InboundSettings(
-                node, other, port, masquerade, blockTorrents, allowedNetworks, ownSite, localPort, proxyProtocol);
+        return with(Map.of("route", other));
+    }
+
+    /** Omits the keys. */
+    @Override
+    public String toString() {
+        return Json.text(withoutKeys());
     }
 }

@@ -1,21 +1,27 @@
 package dev.covey.model;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * An entry point into the VPN on one worker.
  *
- * @param privateKey the sealed X25519 key for Reality
- * @param publicKey the key for clients, in base64url
- * @param shortIds 1-8 Reality short ids, each 2-16 hexadecimal digits
+ * @param privateKey the sealed X25519 key for Reality. Every inbound has one, because other secrets derive from it.
+ * @param publicKey the key that all clients get: Reality's in base64url, the server key of Shadowsocks 2022, or empty
+ * @param shortIds up to 64 Reality short ids, each 0-16 hexadecimal digits
+ * @param tls present if its security is TLS
  */
 public record InboundSpec(
-        InboundSettings settings, Protocol protocol, SealedSecret privateKey, String publicKey, List<String> shortIds)
+        InboundSettings settings,
+        SealedSecret privateKey,
+        String publicKey,
+        List<String> shortIds,
+        Optional<InboundTls> tls)
         implements ResourceSpec {
 
-    /** The supported VPN protocols. */
-    public enum Protocol {
-        VLESS_REALITY
+    /** Creates an inbound without a certificate. */
+    public InboundSpec(InboundSettings settings, SealedSecret privateKey, String publicKey, List<String> shortIds) {
+        this(settings, privateKey, publicKey, shortIds, Optional.empty());
     }
 
     public InboundSpec {
@@ -23,11 +29,12 @@ public record InboundSpec(
         if (!settings.route().isEmpty()) {
             FieldChecks.id("route", settings.route());
         }
-        FieldChecks.text("publicKey", publicKey, 43, 43);
+        boolean reality = settings.security() == WayIn.Security.REALITY;
+        FieldChecks.text("publicKey", publicKey, reality ? 43 : 0, reality ? 43 : 44);
         shortIds = List.copyOf(shortIds);
-        FieldChecks.range("shortIds", shortIds.size(), 1, 8);
+        FieldChecks.range("shortIds", shortIds.size(), reality ? 1 : 0, 64);
         for (String id : shortIds) {
-            FieldChecks.that(id.matches("([0-9a-f]{2}){1,8}"), "shortIds", "2-16 hexadecimal digits", id);
+            FieldChecks.that(id.matches("([0-9a-f]{2}){0,8}"), "shortIds", "up to 8 pairs of hexadecimal digits", id);
         }
     }
 
@@ -46,7 +53,7 @@ public record InboundSpec(
         return settings.port();
     }
 
-    /** The masquerade site with its port. */
+    /** The masquerade site with its port. Only Reality has one. */
     public HostPort site() {
         return HostPort.parse("masquerade", settings.masquerade(), 443);
     }
@@ -63,11 +70,26 @@ public record InboundSpec(
 
     /** Returns a copy with other settings. */
     public InboundSpec withSettings(InboundSettings other) {
-        return new InboundSpec(other, protocol, privateKey, publicKey, shortIds);
+        return new InboundSpec(other, privateKey, publicKey, shortIds, tls);
     }
 
     /** Returns a copy in the given route; empty for none. */
     public InboundSpec inRoute(String other) {
         return withSettings(settings.inRoute(other));
+    }
+
+    /** Returns a copy with other keys. */
+    public InboundSpec withKeys(SealedSecret secret, String forClients, List<String> ids) {
+        return new InboundSpec(settings, secret, forClients, ids, tls);
+    }
+
+    /** Returns a copy with another certificate or issuer. */
+    public InboundSpec withTls(InboundTls other) {
+        return new InboundSpec(settings, privateKey, publicKey, shortIds, Optional.of(other));
+    }
+
+    /** The certificate that it shows, if it has one. */
+    public Optional<DomainSpec.Certificate> certificate() {
+        return tls.flatMap(InboundTls::certificate);
     }
 }

@@ -42,6 +42,7 @@ public record InboundStatus(State state, String why, long observedGeneration, Op
         PENDING,
         ACTIVE,
         FAILED,
-        UNAVAILABLE
+        UNAVAILABLE,
+        DISABLED
     }
 }

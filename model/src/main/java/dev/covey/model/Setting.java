@@ -10,7 +10,10 @@ import java.lang.annotation.RetentionPolicy;
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Setting {
 
-    /** The default value, as JSON. Without one the setting is required, unless it is optional or computed. */
+    /**
+     * The default value, as JSON. Without one the setting is required, unless it is optional or computed. A stored row
+     * that lacks the field is read with this value, even if it is computed.
+     */
     String byDefault() default "";
 
     /** True if the master chooses a value when the resource is created without one. */
@@ -18,6 +21,9 @@ public @interface Setting {
 
     /** True if it cannot change once the resource exists. */
     boolean fixed() default false;
+
+    /** True for an optional input, such as a key, that the kind takes out of the settings before they are stored. */
+    boolean writeOnly() default false;
 
     /** The kind whose ids it holds, if any. Users may give names instead. They must exist when it is set. */
     Kind[] refersTo() default {};

@@ -7,9 +7,10 @@ import java.util.Set;
 /** What the OpenAPI document does not say about fields. A field's name means the same in every kind. */
 final class FieldRules {
 
-    private static final Set<String> SECRETS = Set.of("password", "passphrase", "secret", "secretKey", "key", "value");
+    private static final Set<String> SECRETS =
+            Set.of("password", "passphrase", "secret", "secretKey", "privateKey", "serverKey", "key", "value");
     private static final Set<String> SEALED = Set.of("environment", "userData");
-    private static final Set<String> ORDERED = Set.of("command", "bridges");
+    private static final Set<String> ORDERED = Set.of("command", "bridges", "serverNames", "advertise");
 
     private FieldRules() {}
 

@@ -71,7 +71,8 @@ record SiteDirectory(Resources resources) {
     void checkRemoval(List<Resource<DomainSpec, NoStatus>> removed) {
         Set<String> ids = removed.stream().map(Resource::id).collect(Collectors.toSet());
         for (var inbound : resources.list(Type.INBOUND)) {
-            String host = inbound.spec().site().host();
+            String host =
+                    inbound.spec().settings().ownSite() ? inbound.spec().site().host() : "";
             List<String> serving = resources.list(Type.DOMAIN).stream()
                     .filter(domain -> inbound.spec().settings().ownSite()
                             && SiteAddress.parse(domain.name()).covers(host))

@@ -9,14 +9,16 @@ import dev.covey.model.InboundStatus;
 import dev.covey.model.Kind;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.model.json.EnumNames;
+import dev.covey.model.WayIn;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.wire.EndpointItems;
 import dev.covey.wire.v1.EgressItem;
 import dev.covey.wire.v1.InboundItem;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.ItemStatus;
 import dev.covey.wire.v1.NodeAddress;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -34,7 +36,12 @@ public record InboundAssignments(SecretUnsealer unsealer, Supplier<List<NodeAddr
 
     @Override
     public List<PlacedItem> build(Resources resources, String id) {
-        return resources.get(Type.INBOUND, id).map(this::inbound).stream().toList();
+        return resources
+                .get(Type.INBOUND, id)
+                .filter(inbound -> inbound.spec().settings().enabled())
+                .map(this::inbound)
+                .stream()
+                .toList();
     }
 
     private PlacedItem inbound(Resource<InboundSpec, InboundStatus> inbound) {
@@ -43,20 +50,17 @@ public record InboundAssignments(SecretUnsealer unsealer, Supplier<List<NodeAddr
         InboundItem.Builder item = InboundItem.newBuilder()
                 .setId(inbound.id())
                 .setGeneration(inbound.meta().generation())
-                .setProtocol(EnumNames.of(spec.protocol()))
                 .setPort(spec.port())
-                .setMasqueradeHost(spec.site().host())
-                .setMasqueradePort(spec.site().port())
                 .setLocalPort(spec.sitePort())
                 .setProxyProtocol(spec.sendsProxyHeader())
                 .setBlockTorrents(spec.settings().blockTorrents())
                 .setEgress(EgressItem.newBuilder()
                         .addAllAllowedNetworks(spec.settings().allowedNetworks())
                         .addAllNodes(nodeAddresses.get()))
-                .setPrivateKey(privateKey)
                 .setProbeCredential(ProbeCoordinator.credential(privateKey))
                 .addAllShortIds(spec.shortIds())
                 .setRoute(spec.route());
+        addWay(item, inbound, privateKey);
         return new PlacedItem(
                 spec.node(),
                 Item.newBuilder()
@@ -64,6 +68,28 @@ public record InboundAssignments(SecretUnsealer unsealer, Supplier<List<NodeAddr
                         .setInbound(item)
                         .build(),
                 spec.route().isEmpty() ? Set.of(ANY_INBOUND) : Set.of(ANY_INBOUND, spec.route()));
+    }
+
+    private void addWay(InboundItem.Builder item, Resource<InboundSpec, InboundStatus> inbound, String realityKey) {
+        InboundSpec spec = inbound.spec();
+        WayIn way = spec.settings().way();
+        item.setProtocol("vlessReality").addAllServerNames(spec.settings().serverNames());
+        if (!way.equals(WayIn.DEFAULT)) {
+            item.setProtocol("way").setWay(EndpointItems.item(way));
+        }
+        switch (way.security()) {
+            case REALITY ->
+                item.setMasqueradeHost(spec.site().host().toLowerCase(Locale.ROOT))
+                        .setMasqueradePort(spec.site().port())
+                        .setPrivateKey(realityKey);
+            case TLS -> {
+                item.setAcmeAccount(spec.tls().orElseThrow().challenge());
+                spec.certificate()
+                        .ifPresent(held -> item.setCertificate(held.chain())
+                                .setPrivateKey(unsealer.open(inbound.key().specRow(), held.key())));
+            }
+            case NONE -> item.setPrivateKey(spec.publicKey());
+        }
     }
 
     @Override

@@ -17,11 +17,15 @@ import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.KindDescription.Column;
 import dev.covey.model.NodePurpose;
+import dev.covey.model.SealedSecret;
 import dev.covey.model.SharedPorts;
 import dev.covey.model.Type;
+import dev.covey.model.ValueFormat;
+import dev.covey.model.WayIn;
 import dev.covey.pki.keys.RealityKeys;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.Resources;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
@@ -58,25 +62,35 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
                                         InboundSpec::settings,
                                         InboundSpec::withSettings,
                                         this::create)
-                                .computing(InboundKind::freePort)
+                                .computing("port", InboundKind::freePort)
+                                .computing(
+                                        "security",
+                                        (request, _) -> WayDefaults.of(request).usualSecurity())
+                                .computing(
+                                        "cipher",
+                                        (request, _) -> WayDefaults.of(request).usualCipher())
+                                .computing("path", WayDefaults::path)
+                                .completing(new InboundKeys(seals)::complete)
                                 .check(InboundKind::check)
                                 .precheck(this::checkSite),
                         FORCE)
                 .delete("Deletes an inbound.", (inbound, change) -> {
                     CommandPreconditions.unlocked(change.resources());
+                    PortSharingCheck.mayLeave(inbound, change.resources());
                     return change.delete(inbound);
                 })
                 .deletionPlan((inbound, views) -> new DeletionPlanner(views.resources(), views.live()).inbound(inbound))
                 .afterCreation("It is on node '{nodeName}', port {port}.")
                 .note("create", OPENED, "allowedNetworks")
                 .note("update", OPENED, "allowedNetworks")
-                .note("update", REFRESH, "port", "masquerade")
+                .note("update", REFRESH, "port", "masquerade", "path", "serverNames")
                 .labelSwitch("probes", "Have workers probe it (the default), or offer it unchecked.")
                 .columns(
                         "Manages inbounds (VPN entry points on workers).",
                         Column.of("Node", "nodeName"),
                         Column.of("Port", "port"),
                         Column.of("Route", "routeName"),
+                        Column.of("Way", "way"),
                         Column.of("Masquerade", "masquerade"),
                         Column.of("State", "status.state"),
                         Column.of("Online", "online"),
@@ -87,6 +101,8 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
                         Column.of("Allowed networks", "allowedNetworks").detail(),
                         Column.of("Own site", "ownSite").detail(),
                         Column.of("Local port", "localPort").detail(),
+                        Column.of("Certificate expires", "certificateExpiresAt", ValueFormat.DATE)
+                                .detail(),
                         Column.of("Probes", "labels.probes").detail(),
                         Column.of("Public key", "publicKey").detail());
     }
@@ -94,12 +110,13 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
     private InboundSpec create(InboundSettings settings, ResourceChange change) {
         IdGenerator ids = change.context().ids();
         RealityKeys keys = RealityKeys.generate(ids::secret);
-        return new InboundSpec(
-                settings,
-                InboundSpec.Protocol.VLESS_REALITY,
-                seals.seal(change.key().specRow(), keys.privateKey()),
-                keys.publicKey(),
-                List.of(RealityKeys.shortId(ids::secret)));
+        SealedSecret sealed = seals.seal(change.key().specRow(), keys.privateKey());
+        if (settings.security() == WayIn.Security.REALITY) {
+            return new InboundSpec(settings, sealed, keys.publicKey(), List.of(RealityKeys.shortId(ids::secret)));
+        }
+        int keyBytes = settings.way().keyBytes();
+        String serverKey = keyBytes == 0 ? "" : Base64.getEncoder().encodeToString(ids.secret(keyBytes));
+        return new InboundSpec(settings, sealed, serverKey, List.of());
     }
 
     private static int freePort(ObjectNode request, Resources resources) {
@@ -120,6 +137,10 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
                 && !(sameSharing && before.orElseThrow().masquerade().equals(settings.masquerade()))) {
             OwnSiteCheck.check(settings, change);
         }
+        if (!settings.ownSite()) {
+            old.ifPresent(inbound -> PortSharingCheck.mayLeave(inbound, resources));
+        }
+        boolean shared = PortSharingCheck.check(settings, change);
         if (sameSharing && before.orElseThrow().port() == settings.port()) {
             return;
         }
@@ -134,9 +155,11 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
         }
         PortPlan ports = new PortPlan(resources, node, change.key().id());
         if (settings.ownSite()) {
-            ports.freeForOwnSite(settings.port());
+            if (!shared) {
+                ports.freeForOwnSite(settings.port());
+            }
             ports.freeToShare(SharedPorts.HTTP);
-        } else {
+        } else if (!shared) {
             ports.free(settings.port());
         }
         change.builder().expectUnchanged(Key.specPrefix(Kind.INBOUND));
@@ -144,7 +167,7 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
 
     private void checkSite(WriteRequest write) {
         SiteField given = RequestBinder.readPart(write.json(), SiteField.class);
-        Optional<String> masquerade = given.masquerade();
+        Optional<String> masquerade = given.masquerade().filter(site -> !site.isEmpty());
         // Only its worker can reach a site on that worker.
         boolean local = given.ownSite().orElse(false) || given.localPort().orElse(0) != 0;
         if (masquerade.isEmpty() || local || write.flags().contains(FORCE)) {

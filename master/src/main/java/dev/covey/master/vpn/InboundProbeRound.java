@@ -99,12 +99,16 @@ public final class InboundProbeRound {
         for (ProbedInbound inbound : targets(node)) {
             ProbeTarget.Builder target =
                     inbound.target().toBuilder().setOwn(inbound.node().equals(node));
-            request.addTargets(
-                    probingFully.contains(node)
-                            ? target
-                            : target.clearCredential().clearPublicKey().clearShortId());
+            request.addTargets(probingFully.contains(node) ? target : withoutKeys(target));
         }
         return request.getTargetsCount() == 0 ? Optional.empty() : Optional.of(request.build());
+    }
+
+    private static ProbeTarget.Builder withoutKeys(ProbeTarget.Builder target) {
+        if (target.hasEndpoint()) {
+            target.getEndpointBuilder().clearPublicKey().clearShortId().clearPinnedCertificate();
+        }
+        return target.clearCredential().clearPublicKey().clearShortId();
     }
 
     /** Records a node's answers, ignoring other rounds and inbounds that it was not asked about. */

@@ -127,6 +127,9 @@ public final class InboundStatusController implements Controller {
             Optional<ObservedInbound> observed,
             ProbeVerdict verdict) {
         long seen = observed.map(ObservedInbound::generation).orElse(0L);
+        if (!spec.settings().enabled()) {
+            return new InboundStatus(State.DISABLED, "", seen);
+        }
         if (node.isEmpty()) {
             return unavailable(Reason.SERVER_UNAVAILABLE, "Its worker was removed.", seen);
         }

@@ -10,6 +10,8 @@ import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
+import dev.covey.model.WayIn;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,7 +21,9 @@ public record InboundView(
         @JsonUnwrapped InboundSettings settings,
         String nodeName,
         String routeName,
-        InboundSpec.Protocol protocol,
+        String way,
+        boolean legacy,
+        @OmittedIfEmpty Optional<Instant> certificateExpiresAt,
         String publicKey,
         List<String> shortIds,
         Health status,
@@ -36,8 +40,10 @@ public record InboundView(
                 spec.settings(),
                 context.name(Type.NODE, spec.node()),
                 context.name(Type.ROUTE, spec.route()),
-                spec.protocol(),
-                spec.publicKey(),
+                spec.settings().way().title(),
+                spec.settings().way().legacy(),
+                InboundKeys.expiry(spec),
+                spec.settings().security() == WayIn.Security.REALITY ? spec.publicKey() : "",
                 spec.shortIds(),
                 new Health(status.state(), status.why(), status.observedGeneration(), status.reason()),
                 metrics.map(NodeMetrics.InboundMetrics::online).orElse(0),

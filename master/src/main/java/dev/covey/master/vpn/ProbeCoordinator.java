@@ -5,6 +5,7 @@ import dev.covey.master.platform.dispatch.DispatchContext;
 import dev.covey.master.platform.dispatch.DispatchFeature;
 import dev.covey.master.platform.dispatch.NodeAssignments;
 import dev.covey.master.platform.dispatch.ReportAlarms;
+import dev.covey.model.InboundEndpoint;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.NodePurpose;
@@ -17,8 +18,10 @@ import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.StoreView;
+import dev.covey.wire.EndpointItems;
 import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.FromMaster;
+import dev.covey.wire.v1.InboundItem;
 import dev.covey.wire.v1.ProbeTarget;
 import dev.covey.wire.v1.Register;
 import java.nio.ByteBuffer;
@@ -118,7 +121,8 @@ public final class ProbeCoordinator implements DispatchFeature {
     }
 
     private static boolean isEnabled(Resource<InboundSpec, InboundStatus> inbound) {
-        return !"off".equals(inbound.meta().labels().get("probes"));
+        return inbound.spec().settings().enabled()
+                && !"off".equals(inbound.meta().labels().get("probes"));
     }
 
     /** Returns whether the inbound is new or has changed since the last call. */
@@ -173,17 +177,22 @@ public final class ProbeCoordinator implements DispatchFeature {
         if (assigned == null || host.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(ProbeTarget.newBuilder()
+        InboundEndpoint endpoint = InboundEndpoint.direct(host.get(), spec);
+        InboundItem item = assigned.item().getInbound();
+        ProbeTarget.Builder target = ProbeTarget.newBuilder()
                 .setInbound(inbound.id())
                 .setHost(host.get())
                 .setPort(spec.port())
-                .setMasqueradeHost(spec.site().host())
-                .setMasqueradePort(spec.site().port())
+                .setMasqueradeHost(item.getMasqueradeHost())
+                .setMasqueradePort(item.getMasqueradePort())
                 .setLocalPort(spec.sitePort())
                 .setProxyProtocol(spec.sendsProxyHeader())
-                .setPublicKey(spec.publicKey())
-                .setShortId(spec.shortIds().getFirst())
-                .setCredential(assigned.item().getInbound().getProbeCredential())
-                .build());
+                .setPublicKey(endpoint.publicKey())
+                .setShortId(endpoint.shortId())
+                .setCredential(item.getProbeCredential());
+        if (item.hasWay() || item.getServerNamesCount() > 0) {
+            target.setEndpoint(EndpointItems.item(endpoint));
+        }
+        return Optional.of(target.build());
     }
 }

@@ -77,7 +77,7 @@ final class SitePlacementTest {
         assertThat(serving("wiki"))
                 .allMatch(each -> each.members().getFirst().at().port() == 8080);
 
-        var settings = new InboundSettings("w4", "", 443, "wiki.example.org", false, List.of(), true, 0, false);
+        var settings = InboundSettings.of("w4", "", 443, "wiki.example.org").with(Map.of("ownSite", true));
         web.bench.seed.inbound("vpn", "w4", "").change(Type.INBOUND, "vpn", inbound -> inbound.withSettings(settings));
         web.pass(3);
         assertThat(workers("wiki")).isEqualTo(workers("web")).containsExactly("w1", "w2", "w4");

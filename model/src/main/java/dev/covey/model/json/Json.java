@@ -40,7 +40,9 @@ public final class Json {
 
     /** Initialized at first use, so that a command that only reads trees does not pay for them. */
     private static final class Mappers {
-        static final JsonMapper LENIENT = builder().build();
+        static final JsonMapper LENIENT = builder()
+                .addModule(new SimpleModule("defaults").setDeserializerModifier(new SettingDefaults()))
+                .build();
         static final JsonMapper STRICT = builder()
                 .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
                 .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)

@@ -102,8 +102,7 @@ public final class ResourceSeeder {
         return create(
                 id,
                 new InboundSpec(
-                        new InboundSettings(node, route, 443, "www.example.com", false, List.of()),
-                        InboundSpec.Protocol.VLESS_REALITY,
+                        InboundSettings.of(node, route, 443, "www.example.com"),
                         sealed("key of " + id),
                         "k".repeat(43),
                         List.of("ab")));

@@ -75,8 +75,7 @@ final class RandomStory {
 
     private static InboundSpec inbound(String worker, String route, int port) {
         return new InboundSpec(
-                new InboundSettings(worker, route, port, "www.example.com", false, List.of()),
-                InboundSpec.Protocol.VLESS_REALITY,
+                InboundSettings.of(worker, route, port, "www.example.com"),
                 ResourceSeeder.sealed("k".repeat(43)),
                 "k".repeat(43),
                 List.of("ab"));

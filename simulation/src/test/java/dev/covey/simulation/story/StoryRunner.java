@@ -136,14 +136,11 @@ public final class StoryRunner {
         seed.create(
                 name,
                 new InboundSpec(
-                        new InboundSettings(
+                        InboundSettings.of(
                                 line.after("on").orElseThrow(),
                                 line.after("route").orElse(""),
                                 443,
-                                "www.example.com",
-                                false,
-                                List.of()),
-                        InboundSpec.Protocol.VLESS_REALITY,
+                                "www.example.com"),
                         ResourceSeeder.sealed("k".repeat(43)),
                         "k".repeat(43),
                         List.of("ab")));

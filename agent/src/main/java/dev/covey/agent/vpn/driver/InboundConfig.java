@@ -3,7 +3,10 @@ package dev.covey.agent.vpn.driver;
 import dev.covey.agent.vpn.egress.EgressPolicy;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.HostPort;
+import dev.covey.model.WayIn;
+import dev.covey.model.json.Json;
 import dev.covey.pki.Sha256Digests;
+import dev.covey.wire.EndpointItems;
 import dev.covey.wire.v1.InboundItem;
 import java.util.List;
 import java.util.Optional;
@@ -11,23 +14,30 @@ import java.util.Optional;
 /**
  * The settings that a VPN driver needs to open an inbound. {@code toString} omits the key.
  *
- * @param protocol such as {@code vlessReality}
- * @param masquerade the site that it masquerades as
- * @param privateKey X25519, base64url without padding
+ * @param protocol {@code vlessReality}, or {@code way} for all others
+ * @param site the site that it masquerades as; only Reality has one
+ * @param privateKey Reality's in base64url, the certificate's in PEM, the server key of Shadowsocks 2022, or empty
  * @param shortIds Reality short ids, hexadecimal
  * @param egress not part of the {@link #fingerprint}: it changes without a new listener
  * @param localSite present if this machine serves the masquerade site
+ * @param serverNames sorted; the masquerade host if none are given
+ * @param certificate the chain in PEM; empty without TLS
+ * @param placement where it listens, given the other inbounds on its port
  */
 public record InboundConfig(
         String id,
         String protocol,
         int port,
-        HostPort masquerade,
+        Optional<HostPort> site,
         boolean blockTorrents,
         String privateKey,
         List<String> shortIds,
         EgressPolicy egress,
-        Optional<LocalSite> localSite) {
+        Optional<LocalSite> localSite,
+        WayIn way,
+        List<String> serverNames,
+        String certificate,
+        ListenerPlacement placement) {
 
     private static final int FINGERPRINT_LENGTH = 16;
 
@@ -44,46 +54,113 @@ public record InboundConfig(
         this(id, protocol, port, masquerade, blockTorrents, privateKey, shortIds, egress, Optional.empty());
     }
 
+    /** Creates settings for VLESS over TCP with Reality, on a port of its own. */
+    public InboundConfig(
+            String id,
+            String protocol,
+            int port,
+            HostPort masquerade,
+            boolean blockTorrents,
+            String privateKey,
+            List<String> shortIds,
+            EgressPolicy egress,
+            Optional<LocalSite> localSite) {
+        this(
+                id,
+                protocol,
+                port,
+                Optional.of(masquerade),
+                blockTorrents,
+                privateKey,
+                shortIds,
+                egress,
+                localSite,
+                WayIn.DEFAULT,
+                List.of(),
+                "",
+                ListenerPlacement.ALONE);
+    }
+
     public InboundConfig {
+        serverNames = (serverNames.isEmpty() ? site.stream().map(HostPort::host) : serverNames.stream())
+                .sorted()
+                .toList();
         shortIds = List.copyOf(shortIds);
         FieldChecks.id("inbound", id);
         FieldChecks.port("port", port);
+        switch (way.security()) {
+            case REALITY -> checkReality(privateKey, shortIds);
+            case TLS -> FieldChecks.require(!certificate.isEmpty(), "certificate", "is not issued yet.");
+            case NONE ->
+                FieldChecks.require(
+                        way.keyBytes() == 0 || way.acceptsKey(privateKey), "serverKey", "does not fit the cipher.");
+        }
+    }
+
+    private static void checkReality(String privateKey, List<String> shortIds) {
         FieldChecks.require(privateKey.matches("[A-Za-z0-9_-]{43}"), "privateKey", "must be 32 bytes in base64url.");
         FieldChecks.range("shortIds", shortIds.size(), 1, 64);
         for (String each : shortIds) {
-            FieldChecks.that(each.matches("([0-9a-f]{2}){1,8}"), "shortIds", "2-16 hex digits", each);
+            FieldChecks.that(each.matches("([0-9a-f]{2}){0,8}"), "shortIds", "0-16 hex digits", each);
         }
     }
 
     /** Converts an assigned item; rejects an invalid one with a {@link dev.covey.model.Problem}. */
     public static InboundConfig of(InboundItem item) {
+        WayIn way = EndpointItems.way(item.getWay());
         return new InboundConfig(
                 item.getId(),
                 item.getProtocol(),
                 item.getPort(),
-                new HostPort(item.getMasqueradeHost(), item.getMasqueradePort()),
+                way.security() == WayIn.Security.REALITY
+                        ? Optional.of(new HostPort(item.getMasqueradeHost(), item.getMasqueradePort()))
+                        : Optional.empty(),
                 item.getBlockTorrents(),
                 item.getPrivateKey(),
                 item.getShortIdsList(),
                 EgressPolicy.of(item.getEgress()),
-                LocalSite.at(item.getLocalPort(), item.getProxyProtocol()));
+                LocalSite.at(item.getLocalPort(), item.getProxyProtocol()),
+                way,
+                item.getServerNamesList(),
+                item.getCertificate(),
+                ListenerPlacement.ALONE);
+    }
+
+    /** The masquerade site of an inbound with Reality. */
+    public HostPort masquerade() {
+        return site.orElseThrow();
+    }
+
+    /** Returns a copy that listens elsewhere. */
+    public InboundConfig at(ListenerPlacement other) {
+        return new InboundConfig(
+                id,
+                protocol,
+                port,
+                site,
+                blockTorrents,
+                privateKey,
+                shortIds,
+                egress,
+                localSite,
+                way,
+                serverNames,
+                certificate,
+                other);
     }
 
     /** Returns a short hash of all settings of the core's listener. */
     public String fingerprint() {
-        String all = String.join(
-                " ",
-                protocol,
-                Integer.toString(port),
-                masquerade + localSite.map(LocalSite::toString).orElse(""),
-                Boolean.toString(blockTorrents),
-                privateKey,
-                String.join(",", shortIds));
+        // A listener behind another one need not be replaced for a new key or certificate.
+        List<Object> handshake = placement.handshakes()
+                ? List.of(site, localSite, privateKey, shortIds, serverNames, certificate)
+                : List.of();
+        String all = Json.text(List.of(way, port, blockTorrents, placement, handshake));
         return Sha256Digests.hex(all).substring(0, FINGERPRINT_LENGTH);
     }
 
     @Override
     public String toString() {
-        return "Inbound[" + id + " " + protocol + " on " + port + " as " + masquerade + "]";
+        return "Inbound[" + id + " " + way.title() + " on " + port + "]";
     }
 }

@@ -36,7 +36,7 @@ public final class NetworkKind {
         return ResourceKind.of(Type.NETWORK, NetworkView.class)
                 .writtenBy(AccessLevel.OPERATOR)
                 .settings(ResourceSettings.of(NetworkSpec.class)
-                        .computing((_, resources) -> freeRange(resources))
+                        .computing("range", (_, resources) -> freeRange(resources))
                         .check(NetworkKind::check))
                 .delete("Deletes a network that no instance uses.")
                 .columns(

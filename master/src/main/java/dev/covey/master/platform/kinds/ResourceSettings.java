@@ -18,8 +18,10 @@ import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import java.lang.reflect.RecordComponent;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
@@ -46,7 +48,8 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
     private final BiFunction<S, V, S> replace;
     private final BiFunction<V, ResourceChange, S> create;
     private BiConsumer<V, ResourceChange> check = (_, _) -> {};
-    private BiFunction<ObjectNode, Resources, Object> computed = (_, _) -> "";
+    private final Map<String, BiFunction<ObjectNode, Resources, Object>> computed = new HashMap<>();
+    private BiFunction<S, ResourceChange, S> complete = (spec, _) -> spec;
     private Consumer<WriteRequest> precheck = _ -> {};
 
     /** The fields of a request that every kind has. */
@@ -93,9 +96,18 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
         return this;
     }
 
-    /** Says how to choose the value of the {@link Setting#computed} field from the unchecked request. */
-    public ResourceSettings<S, V> computing(BiFunction<ObjectNode, Resources, Object> value) {
-        computed = value;
+    /** Says how to choose the value of a {@link Setting#computed} field from the unchecked request. */
+    public ResourceSettings<S, V> computing(String field, BiFunction<ObjectNode, Resources, Object> value) {
+        computed.put(field, value);
+        return this;
+    }
+
+    /**
+     * Adds a step before a new or updated specification is stored, such as sealing {@link Setting#writeOnly} fields.
+     */
+    public ResourceSettings<S, V> completing(BiFunction<S, ResourceChange, S> step) {
+        BiFunction<S, ResourceChange, S> earlier = complete;
+        complete = (spec, change) -> step.apply(earlier.apply(spec, change), change);
         return this;
     }
 
@@ -117,7 +129,7 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
                 new LabelPatch(given.labels()).of(context.newMeta(given.name().orElseThrow()));
         ResourceChange change = ResourceChange.of(new Key(kind, meta.id()), context);
         check.accept(settings, change);
-        change.builder().create(meta, create.apply(settings, change));
+        change.builder().create(meta, complete.apply(create.apply(settings, change), change));
         JsonNode fields = Json.tree(settings);
         expectTargets(body, fields, change);
         return change.plan("name " + meta.name() + fixedTargets(fields, context.resources()));
@@ -134,8 +146,9 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
         ResourceMeta kept = patch.path("labels").isNull() ? old.meta().labelled(Map.of()) : old.meta();
         ResourceMeta meta =
                 new LabelPatch(given.labels()).of(kept.named(given.name().orElse(old.name())));
-        if (!after.equals(before) || !meta.equals(old.meta())) {
-            change.builder().update(old, meta.next(), replace.apply(old.spec(), after));
+        S next = complete.apply(after.equals(before) ? old.spec() : replace.apply(old.spec(), after), change);
+        if (!next.equals(old.spec()) || !meta.equals(old.meta())) {
+            change.builder().update(old, meta.next(), next);
         }
         expectTargets(patch, newFields, change);
         return change.plan("name " + meta.name() + changedFields(oldFields, newFields));
@@ -150,7 +163,8 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
                 current.set(name, patch.get(name));
             }
             if (!current.hasNonNull(name) && setting.computed()) {
-                current.setAll(Json.tree(Map.of(name, computed.apply(patch, resources))));
+                current.setAll(Json.tree(
+                        Map.of(name, Objects.requireNonNull(computed.get(name)).apply(patch, resources))));
             } else if (!current.hasNonNull(name) && !setting.byDefault().isEmpty()) {
                 current.set(name, Json.readTree(Json.utf8(setting.byDefault())));
             }

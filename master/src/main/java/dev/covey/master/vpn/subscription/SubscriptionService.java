@@ -22,6 +22,7 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.UserSpec;
 import dev.covey.model.UserStatus;
+import dev.covey.model.VpnAccount;
 import dev.covey.runtime.store.StoreView;
 import dev.covey.wire.UserCredentials;
 import java.time.InstantSource;
@@ -158,7 +159,7 @@ public final class SubscriptionService {
 
     private record Line(String route, ProfileEntry.Server server) {}
 
-    /** Returns one entry for each allowed route that has a live inbound; two for dual stack. */
+    /** Returns, for each allowed route, an entry for each address of one live inbound of each way. */
     private List<Line> lines(RoutingSnapshot snapshot, Resource<UserSpec, UserStatus> user) {
         UserSpec spec = user.spec();
         String secret = unsealer.open(user.key().specRow(), spec.credential());
@@ -166,22 +167,35 @@ public final class SubscriptionService {
         List<Line> lines = new ArrayList<>();
         for (RoutePool pool : snapshot.topology().pools()) {
             if (spec.settings().routes().isEmpty() || spec.settings().routes().contains(pool.route())) {
-                InboundSelector.of(pool, spec.number(), snapshot.busy()).stream()
-                        .flatMap(chosen -> servers(chosen, names, secret).stream())
+                List<InboundCandidate> ways = pool.ways()
+                        .flatMap(way -> InboundSelector.of(way, spec.number(), snapshot.busy()).stream())
+                        .toList();
+                boolean several =
+                        ways.stream().mapToInt(way -> way.targets().size()).sum() > 1;
+                String group = several ? names.unique(pool.name() + " (auto)") : "";
+                ways.stream()
+                        .flatMap(chosen -> servers(chosen, names, secret, group).stream())
                         .forEach(server -> lines.add(new Line(pool.name(), server)));
             }
         }
         return lines;
     }
 
-    private static List<ProfileEntry.Server> servers(InboundCandidate chosen, UniqueEntryNames names, String secret) {
+    private static List<ProfileEntry.Server> servers(
+            InboundCandidate chosen, UniqueEntryNames names, String secret, String group) {
         String credential =
                 UserCredentials.forInbound(UserCredentials.nodeKey(secret, chosen.node()), chosen.inbound());
         List<ProfileEntry.Server> servers = new ArrayList<>();
-        servers.add(new ProfileEntry.Server(names.unique(chosen.name()), chosen.target(), credential));
+        VpnAccount account = chosen.targets().getFirst().way().account(credential);
+        chosen.targets()
+                .forEach(target ->
+                        servers.add(new ProfileEntry.Server(names.unique(chosen.name()), target, account, group)));
         chosen.ipv6()
                 .ifPresent(host -> servers.add(new ProfileEntry.Server(
-                        names.unique(chosen.name() + " (IPv6)"), chosen.target().at(host), credential)));
+                        names.unique(chosen.name() + " (IPv6)"),
+                        chosen.targets().getFirst().at(host),
+                        account,
+                        group)));
         return servers;
     }
 }

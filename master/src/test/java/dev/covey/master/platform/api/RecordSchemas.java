@@ -84,7 +84,7 @@ public final class RecordSchemas {
             if (optional) {
                 field.set("type", field.arrayNode().add(field.path("type")).add("null"));
             }
-            if (creates && !setting.byDefault().isEmpty()) {
+            if (creates && !setting.byDefault().isEmpty() && !setting.computed()) {
                 field.set("default", Json.readTree(Json.utf8(setting.byDefault())));
             } else if (creates && !optional && !setting.computed()) {
                 required.add(component.getName());
@@ -137,6 +137,9 @@ public final class RecordSchemas {
                 .withPropertySorter((_, _) -> 0)
                 .withCustomDefinitionProvider((type, _) -> special(type, root));
         config.forFields()
+                .withIgnoreCheck(field -> field.getRawMember().getDeclaringClass() != root
+                        && field.getAnnotation(Setting.class) instanceof Setting setting
+                        && setting.writeOnly())
                 .withPropertyNameOverrideResolver(field -> Optional.ofNullable(field.getAnnotation(JsonProperty.class))
                         .map(JsonProperty::value)
                         .orElse(null))

@@ -212,6 +212,7 @@ final class KindDescriptionsGoldenTest {
             Setting setting = field.getAnnotation(Setting.class);
             options.add(option(field, setting, request));
             if (setting.refersTo().length == 0
+                    && !setting.writeOnly()
                     && columns.stream()
                             .flatMap(KindDescriptionsGoldenTest::paths)
                             .noneMatch(field.getName()::equals)) {

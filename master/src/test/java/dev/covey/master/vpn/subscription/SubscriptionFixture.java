@@ -83,8 +83,7 @@ public final class SubscriptionFixture {
     /** An inbound that is active. */
     public SubscriptionFixture inbound(String id, String name, String node, String route) {
         InboundSpec spec = new InboundSpec(
-                new InboundSettings(node, route, 443, "www.example.com", false, List.of()),
-                InboundSpec.Protocol.VLESS_REALITY,
+                InboundSettings.of(node, route, 443, "www.example.com"),
                 ResourceSeeder.sealed("key"),
                 PUBLIC_KEY,
                 List.of("0123456789abcdef"));

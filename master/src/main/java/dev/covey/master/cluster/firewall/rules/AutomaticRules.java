@@ -3,6 +3,7 @@ package dev.covey.master.cluster.firewall.rules;
 import dev.covey.model.ExposureSettings;
 import dev.covey.model.HostLiterals;
 import dev.covey.model.InboundSpec;
+import dev.covey.model.InboundTls;
 import dev.covey.model.JoinStringSpec;
 import dev.covey.model.LoadBalancerSpec;
 import dev.covey.model.NodePorts;
@@ -116,9 +117,7 @@ final class AutomaticRules {
         if (spec.master() || spec.witness()) {
             rules.add(tcp(unknown, List.of(spec.ports().agents(), spec.ports().raft())));
         }
-        if (!inboundPorts(node.id()).isEmpty()) {
-            rules.add(tcp("VPN inbounds", inboundPorts(node.id())));
-        }
+        rules.addAll(inboundRules(node.id()));
         if (dropsByDefault && !inbounds.isEmpty()) {
             rules.add(tcp(SUBSCRIPTIONS, https));
         }
@@ -143,6 +142,27 @@ final class AutomaticRules {
                     .ifPresent(port -> rules.addAll(List.of(tcp("DNS zone", port), udp("DNS zone", port))));
         }
         return rules.stream().map(FirewallRule.Builder::build).toList();
+    }
+
+    private List<FirewallRule.Builder> inboundRules(String node) {
+        List<InboundSpec> own =
+                inbounds.stream().filter(inbound -> inbound.node().equals(node)).toList();
+        List<Integer> datagrams = own.stream()
+                .filter(inbound -> inbound.settings().way().usesUdpPort())
+                .map(InboundSpec::port)
+                .toList();
+        List<FirewallRule.Builder> rules = new ArrayList<>();
+        if (!own.isEmpty()) {
+            rules.add(tcp("VPN inbounds", inboundPorts(node)));
+        }
+        if (!datagrams.isEmpty()) {
+            rules.add(udp("VPN inbounds", datagrams));
+        }
+        if (own.stream()
+                .anyMatch(inbound -> inbound.tls().flatMap(InboundTls::acme).isPresent())) {
+            rules.add(tcp("ACME challenges for inbounds", List.of(80)));
+        }
+        return rules;
     }
 
     List<LoadBalancerSpec> balancersOn(String node) {
@@ -170,6 +190,7 @@ final class AutomaticRules {
         return inbounds.stream()
                 .filter(inbound -> inbound.node().equals(node))
                 .map(InboundSpec::port)
+                .distinct()
                 .toList();
     }
 

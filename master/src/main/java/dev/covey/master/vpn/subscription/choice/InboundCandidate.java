@@ -1,12 +1,14 @@
 package dev.covey.master.vpn.subscription.choice;
 
-import dev.covey.master.vpn.subscription.profile.InboundEndpoint;
 import dev.covey.model.HostLiterals;
+import dev.covey.model.InboundEndpoint;
+import dev.covey.model.InboundSettings;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -15,34 +17,39 @@ import java.util.Optional;
  * @param inbound its id
  * @param node the id of its node
  * @param name the inbound's name
+ * @param targets its addresses, at least one
  * @param coefficientMilli the node's traffic coefficient, in thousandths
  * @param live whether it can be offered now
  * @param ipv6 a second address of the node, for users who have only IPv6
+ * @param fallback the title of its way if it is a fallback, otherwise empty
  */
 public record InboundCandidate(
         String inbound,
         String node,
         String name,
-        InboundEndpoint target,
+        List<InboundEndpoint> targets,
         int coefficientMilli,
         boolean live,
-        Optional<String> ipv6) {
+        Optional<String> ipv6,
+        String fallback) {
 
     /** Creates a candidate that has one address. */
     public InboundCandidate(
             String inbound, String node, String name, InboundEndpoint target, int coefficientMilli, boolean live) {
-        this(inbound, node, name, target, coefficientMilli, live, Optional.empty());
+        this(inbound, node, name, List.of(target), coefficientMilli, live, Optional.empty(), "");
     }
 
     static InboundCandidate of(Resource<InboundSpec, InboundStatus> inbound, Resource<NodeSpec, NodeStatus> node) {
+        InboundSettings settings = inbound.spec().settings();
         return new InboundCandidate(
                 inbound.id(),
                 node.id(),
                 inbound.name(),
-                InboundEndpoint.of(node.spec(), inbound.spec()),
+                InboundEndpoint.offered(node.spec().publicAddress(), inbound.spec()),
                 node.spec().coefficientMilli(),
                 serves(inbound) && acceptsTraffic(node),
-                ipv6(node.spec()));
+                ipv6(node.spec()).filter(_ -> settings.advertise().isEmpty()),
+                settings.fallback() ? settings.way().title() : "");
     }
 
     /** A name has its own records, and another public address may be meant to hide the node's. */

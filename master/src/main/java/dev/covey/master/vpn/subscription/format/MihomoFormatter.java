@@ -1,11 +1,15 @@
 package dev.covey.master.vpn.subscription.format;
 
-import dev.covey.master.vpn.subscription.profile.InboundEndpoint;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry.Notice;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry.Server;
 import dev.covey.master.vpn.subscription.profile.UniqueEntryNames;
+import dev.covey.model.InboundEndpoint;
+import dev.covey.model.VpnAccount;
+import dev.covey.model.WayIn;
+import dev.covey.model.json.EnumNames;
 import dev.covey.model.json.Json;
+import dev.covey.wire.XrayOutbound;
 import java.util.List;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -17,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class MihomoFormatter {
 
     private static final int MIXED_PORT = 7890;
-    private static final String TEST = "https://www.gstatic.com/generate_204";
+
     private static final int TEST_SECONDS = 600;
 
     private MihomoFormatter() {}
@@ -40,11 +44,16 @@ final class MihomoFormatter {
             choices.add(UniqueEntryNames.FASTEST);
             ObjectNode fastest =
                     groups.addObject().put("name", UniqueEntryNames.FASTEST).put("type", "url-test");
-            fastest.put("url", TEST).put("interval", TEST_SECONDS);
+            fastest.put("url", FallbackGroups.TEST_URL).put("interval", TEST_SECONDS);
             ArrayNode tested = fastest.putArray("proxies");
-            entries.forEach(entry -> tested.add(entry.name()));
+            FallbackGroups.choices(entries).forEach(tested::add);
         }
-        entries.forEach(entry -> choices.add(entry.name()));
+        FallbackGroups.choices(entries).forEach(choices::add);
+        FallbackGroups.of(entries).forEach((name, servers) -> {
+            ObjectNode group = groups.addObject().put("name", name).put("type", "fallback");
+            group.put("url", FallbackGroups.TEST_URL).put("interval", FallbackGroups.TEST_SECONDS);
+            servers.stream().map(Server::name).forEach(group.putArray("proxies")::add);
+        });
     }
 
     private static void proxy(ObjectNode proxy, ProfileEntry entry) {
@@ -57,16 +66,44 @@ final class MihomoFormatter {
 
     private static void server(ObjectNode proxy, Server server) {
         InboundEndpoint endpoint = server.target();
-        proxy.put("type", "vless")
+        WayIn way = endpoint.way();
+        VpnAccount account = server.account();
+        proxy.put("type", way.protocol() == WayIn.Protocol.SHADOWSOCKS ? "ss" : EnumNames.of(way.protocol()))
                 .put("server", endpoint.host())
-                .put("port", endpoint.port())
-                .put("uuid", server.credential())
-                .put("udp", true)
-                .put("network", "tcp")
-                .put("flow", InboundEndpoint.FLOW)
-                .put("tls", true)
-                .put("servername", endpoint.serverName())
+                .put("port", endpoint.port());
+        switch (way.protocol()) {
+            case VLESS -> proxy.put("uuid", account.secret());
+            case VMESS -> proxy.put("uuid", account.secret()).put("alterId", 0).put("cipher", "auto");
+            case TROJAN -> proxy.put("password", account.secret());
+            case SHADOWSOCKS -> proxy.put("cipher", account.cipher()).put("password", endpoint.password(account));
+        }
+        proxy.put("udp", true).put("network", way.transport().upgrades() ? "ws" : EnumNames.of(way.transport()));
+        if (way.transport().upgrades()) {
+            proxy.putObject("ws-opts")
+                    .put("path", way.path())
+                    .put("v2ray-http-upgrade", way.transport() == WayIn.Transport.HTTPUPGRADE)
+                    .putObject("headers")
+                    .put("Host", endpoint.httpHost());
+        } else if (way.transport() == WayIn.Transport.GRPC) {
+            proxy.putObject("grpc-opts").put("grpc-service-name", way.path());
+        }
+        if (!account.flow().isEmpty()) {
+            proxy.put("flow", account.flow());
+        }
+        if (way.security() != WayIn.Security.NONE) {
+            tls(proxy, endpoint);
+        }
+    }
+
+    private static void tls(ObjectNode proxy, InboundEndpoint endpoint) {
+        proxy.put("tls", true)
+                .put(endpoint.way().protocol() == WayIn.Protocol.TROJAN ? "sni" : "servername", endpoint.serverName())
                 .put("client-fingerprint", InboundEndpoint.FINGERPRINT);
-        proxy.putObject("reality-opts").put("public-key", endpoint.publicKey()).put("short-id", endpoint.shortId());
+        XrayOutbound.pin(endpoint).ifPresent(hash -> proxy.put("fingerprint", hash));
+        if (endpoint.way().security() == WayIn.Security.REALITY) {
+            proxy.putObject("reality-opts")
+                    .put("public-key", endpoint.publicKey())
+                    .put("short-id", endpoint.shortId());
+        }
     }
 }

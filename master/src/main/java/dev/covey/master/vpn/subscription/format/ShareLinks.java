@@ -1,18 +1,24 @@
 package dev.covey.master.vpn.subscription.format;
 
-import dev.covey.master.vpn.subscription.profile.InboundEndpoint;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry.Notice;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry.Server;
+import dev.covey.model.InboundEndpoint;
+import dev.covey.model.VpnAccount;
+import dev.covey.model.WayIn;
+import dev.covey.model.json.EnumNames;
+import dev.covey.model.json.Json;
+import dev.covey.wire.XrayOutbound;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Collectors;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Links of the form {@code vless://UUID@HOST:PORT?PARAMETERS#NAME}, as XTLS describes them in the VMessAEAD / VLESS
- * share link standard.
+ * share link standard. Trojan follows it, Shadowsocks follows SIP002, and VMess has v2rayN's form.
  */
 public final class ShareLinks {
 
@@ -31,24 +37,71 @@ public final class ShareLinks {
 
     private static String link(Server server) {
         InboundEndpoint endpoint = server.target();
-        return "vless://"
-                + encoded(server.credential())
-                + "@"
-                + InboundEndpoint.inUrl(endpoint.host())
-                + ":"
-                + endpoint.port()
-                + "?encryption=none&flow="
-                + InboundEndpoint.FLOW
-                + "&security=reality&sni="
-                + encoded(endpoint.serverName())
-                + "&fp="
-                + InboundEndpoint.FINGERPRINT
-                + "&pbk="
-                + encoded(endpoint.publicKey())
-                + "&sid="
-                + encoded(endpoint.shortId())
-                + "&type=tcp#"
-                + encoded(server.name());
+        VpnAccount account = server.account();
+        String address = "@" + InboundEndpoint.inUrl(endpoint.host()) + ":" + endpoint.port();
+        String name = "#" + encoded(server.name());
+        return switch (endpoint.way().protocol()) {
+            case VLESS -> "vless://" + encoded(account.secret()) + address + "?encryption=none&" + query(server) + name;
+            case TROJAN -> "trojan://" + encoded(account.secret()) + address + "?" + query(server) + name;
+            case SHADOWSOCKS -> "ss://" + userInfo(endpoint, account) + address + name;
+            case VMESS -> "vmess://" + Base64.getEncoder().encodeToString(Json.bytes(vmess(server)));
+        };
+    }
+
+    /** SIP002 forbids base64 for the ciphers of 2022, and older apps know nothing else. */
+    private static String userInfo(InboundEndpoint endpoint, VpnAccount account) {
+        return endpoint.way().legacy()
+                ? Base64.getUrlEncoder()
+                        .withoutPadding()
+                        .encodeToString(Json.utf8(account.cipher() + ":" + account.secret()))
+                : account.cipher() + ":" + encoded(endpoint.password(account));
+    }
+
+    private static String query(Server server) {
+        WayIn way = server.target().way();
+        boolean grpc = way.transport() == WayIn.Transport.GRPC;
+        ObjectNode fields =
+                Json.object().put("flow", server.account().flow()).put("security", EnumNames.of(way.security()));
+        addHandshake(fields, server.target());
+        fields.put("type", EnumNames.of(way.transport()))
+                .put(grpc ? "serviceName" : "path", way.path())
+                .put(grpc ? "authority" : "host", server.target().httpHost());
+        return fields.propertyStream()
+                .filter(field -> !field.getValue().asString().isEmpty())
+                .map(field -> field.getKey() + "=" + encoded(field.getValue().asString()))
+                .collect(Collectors.joining("&"));
+    }
+
+    private static ObjectNode vmess(Server server) {
+        InboundEndpoint to = server.target();
+        ObjectNode fields = Json.object()
+                .put("v", "2")
+                .put("ps", server.name())
+                .put("add", to.host())
+                .put("port", Integer.toString(to.port()))
+                .put("id", server.account().secret())
+                .put("aid", "0")
+                .put("scy", "auto")
+                .put("net", EnumNames.of(to.way().transport()))
+                .put("type", "none")
+                .put("host", to.httpHost())
+                .put("path", to.way().path())
+                .put("tls", to.way().security() == WayIn.Security.TLS ? "tls" : "");
+        addHandshake(fields, to);
+        return fields;
+    }
+
+    private static void addHandshake(ObjectNode fields, InboundEndpoint to) {
+        if (to.way().security() == WayIn.Security.NONE) {
+            return;
+        }
+        fields.put("sni", to.serverName()).put("fp", InboundEndpoint.FINGERPRINT);
+        if (to.way().security() == WayIn.Security.REALITY) {
+            fields.put("pbk", to.publicKey()).put("sid", to.shortId());
+        } else {
+            fields.put("alpn", String.join(",", to.alpn()));
+            XrayOutbound.pin(to).ifPresent(hash -> fields.put("pcs", hash));
+        }
     }
 
     static byte[] plain(List<ProfileEntry> entries) {

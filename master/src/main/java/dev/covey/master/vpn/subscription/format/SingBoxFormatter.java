@@ -1,10 +1,13 @@
 package dev.covey.master.vpn.subscription.format;
 
-import dev.covey.master.vpn.subscription.profile.InboundEndpoint;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry.Notice;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry.Server;
 import dev.covey.master.vpn.subscription.profile.UniqueEntryNames;
+import dev.covey.model.InboundEndpoint;
+import dev.covey.model.VpnAccount;
+import dev.covey.model.WayIn;
+import dev.covey.model.json.EnumNames;
 import dev.covey.model.json.Json;
 import java.util.List;
 import tools.jackson.databind.node.ArrayNode;
@@ -17,6 +20,10 @@ import tools.jackson.databind.node.ObjectNode;
 final class SingBoxFormatter {
 
     private static final int PROXY_PORT = 2080;
+
+    /** sing-box has no ordered fallback. With this tolerance it leaves a way only when that fails. */
+    private static final int FALLBACK_TOLERANCE_MILLIS = 5000;
+
     private static final String LOCAL = "local";
     private static final String REMOTE = "remote";
 
@@ -81,10 +88,17 @@ final class SingBoxFormatter {
             choice.put("default", UniqueEntryNames.FASTEST);
             ObjectNode fastest = outbounds.addObject().put("type", "urltest").put("tag", UniqueEntryNames.FASTEST);
             ArrayNode tested = fastest.putArray("outbounds");
-            entries.forEach(entry -> tested.add(entry.name()));
+            FallbackGroups.choices(entries).forEach(tested::add);
         }
+        FallbackGroups.choices(entries).forEach(choices::add);
+        FallbackGroups.of(entries).forEach((name, servers) -> {
+            ObjectNode group = outbounds.addObject().put("type", "urltest").put("tag", name);
+            group.put("url", FallbackGroups.TEST_URL)
+                    .put("interval", FallbackGroups.TEST_SECONDS + "s")
+                    .put("tolerance", FALLBACK_TOLERANCE_MILLIS);
+            servers.stream().map(Server::name).forEach(group.putArray("outbounds")::add);
+        });
         for (ProfileEntry entry : entries) {
-            choices.add(entry.name());
             outbound(outbounds.addObject(), entry);
         }
         outbounds.addObject().put("type", "direct").put("tag", UniqueEntryNames.DIRECT);
@@ -103,19 +117,51 @@ final class SingBoxFormatter {
 
     private static void server(ObjectNode outbound, Server server) {
         InboundEndpoint endpoint = server.target();
-        outbound.put("type", "vless")
+        WayIn way = endpoint.way();
+        VpnAccount account = server.account();
+        outbound.put("type", EnumNames.of(way.protocol()))
                 .put("tag", server.name())
                 .put("server", endpoint.host())
-                .put("server_port", endpoint.port())
-                .put("uuid", server.credential())
-                .put("flow", InboundEndpoint.FLOW);
-        ObjectNode tls = outbound.putObject("tls");
+                .put("server_port", endpoint.port());
+        switch (way.protocol()) {
+            case VLESS -> outbound.put("uuid", account.secret()).put("flow", account.flow());
+            case VMESS ->
+                outbound.put("uuid", account.secret()).put("security", "auto").put("packet_encoding", "xudp");
+            case TROJAN -> outbound.put("password", account.secret());
+            case SHADOWSOCKS -> outbound.put("method", account.cipher()).put("password", endpoint.password(account));
+        }
+        switch (way.transport()) {
+            case TCP -> {}
+            case XHTTP -> throw new IllegalArgumentException("sing-box has no XHTTP");
+            case GRPC -> outbound.putObject("transport").put("type", "grpc").put("service_name", way.path());
+            case WS ->
+                outbound.putObject("transport")
+                        .put("type", "ws")
+                        .put("path", way.path())
+                        .putObject("headers")
+                        .put("Host", endpoint.httpHost());
+            case HTTPUPGRADE ->
+                outbound.putObject("transport")
+                        .put("type", "httpupgrade")
+                        .put("path", way.path())
+                        .put("host", endpoint.httpHost());
+        }
+        if (way.security() != WayIn.Security.NONE) {
+            tls(outbound.putObject("tls"), endpoint);
+        }
+    }
+
+    private static void tls(ObjectNode tls, InboundEndpoint endpoint) {
         tls.put("enabled", true).put("server_name", endpoint.serverName());
         tls.putObject("utls").put("enabled", true).put("fingerprint", InboundEndpoint.FINGERPRINT);
-        tls.putObject("reality")
-                .put("enabled", true)
-                .put("public_key", endpoint.publicKey())
-                .put("short_id", endpoint.shortId());
+        if (endpoint.way().security() == WayIn.Security.REALITY) {
+            tls.putObject("reality")
+                    .put("enabled", true)
+                    .put("public_key", endpoint.publicKey())
+                    .put("short_id", endpoint.shortId());
+        } else if (!endpoint.pinnedCertificate().isEmpty()) {
+            tls.put("certificate", endpoint.pinnedCertificate());
+        }
     }
 
     /** Routes all traffic through the VPN, or rejects it if there is no server. */

@@ -1,27 +1,72 @@
 package dev.covey.master.vpn.subscription.format;
 
-import dev.covey.master.vpn.subscription.profile.InboundEndpoint;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry.Notice;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry.Server;
 import dev.covey.master.vpn.subscription.profile.UniqueEntryNames;
 import dev.covey.model.json.Json;
+import dev.covey.wire.XrayOutbound;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Renders a subscription as an array of Xray configurations, one per entry, named in {@code remarks}. Each listens on
- * 127.0.0.1:10808 for SOCKS and HTTP and sends all traffic to its server.
+ * Renders a subscription as an array of Xray configurations, one per entry or group, named in {@code remarks}. Each
+ * listens on 127.0.0.1:10808 for SOCKS and HTTP and sends all traffic to its server.
  */
 final class XrayFormatter {
 
     private static final int SOCKS_PORT = 10808;
 
+    /** Xray multiplies a delay by the square root of the cost. */
+    private static final int FALLBACK_COST = 10_000;
+
     private XrayFormatter() {}
 
     static byte[] array(List<ProfileEntry> entries) {
-        return Json.bytes(entries.stream().map(XrayFormatter::config).toList());
+        Map<String, List<Server>> groups = FallbackGroups.of(entries);
+        List<ObjectNode> configs = new ArrayList<>();
+        for (ProfileEntry entry : entries) {
+            List<Server> group =
+                    entry instanceof Server server ? groups.getOrDefault(server.group(), List.of()) : List.of();
+            if (group.isEmpty() || group.getFirst().equals(entry)) {
+                ObjectNode config = config(entry);
+                addFallbacks(config, group);
+                configs.add(config);
+            }
+        }
+        return Json.bytes(configs);
+    }
+
+    /** The balancer takes the working way with the least weighted delay, and the first until it has measured. */
+    private static void addFallbacks(ObjectNode config, List<Server> group) {
+        if (group.isEmpty()) {
+            return;
+        }
+        config.put("remarks", group.getFirst().group());
+        for (int i = 1; i < group.size(); i++) {
+            outbound(config.withArray("outbounds").insertObject(i).put("tag", "proxy-" + i), group.get(i));
+        }
+        config.putObject("observatory")
+                .put("probeUrl", FallbackGroups.TEST_URL)
+                .put("probeInterval", FallbackGroups.TEST_SECONDS + "s")
+                .put("enableConcurrency", true)
+                .putArray("subjectSelector")
+                .add("proxy");
+        ObjectNode routing = config.putObject("routing");
+        ObjectNode balancer =
+                routing.putArray("balancers").addObject().put("tag", "ways").put("fallbackTag", "proxy");
+        balancer.putArray("selector").add("proxy");
+        balancer.putObject("strategy")
+                .put("type", "leastLoad")
+                .putObject("settings")
+                .putArray("costs")
+                .addObject()
+                .put("match", "proxy-")
+                .put("value", FALLBACK_COST);
+        routing.putArray("rules").addObject().put("network", "tcp,udp").put("balancerTag", "ways");
     }
 
     private static ObjectNode config(ProfileEntry entry) {
@@ -41,31 +86,8 @@ final class XrayFormatter {
 
     private static void outbound(ObjectNode outbound, ProfileEntry entry) {
         switch (entry) {
-            case Server server -> server(outbound, server);
+            case Server server -> outbound.setAll(XrayOutbound.of(server.target(), server.account()));
             case Notice _ -> outbound.put("protocol", "blackhole");
         }
-    }
-
-    private static void server(ObjectNode outbound, Server server) {
-        InboundEndpoint endpoint = server.target();
-        ObjectNode next = outbound.put("protocol", "vless")
-                .putObject("settings")
-                .putArray("vnext")
-                .addObject()
-                .put("address", endpoint.host())
-                .put("port", endpoint.port());
-        next.putArray("users")
-                .addObject()
-                .put("id", server.credential())
-                .put("encryption", "none")
-                .put("flow", InboundEndpoint.FLOW);
-        outbound.putObject("streamSettings")
-                .put("network", "tcp")
-                .put("security", "reality")
-                .putObject("realitySettings")
-                .put("serverName", endpoint.serverName())
-                .put("fingerprint", InboundEndpoint.FINGERPRINT)
-                .put("publicKey", endpoint.publicKey())
-                .put("shortId", endpoint.shortId());
     }
 }

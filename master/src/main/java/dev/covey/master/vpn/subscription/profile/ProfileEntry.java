@@ -1,5 +1,8 @@
 package dev.covey.master.vpn.subscription.profile;
 
+import dev.covey.model.InboundEndpoint;
+import dev.covey.model.VpnAccount;
+
 /** One item in the server list of a user's VPN app: a server or a notice. */
 public sealed interface ProfileEntry {
 
@@ -9,9 +12,14 @@ public sealed interface ProfileEntry {
     /**
      * A server that works.
      *
-     * @param credential the user's UUID
+     * @param group the name under which apps switch between the ways of its route; empty if it is the only way
      */
-    record Server(String name, InboundEndpoint target, String credential) implements ProfileEntry {
+    record Server(String name, InboundEndpoint target, VpnAccount account, String group) implements ProfileEntry {
+
+        /** Creates a server in no group, for the user with this UUID. */
+        public Server(String name, InboundEndpoint target, String credential) {
+            this(name, target, target.way().account(credential), "");
+        }
 
         /** Name and target without the credential. */
         @Override

@@ -2,7 +2,7 @@ package dev.covey.master.vpn.subscription.choice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.vpn.subscription.profile.InboundEndpoint;
+import dev.covey.model.InboundEndpoint;
 import dev.covey.model.RouteSpec.Algorithm;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -53,7 +53,7 @@ class InboundSelectorTest {
                 candidate.inbound(),
                 candidate.node(),
                 candidate.name(),
-                candidate.target(),
+                candidate.targets().getFirst(),
                 candidate.coefficientMilli(),
                 false);
     }

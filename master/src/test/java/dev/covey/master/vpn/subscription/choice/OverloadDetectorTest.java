@@ -2,7 +2,7 @@ package dev.covey.master.vpn.subscription.choice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.master.vpn.subscription.profile.InboundEndpoint;
+import dev.covey.model.InboundEndpoint;
 import dev.covey.model.RouteSpec.Algorithm;
 import java.util.List;
 import java.util.Map;

@@ -3,8 +3,8 @@ package dev.covey.master.vpn.subscription.format;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.vpn.subscription.SubscriptionFixture;
-import dev.covey.master.vpn.subscription.profile.InboundEndpoint;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry.Server;
+import dev.covey.model.InboundEndpoint;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.vpn.subscription.GoldenFiles;
 import dev.covey.master.vpn.subscription.SubscriptionFixture;
-import dev.covey.master.vpn.subscription.profile.InboundEndpoint;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry.Notice;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry.Server;
+import dev.covey.model.InboundEndpoint;
 import dev.covey.model.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;

@@ -5,8 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.covey.master.TestPrograms;
-import dev.covey.master.vpn.subscription.profile.InboundEndpoint;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry;
+import dev.covey.model.InboundEndpoint;
+import dev.covey.model.VpnAccount;
 import dev.covey.model.json.Json;
 import dev.covey.pki.keys.RealityKeys;
 import java.io.IOException;
@@ -157,7 +158,7 @@ class TrafficTest {
         settings.putArray("clients")
                 .addObject()
                 .put("id", SubscriptionFormatTest.USER)
-                .put("flow", InboundEndpoint.FLOW);
+                .put("flow", VpnAccount.VISION);
         return inbound.putObject("streamSettings").put("network", "tcp");
     }
 

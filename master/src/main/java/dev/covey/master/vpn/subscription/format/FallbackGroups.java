@@ -1,0 +1,55 @@
+package dev.covey.master.vpn.subscription.format;
+
+import dev.covey.master.vpn.subscription.profile.ProfileEntry;
+import dev.covey.master.vpn.subscription.profile.ProfileEntry.Server;
+import dev.covey.model.WayIn;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Arranges a profile's entries for the formats whose apps can switch between the ways of a route. */
+final class FallbackGroups {
+
+    /** What apps fetch to find out whether a way works. */
+    static final String TEST_URL = "https://www.gstatic.com/generate_204";
+
+    static final int TEST_SECONDS = 60;
+
+    private FallbackGroups() {}
+
+    /** Returns the servers of each group that has several, the preferred one first. */
+    static Map<String, List<Server>> of(List<ProfileEntry> entries) {
+        Map<String, List<Server>> groups = new LinkedHashMap<>();
+        for (ProfileEntry entry : entries) {
+            if (entry instanceof Server server && !server.group().isEmpty()) {
+                groups.computeIfAbsent(server.group(), _ -> new ArrayList<>()).add(server);
+            }
+        }
+        groups.values().removeIf(servers -> servers.size() < 2);
+        return groups;
+    }
+
+    /** Returns the names that a user chooses from: each group, and each entry outside the groups. */
+    static List<String> choices(List<ProfileEntry> entries) {
+        Set<String> groups = of(entries).keySet();
+        return entries.stream()
+                .map(entry -> entry instanceof Server server && groups.contains(server.group())
+                        ? server.group()
+                        : entry.name())
+                .distinct()
+                .toList();
+    }
+
+    /** Leaves out XHTTP, for which sing-box refuses a whole profile and which Mihomo 1.19.2 takes for plain TCP. */
+    static List<ProfileEntry> withoutXhttp(List<ProfileEntry> entries) {
+        List<ProfileEntry> rest = entries.stream()
+                .filter(entry -> !(entry instanceof Server server
+                        && server.target().way().transport() == WayIn.Transport.XHTTP))
+                .toList();
+        return rest.isEmpty()
+                ? List.of(new ProfileEntry.Notice("These servers need an app with XHTTP, such as Happ"))
+                : rest;
+    }
+}

@@ -1,0 +1,21 @@
+package dev.covey.model;
+
+import java.util.Optional;
+
+/**
+ * The certificate of an inbound with TLS.
+ *
+ * @param acme its issuer; absent if it was uploaded or is self-signed
+ * @param certificate absent until one is issued; its key is sealed for the inbound's row
+ * @param selfSigned whether apps must be given the certificate to trust it
+ * @param challenge the thumbprint of the ACME account while an order is under way, otherwise empty
+ */
+public record InboundTls(
+        Optional<AcmeSettings> acme,
+        Optional<DomainSpec.Certificate> certificate,
+        boolean selfSigned,
+        String challenge) {
+
+    /** The type of the operation that obtains the certificate. */
+    public static final String OPERATION = "inbound-certificate";
+}

@@ -1,0 +1,85 @@
+package dev.covey.wire;
+
+import dev.covey.model.InboundEndpoint;
+import dev.covey.model.VpnAccount;
+import dev.covey.model.WayIn;
+import dev.covey.model.json.EnumNames;
+import dev.covey.model.json.Json;
+import dev.covey.pki.x509.PemCodec;
+import dev.covey.pki.x509.X509Fingerprint;
+import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Writes the outbound with which Xray connects to an inbound. Users' profiles and workers' probes get the same. */
+public final class XrayOutbound {
+
+    private XrayOutbound() {}
+
+    /** Returns the outbound, without a tag. */
+    public static ObjectNode of(InboundEndpoint to, VpnAccount account) {
+        ObjectNode outbound =
+                Json.object().put("protocol", EnumNames.of(to.way().protocol()));
+        ObjectNode settings = outbound.putObject("settings");
+        switch (to.way().protocol()) {
+            case VLESS -> user(settings, to, account).put("encryption", "none").put("flow", account.flow());
+            case VMESS -> user(settings, to, account).put("security", "auto");
+            case TROJAN -> server(settings, "servers", to).put("password", account.secret());
+            case SHADOWSOCKS ->
+                server(settings, "servers", to).put("method", account.cipher()).put("password", to.password(account));
+        }
+        ObjectNode stream = transport(to.way(), to.httpHost())
+                .put("security", EnumNames.of(to.way().security()));
+        switch (to.way().security()) {
+            case REALITY ->
+                handshake(stream, "realitySettings", to)
+                        .put("publicKey", to.publicKey())
+                        .put("shortId", to.shortId());
+            case TLS -> {
+                ObjectNode tls = handshake(stream, "tlsSettings", to);
+                to.alpn().forEach(tls.putArray("alpn")::add);
+                pin(to).ifPresent(hash -> tls.put("pinnedPeerCertSha256", hash));
+            }
+            case NONE -> {}
+        }
+        return outbound.set("streamSettings", stream);
+    }
+
+    /**
+     * Returns the stream settings of a transport, which are the same at both ends.
+     *
+     * @param httpHost empty on a server, which then accepts any
+     */
+    public static ObjectNode transport(WayIn way, String httpHost) {
+        String network = EnumNames.of(way.transport());
+        ObjectNode stream = Json.object().put("network", network);
+        switch (way.transport()) {
+            case TCP -> {}
+            case GRPC ->
+                stream.putObject("grpcSettings").put("serviceName", way.path()).put("authority", httpHost);
+            case XHTTP, WS, HTTPUPGRADE ->
+                stream.putObject(network + "Settings").put("path", way.path()).put("host", httpHost);
+        }
+        return stream;
+    }
+
+    /** Returns the SHA-256 of the endpoint's pinned certificate in hexadecimal, if it has one. */
+    public static Optional<String> pin(InboundEndpoint to) {
+        return Optional.of(to.pinnedCertificate())
+                .filter(pem -> !pem.isEmpty())
+                .map(pem -> X509Fingerprint.of(PemCodec.certificates(pem).getFirst()));
+    }
+
+    private static ObjectNode server(ObjectNode settings, String list, InboundEndpoint to) {
+        return settings.putArray(list).addObject().put("address", to.host()).put("port", to.port());
+    }
+
+    private static ObjectNode user(ObjectNode settings, InboundEndpoint to, VpnAccount account) {
+        return server(settings, "vnext", to).putArray("users").addObject().put("id", account.secret());
+    }
+
+    private static ObjectNode handshake(ObjectNode stream, String name, InboundEndpoint to) {
+        return stream.putObject(name)
+                .put("serverName", to.serverName())
+                .put("fingerprint", InboundEndpoint.FINGERPRINT);
+    }
+}
