@@ -13,6 +13,14 @@ import java.util.Optional;
 record AssignedInbound(
         String id, long generation, String route, Optional<InboundConfig> inbound, String why, String probeCredential) {
 
+    boolean admitsUsers() {
+        return inbound.filter(config -> config.egress().admitsUsers()).isPresent();
+    }
+
+    Optional<String> hopCredential() {
+        return inbound.flatMap(config -> config.egress().hopCredential());
+    }
+
     @Override
     public String toString() {
         return "AssignedInbound[" + inbound + "]";

@@ -71,7 +71,7 @@ final class VpnAccessTable {
     @Nullable
     String credential(long number, AssignedInbound inbound, long clusterMillis) {
         AssignedUser user = users.get(number);
-        if (user == null || !user.mayUse(inbound.route()) || user.expired(clusterMillis)) {
+        if (user == null || !inbound.admitsUsers() || !user.mayUse(inbound.route()) || user.expired(clusterMillis)) {
             return null;
         }
         return user.credential(inbound.id());
@@ -82,6 +82,10 @@ final class VpnAccessTable {
         Map<Long, String> admitted = new HashMap<>();
         if (!assignedInbound.probeCredential().isEmpty()) {
             admitted.put(VpnDriver.PROBE_USER, assignedInbound.probeCredential());
+        }
+        assignedInbound.hopCredential().ifPresent(credential -> admitted.put(VpnDriver.HOP_USER, credential));
+        if (!assignedInbound.admitsUsers()) {
+            return admitted;
         }
         for (AssignedUser user : users.values()) {
             if (user.mayUse(assignedInbound.route()) && !user.expired(clusterMillis)) {

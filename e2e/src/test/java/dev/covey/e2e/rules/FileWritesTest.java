@@ -19,7 +19,7 @@ final class FileWritesTest {
             "it is the helper",
             "DurableFiles",
             "appends to a log or writes blocks in place, and syncs them",
-            "RecordLog DiskFiles BlockSync VolumeRecords ArchiveFormat",
+            "RecordLog DiskFiles BlockSync VolumeRecords ArchiveFormat ConnectionLog",
             "fills a temporary file, which DurableFiles then moves or copies",
             """
                     BlobStore ImageDownloadJob SignedReleases FileDownload DirectoryBackend

@@ -30,6 +30,7 @@ import dev.covey.agent.platform.session.SessionStorage;
 import dev.covey.agent.platform.time.ClusterTimeEstimate;
 import dev.covey.agent.vpn.VpnReconciler;
 import dev.covey.agent.vpn.driver.VpnDriver;
+import dev.covey.agent.vpn.log.DestinationResolver;
 import dev.covey.agent.vpn.meter.HeartbeatMetrics;
 import dev.covey.agent.vpn.meter.TrafficMeter;
 import dev.covey.agent.vpn.meter.UsageJournal;
@@ -170,6 +171,15 @@ final class AgentComponent implements AutoCloseable {
         Map<NodeRequest.TaskCase, NodeTask> tasks = new EnumMap<>(guests.tasks());
         tasks.put(NodeRequest.TaskCase.INSPECT_FIREWALL, (request, reply) -> {
             reply.send(NodeReply.newBuilder().setFirewall(firewall.inspect(request.getInspectFirewall())));
+            return 0;
+        });
+        tasks.put(NodeRequest.TaskCase.SEARCH_CONNECTIONS, (request, reply) -> {
+            reply.send(NodeReply.newBuilder().setConnections(driver.searchLog(request.getSearchConnections())));
+            return 0;
+        });
+        tasks.put(NodeRequest.TaskCase.RESOLVE_NAMES, (request, reply) -> {
+            reply.send(NodeReply.newBuilder()
+                    .setConnections(DestinationResolver.resolve(request.getResolveNames(), context.tasks())));
             return 0;
         });
         return new UpgradeOrderHandler(

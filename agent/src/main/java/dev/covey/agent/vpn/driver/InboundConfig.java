@@ -16,6 +16,7 @@ import java.util.Optional;
  *
  * @param protocol {@code vlessReality}, or {@code way} for all others
  * @param site the site that it masquerades as; only Reality has one
+ * @param sniffing see {@link EgressPolicy#needsSniffing}
  * @param privateKey Reality's in base64url, the certificate's in PEM, the server key of Shadowsocks 2022, or empty
  * @param shortIds Reality short ids, hexadecimal
  * @param egress not part of the {@link #fingerprint}: it changes without a new listener
@@ -29,7 +30,7 @@ public record InboundConfig(
         String protocol,
         int port,
         Optional<HostPort> site,
-        boolean blockTorrents,
+        boolean sniffing,
         String privateKey,
         List<String> shortIds,
         EgressPolicy egress,
@@ -47,11 +48,11 @@ public record InboundConfig(
             String protocol,
             int port,
             HostPort masquerade,
-            boolean blockTorrents,
+            boolean sniffing,
             String privateKey,
             List<String> shortIds,
             EgressPolicy egress) {
-        this(id, protocol, port, masquerade, blockTorrents, privateKey, shortIds, egress, Optional.empty());
+        this(id, protocol, port, masquerade, sniffing, privateKey, shortIds, egress, Optional.empty());
     }
 
     /** Creates settings for VLESS over TCP with Reality, on a port of its own. */
@@ -60,7 +61,7 @@ public record InboundConfig(
             String protocol,
             int port,
             HostPort masquerade,
-            boolean blockTorrents,
+            boolean sniffing,
             String privateKey,
             List<String> shortIds,
             EgressPolicy egress,
@@ -70,7 +71,7 @@ public record InboundConfig(
                 protocol,
                 port,
                 Optional.of(masquerade),
-                blockTorrents,
+                sniffing,
                 privateKey,
                 shortIds,
                 egress,
@@ -108,6 +109,7 @@ public record InboundConfig(
     /** Converts an assigned item; rejects an invalid one with a {@link dev.covey.model.Problem}. */
     public static InboundConfig of(InboundItem item) {
         WayIn way = EndpointItems.way(item.getWay());
+        EgressPolicy egress = EgressPolicy.of(item);
         return new InboundConfig(
                 item.getId(),
                 item.getProtocol(),
@@ -115,10 +117,10 @@ public record InboundConfig(
                 way.security() == WayIn.Security.REALITY
                         ? Optional.of(new HostPort(item.getMasqueradeHost(), item.getMasqueradePort()))
                         : Optional.empty(),
-                item.getBlockTorrents(),
+                egress.needsSniffing(),
                 item.getPrivateKey(),
                 item.getShortIdsList(),
-                EgressPolicy.of(item.getEgress()),
+                egress,
                 LocalSite.at(item.getLocalPort(), item.getProxyProtocol()),
                 way,
                 item.getServerNamesList(),
@@ -138,7 +140,7 @@ public record InboundConfig(
                 protocol,
                 port,
                 site,
-                blockTorrents,
+                sniffing,
                 privateKey,
                 shortIds,
                 egress,
@@ -155,7 +157,7 @@ public record InboundConfig(
         List<Object> handshake = placement.handshakes()
                 ? List.of(site, localSite, privateKey, shortIds, serverNames, certificate)
                 : List.of();
-        String all = Json.text(List.of(way, port, blockTorrents, placement, handshake));
+        String all = Json.text(List.of(way, port, sniffing, placement, handshake));
         return Sha256Digests.hex(all).substring(0, FINGERPRINT_LENGTH);
     }
 

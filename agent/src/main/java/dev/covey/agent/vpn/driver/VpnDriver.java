@@ -1,6 +1,9 @@
 package dev.covey.agent.vpn.driver;
 
 import dev.covey.model.HostAlert;
+import dev.covey.wire.v1.ConnectionReport;
+import dev.covey.wire.v1.SearchConnections;
+import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +17,11 @@ public interface VpnDriver {
 
     /** The user number of probes. The core answers this user itself, and readings leave it out. */
     long PROBE_USER = 0;
+
+    /**
+     * The user number of the previous hop of a chain. Readings leave it out, because the entry has counted its bytes.
+     */
+    long HOP_USER = -1;
 
     /**
      * The actual state of an open inbound.
@@ -63,6 +71,11 @@ public interface VpnDriver {
     /** Returns whether no user has been connected since the last reading, so that no user's counter can have grown. */
     default boolean isQuiet() {
         return false;
+    }
+
+    /** Searches the connection log. Any thread may call it; it blocks. */
+    default ConnectionReport searchLog(SearchConnections search) throws IOException {
+        return ConnectionReport.getDefaultInstance();
     }
 
     /** Returns warnings for the node's administrator. */

@@ -4,7 +4,6 @@ import dev.covey.agent.guests.network.HostPrograms;
 import dev.covey.agent.guests.network.TunnelException;
 import dev.covey.agent.platform.host.NftablesGeneration;
 import dev.covey.agent.platform.process.ManagedDaemon;
-import dev.covey.model.CidrBlock;
 import dev.covey.wire.v1.NodeAddress;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -107,12 +106,12 @@ public final class EgressFilter {
 
     private void install() {
         installedNames = resolver.snapshot();
-        Map<Integer, List<CidrBlock>> allowed = new TreeMap<>();
-        policies.forEach((inbound, policy) -> allowed.put(classOf(inbound), policy.allowed()));
-        allowed.remove(TrafficClasses.INTERNET);
+        Map<Integer, String> rules = new TreeMap<>();
+        policies.forEach((inbound, policy) -> rules.put(classOf(inbound), EgressRuleset.rules(policy)));
+        rules.remove(TrafficClasses.INTERNET);
         try {
             int uid = core.ownUser().orElseThrow(() -> new IOException("the VPN core has no user of its own"));
-            EgressRuleset wanted = new EgressRuleset(uid, allowed, nodes());
+            EgressRuleset wanted = new EgressRuleset(uid, rules, nodes());
             if (!wanted.equals(installed)) {
                 PROGRAMS.runOrThrow(wanted.text(), "nft", "-f", "-");
                 installed = wanted;
@@ -129,16 +128,17 @@ public final class EgressFilter {
     public synchronized List<String> warnings() {
         if (installed == null && !policies.isEmpty()) {
             return List.of("The kernel does not filter VPN traffic, so users can reach nodes' public"
-                    + " addresses by name on any port. Run Covey as root with nftables"
+                    + " addresses by name on any port, and torrents pass over UDP. Run Covey as root with nftables"
                     + " installed ("
                     + failure
                     + ").");
         }
         boolean tooMany = policies.entrySet().stream()
-                .anyMatch(each -> !each.getValue().allowed().isEmpty() && !assigned.containsKey(each.getKey()));
+                .anyMatch(each -> each.getValue().needsOwnClass() && !assigned.containsKey(each.getKey()));
         return tooMany
                 ? List.of(
-                        "More than 64 inbounds on this node have an allow list; the additional" + " lists are ignored.")
+                        "More than 64 inbounds on this node allow networks or block ports or torrents. The additional ones"
+                                + " allow no network and block nothing over UDP.")
                 : List.of();
     }
 

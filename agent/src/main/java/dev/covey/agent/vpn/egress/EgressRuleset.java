@@ -2,7 +2,6 @@ package dev.covey.agent.vpn.egress;
 
 import static dev.covey.agent.vpn.egress.DestinationRules.chain;
 
-import dev.covey.model.CidrBlock;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
@@ -13,10 +12,10 @@ import java.util.stream.Collectors;
  * Writes the nftables table for one core. It uses no connection tracking, whose table a busy VPN server would overflow.
  *
  * @param uid the user that the core runs as
- * @param allowed allow lists by {@linkplain TrafficClasses class}
+ * @param own the {@link #rules} of inbounds by {@linkplain TrafficClasses class}
  * @param nodes public TCP ports by address of the cluster's nodes
  */
-record EgressRuleset(int uid, Map<Integer, List<CidrBlock>> allowed, Map<InetAddress, Set<Integer>> nodes) {
+record EgressRuleset(int uid, Map<Integer, String> own, Map<InetAddress, Set<Integer>> nodes) {
 
     // The output hook runs before destination NAT, so it sees the address that the user asked for.
     // Dropping a UDP packet fails the core's sendto(), which ends the user's whole UDP session;
@@ -53,6 +52,34 @@ record EgressRuleset(int uid, Map<Integer, List<CidrBlock>> allowed, Map<InetAdd
             set answered_$ip { type $type . inet_service; flags dynamic; size 131070; timeout 1m; }
             """;
 
+    // Offsets are in bits from the UDP header, so the payload starts at 64. In this order:
+    // - DHT messages (BEP 5, BEP 42), which start with "d1:ad", "d1:rd", "d1:el" or "d2:ip";
+    // - the connect request that a tracker requires before any other (BEP 15);
+    // - DNS queries (one question, no answer) and TURN channel data (RFC 8656, 12.4) that would look like uTP;
+    // - uTP's SYN and acknowledgement (BEP 29): 20 bytes, which is less than any QUIC packet, or 30 with extension
+    // bits.
+    private static final String TORRENT_RULES = """
+            @th,64,40 0x64313a6164 goto refuse
+            @th,64,40 0x64313a7264 goto refuse
+            @th,64,40 0x64313a656c goto refuse
+            @th,64,40 0x64323a6970 goto refuse
+            @th,64,64 0x0000041727101980 goto refuse
+            @th,96,32 0x00010000 return
+            @th,64,32 0x41000010 return
+            udp length 28 @th,64,16 { 0x4100, 0x2100 } goto refuse
+            udp length 38 @th,64,16 { 0x4102, 0x2102 } @th,224,16 0x0008 goto refuse
+            """;
+
+    /**
+     * Returns the rules for one inbound's class. The core sees only the first packet of a UDP session; these see all.
+     */
+    static String rules(EgressPolicy policy) {
+        List<String> ports = policy.blocked().ports();
+        return (ports.isEmpty() ? "" : "udp dport { %s } goto refuse\n".formatted(String.join(", ", ports)))
+                + (policy.blocked().torrents() ? "meta l4proto udp jump torrents\n" : "")
+                + DestinationRules.allowing(policy.allowed());
+    }
+
     static String tableName(int uid) {
         return "covey_vpn_" + uid;
     }
@@ -65,15 +92,15 @@ record EgressRuleset(int uid, Map<Integer, List<CidrBlock>> allowed, Map<InetAdd
         text.append(chain("input", "type filter hook input priority 0;\n" + bothFamilies(ANSWER_RULE)));
         text.append(chain("handshake", bothFamilies(HANDSHAKE_RULES) + "goto pass\n"));
         text.append(DestinationRules.chains(nodes, "oif lo"));
-        allowed.forEach(
-                (number, networks) -> text.append(chain("allow_" + number, DestinationRules.allowing(networks))));
+        text.append(chain("torrents", TORRENT_RULES));
+        own.forEach((number, rules) -> text.append(chain("class_" + number, rules)));
         return text.append(chain("classify", classRules())).append("}\n").toString();
     }
 
     /** The core's own traffic has no class. Multicast has a TTL of 1, whatever its class. */
     private String classRules() {
         String users = TrafficClasses.forUsers().stream()
-                .map(each -> each + " : goto " + (allowed.containsKey(each) ? "allow_" + each : "internet"))
+                .map(each -> each + " : goto " + (own.containsKey(each) ? "class_" + each : "internet"))
                 .collect(Collectors.joining(", "));
         String map =
                 "vmap { 1 : goto refuse, %d : goto handshake, %s }\n".formatted(TrafficClasses.HANDSHAKE_ONLY, users);

@@ -18,17 +18,17 @@ import org.slf4j.LoggerFactory;
  * <p>A class is the TTL (hop limit) that the core sets on the socket; the filter resets it to 64. A firewall mark would
  * be the usual way, but setting one needs {@code CAP_NET_RAW}.
  *
- * <p>Each inbound with an allow list has its own class. It keeps the class until it is deleted, also across restarts of
- * the agent, because open sockets carry it. For one thread at a time.
+ * <p>Each inbound with an allow list, blocked ports or blocked torrents has its own class. It keeps the class until it
+ * is deleted, also across restarts of the agent, because open sockets carry it. For one thread at a time.
  */
 public final class TrafficClasses {
     /** Connections to a masquerade site whose server name the core could not check. */
     public static final int HANDSHAKE_ONLY = 149;
 
-    /** Users of inbounds without an allow list. */
+    /** Users of inbounds without a class of their own. */
     public static final int INTERNET = 150;
 
-    private static final int ALLOW_LISTS = 64;
+    private static final int OWN_CLASSES = 64;
     private static final int MAX_FILE_BYTES = 64 << 10;
     private static final Logger LOG = LoggerFactory.getLogger(TrafficClasses.class);
 
@@ -50,10 +50,10 @@ public final class TrafficClasses {
 
     /** Returns every class that users' traffic can have. */
     public static List<Integer> forUsers() {
-        return IntStream.rangeClosed(INTERNET, INTERNET + ALLOW_LISTS).boxed().toList();
+        return IntStream.rangeClosed(INTERNET, INTERNET + OWN_CLASSES).boxed().toList();
     }
 
-    /** Returns the classes by inbound id. Inbounds beyond the 64th with an allow list get none. */
+    /** Returns the classes by inbound id. Inbounds beyond the 64th that needs one get none. */
     Map<String, Integer> assign(Map<String, EgressPolicy> policies) {
         Map<String, Integer> next = new TreeMap<>(byInbound);
         next.keySet().retainAll(policies.keySet());
@@ -61,7 +61,7 @@ public final class TrafficClasses {
                 .filter(each -> each != INTERNET && !byInbound.containsValue(each))
                 .iterator();
         policies.forEach((inbound, policy) -> {
-            if (!policy.allowed().isEmpty() && !next.containsKey(inbound) && free.hasNext()) {
+            if (policy.needsOwnClass() && !next.containsKey(inbound) && free.hasNext()) {
                 next.put(inbound, free.next());
             }
         });

@@ -12,6 +12,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -45,6 +46,12 @@ final class ConfigCompiler {
 
     Core.InboundHandlerConfig listener(Map<String, Object> config) throws DriverException {
         return compile(Map.of("inbounds", List.of(config))).getInbound(0);
+    }
+
+    List<Core.OutboundHandlerConfig> outbounds(Collection<CoreOutbound> outbounds) throws DriverException {
+        List<Map<String, Object>> configs =
+                outbounds.stream().map(each -> each.tagged(each.tag())).toList();
+        return compile(Map.of("outbounds", configs)).getOutboundList();
     }
 
     TypedMessage routing(List<Map<String, Object>> rules) throws DriverException {
@@ -99,7 +106,14 @@ final class ConfigCompiler {
                 "streamSettings",
                         Map.of("network", "raw", "security", "reality", "realitySettings", reality(inbound, target)),
                 // Sniffing delays protocols in which the server sends first.
-                "sniffing", Map.of("enabled", inbound.blockTorrents(), "destOverride", List.of(), "routeOnly", true));
+                "sniffing",
+                        Map.of(
+                                "enabled",
+                                inbound.sniffing(),
+                                "destOverride",
+                                List.of("http", "tls", "quic"),
+                                "routeOnly",
+                                true));
     }
 
     private static Map<String, Object> reality(InboundConfig inbound, String target) {

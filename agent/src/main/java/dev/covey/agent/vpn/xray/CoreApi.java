@@ -6,6 +6,7 @@ import com.google.protobuf.MessageLite;
 import dev.covey.agent.vpn.driver.DriverException;
 import dev.covey.agent.vpn.xray.v1.Account;
 import dev.covey.agent.vpn.xray.v1.AddInboundRequest;
+import dev.covey.agent.vpn.xray.v1.AddOutboundRequest;
 import dev.covey.agent.vpn.xray.v1.AddRuleRequest;
 import dev.covey.agent.vpn.xray.v1.AddUserOperation;
 import dev.covey.agent.vpn.xray.v1.AlterInboundRequest;
@@ -15,10 +16,12 @@ import dev.covey.agent.vpn.xray.v1.GetInboundUserRequest;
 import dev.covey.agent.vpn.xray.v1.GetStatsRequest;
 import dev.covey.agent.vpn.xray.v1.HandlerServiceGrpc;
 import dev.covey.agent.vpn.xray.v1.ListInboundsRequest;
+import dev.covey.agent.vpn.xray.v1.ListOutboundsRequest;
 import dev.covey.agent.vpn.xray.v1.ListRuleItem;
 import dev.covey.agent.vpn.xray.v1.ListRuleRequest;
 import dev.covey.agent.vpn.xray.v1.QueryStatsRequest;
 import dev.covey.agent.vpn.xray.v1.RemoveInboundRequest;
+import dev.covey.agent.vpn.xray.v1.RemoveOutboundRequest;
 import dev.covey.agent.vpn.xray.v1.RemoveRuleRequest;
 import dev.covey.agent.vpn.xray.v1.RemoveUserOperation;
 import dev.covey.agent.vpn.xray.v1.RoutingServiceGrpc;
@@ -186,6 +189,40 @@ final class CoreApi implements AutoCloseable {
         RemoveRuleRequest request =
                 RemoveRuleRequest.newBuilder().setRuleTag(tag).build();
         call("remove a routing rule", () -> routing().removeRule(request));
+    }
+
+    /** Returns the tags of all inbounds that this core has had. It keeps their counters. */
+    List<String> tagsSinceStart() throws DriverException {
+        QueryStatsRequest request =
+                QueryStatsRequest.newBuilder().setPattern("inbound>>>").build();
+        return call("read counters", () -> stats().withWaitForReady().queryStats(request)).getStatList().stream()
+                .flatMap(stat -> CounterName.parse(stat.getName()).stream())
+                .map(CounterName::owner)
+                .distinct()
+                .toList();
+    }
+
+    List<String> outboundTags() throws DriverException {
+        return call("list outbounds", () -> handlers().listOutbounds(ListOutboundsRequest.getDefaultInstance()))
+                .getOutboundsList()
+                .stream()
+                .map(Core.OutboundHandlerConfig::getTag)
+                .toList();
+    }
+
+    /** Adds outbounds whose tags the core does not have yet. */
+    void addOutbounds(List<Core.OutboundHandlerConfig> outbounds) throws DriverException {
+        for (Core.OutboundHandlerConfig outbound : outbounds) {
+            AddOutboundRequest request =
+                    AddOutboundRequest.newBuilder().setOutbound(outbound).build();
+            call("add an outbound", () -> handlers().addOutbound(request));
+        }
+    }
+
+    void removeOutbound(String tag) throws DriverException {
+        RemoveOutboundRequest request =
+                RemoveOutboundRequest.newBuilder().setTag(tag).build();
+        call("remove an outbound", () -> handlers().removeOutbound(request));
     }
 
     /** Returns all traffic counters. */

@@ -27,6 +27,10 @@ record CoreHome(Path directory, ManagedDaemon daemon, SocketDirectory sockets) {
         return directory.resolve("traffic-classes.json");
     }
 
+    Path connectionLog() {
+        return directory.resolve("connections");
+    }
+
     Path api() {
         return sockets.address("run/api.sock").getPath();
     }

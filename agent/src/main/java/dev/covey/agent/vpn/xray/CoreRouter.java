@@ -3,19 +3,23 @@ package dev.covey.agent.vpn.xray;
 import dev.covey.agent.vpn.driver.DriverException;
 import dev.covey.agent.vpn.driver.InboundConfig;
 import dev.covey.agent.vpn.driver.LocalSite;
+import dev.covey.agent.vpn.egress.ChainPosition;
 import dev.covey.agent.vpn.egress.EgressFilter;
 import dev.covey.agent.vpn.egress.EgressPolicy;
 import dev.covey.model.HostPort;
 import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.wire.v1.NextHopItem;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
- * Keeps the running core's routing rules and masquerade relays, and the kernel's egress filter, in line with the
+ * Keeps the running core's routing rules, outbounds and relays, and the kernel's egress filter, in line with the
  * inbounds. For one thread.
  */
 final class CoreRouter {
@@ -68,22 +72,80 @@ final class CoreRouter {
     /** Brings the core and the kernel up to date; changes nothing if they are. */
     void apply(CoreApi api) throws DriverException {
         Map<String, EgressPolicy> policies = new TreeMap<>();
-        Map<String, InboundConfig> byTag = new TreeMap<>();
-        for (InboundConfig inbound : inbounds.values()) {
-            policies.put(inbound.id(), inbound.egress());
-            byTag.put(CoreTag.of(inbound).toString(), inbound);
-        }
+        inbounds.forEach((id, inbound) -> policies.put(id, inbound.egress()));
         filter.enforce(policies);
-        List<CoreTag> outdated = api.tags().stream()
-                .filter(tag -> !byTag.containsKey(tag))
-                .flatMap(tag -> CoreTag.parse(tag).stream())
-                .toList();
-        // An outdated listener keeps its allow list and its relay until it is replaced.
-        outdated.forEach(tag -> byTag.computeIfAbsent(tag.toString(), _ -> inbounds.get(tag.id())));
-        if (outdated.isEmpty()) {
+        List<CoreTag> wanted = inbounds.values().stream().map(CoreTag::of).toList();
+        // An outdated listener keeps its relay until it is replaced.
+        if (api.tags().stream().flatMap(tag -> CoreTag.parse(tag).stream()).allMatch(wanted::contains)) {
             closeUnusedRelays(api);
         }
-        replaceRules(api, RoutingRules.of(relays(api.tags()), byTag, filter));
+        List<RoutingRules.Source> sources = sources(api);
+        RoutingRules routing = new RoutingRules(relays(api.tags()), sources, filter);
+        if (!routing.rules().equals(applied)) {
+            reset();
+            addOutbounds(api, routing.outbounds());
+            replaceRules(api, routing.rules());
+            removeUnused(api, routing.outbounds().keySet(), sources);
+            applied = routing.rules();
+        }
+    }
+
+    /** A multiplexed connection outlives its listener, and goes on opening streams under that listener's tag. */
+    private List<RoutingRules.Source> sources(CoreApi api) throws DriverException {
+        List<CoreTag> known = api.tagsSinceStart().stream()
+                .flatMap(tag -> CoreTag.parse(tag).stream())
+                .toList();
+        List<RoutingRules.Source> sources = new ArrayList<>();
+        for (InboundConfig inbound : inbounds.values()) {
+            List<String> tags = Stream.concat(known.stream(), Stream.of(CoreTag.of(inbound)))
+                    .filter(tag -> tag.id().equals(inbound.id()))
+                    .map(CoreTag::toString)
+                    .distinct()
+                    .sorted()
+                    .toList();
+            Optional<NextHopItem> second =
+                    inbound.egress().chain().filter(ChainPosition::isEntry).flatMap(ChainPosition::next);
+            Optional<ChainRelay> relay =
+                    second.isEmpty() ? Optional.empty() : Optional.of(chainRelay(api, second.get()));
+            sources.add(new RoutingRules.Source(inbound, tags, relay));
+        }
+        return sources;
+    }
+
+    private ChainRelay chainRelay(CoreApi api, NextHopItem hop) throws DriverException {
+        Optional<ChainRelay> open = ChainRelay.find(api.tags(), hop);
+        if (open.isPresent()) {
+            return open.get();
+        }
+        ChainRelay relay = new ChainRelay(MasqueradeRelay.freeLoopbackPort(), hop);
+        api.addInbound(compiler.listener(relay.listener()), Map.of());
+        return relay;
+    }
+
+    private void addOutbounds(CoreApi api, Map<String, CoreOutbound> wanted) throws DriverException {
+        Map<String, CoreOutbound> missing = new TreeMap<>(wanted);
+        api.outboundTags().forEach(missing::remove);
+        if (!missing.isEmpty()) {
+            api.addOutbounds(compiler.outbounds(missing.values()));
+        }
+    }
+
+    private static void removeUnused(CoreApi api, Set<String> outbounds, List<RoutingRules.Source> sources)
+            throws DriverException {
+        for (String tag : api.outboundTags()) {
+            if (tag.startsWith(CoreOutbound.TAG_PREFIX) && !outbounds.contains(tag)) {
+                api.removeOutbound(tag);
+            }
+        }
+        List<String> relays = sources.stream()
+                .flatMap(source -> source.relay().stream())
+                .map(ChainRelay::tag)
+                .toList();
+        for (String tag : api.tags()) {
+            if (tag.startsWith(ChainRelay.TAG_PREFIX) && !relays.contains(tag)) {
+                api.removeInbound(tag);
+            }
+        }
     }
 
     private void closeUnusedRelays(CoreApi api) throws DriverException {
@@ -102,10 +164,7 @@ final class CoreRouter {
      * halfway.
      */
     private void replaceRules(CoreApi api, List<Map<String, Object>> rules) throws DriverException {
-        if (rules.equals(applied)) {
-            return;
-        }
-        reset();
+
         List<Map<String, Object>> tagged = new ArrayList<>();
         for (Map<String, Object> rule : rules) {
             tagged.add(new TreeMap<>(rule));
@@ -116,7 +175,6 @@ final class CoreRouter {
         for (String tag : old.reversed()) {
             api.removeRule(tag);
         }
-        applied = rules;
     }
 
     private static List<MasqueradeRelay> relays(Set<String> tags) {

@@ -1,6 +1,7 @@
 package dev.covey.agent.vpn.xray;
 
 import dev.covey.agent.platform.host.TcpFlow;
+import dev.covey.agent.vpn.log.ConnectionLog;
 import dev.covey.model.HostLiterals;
 import dev.covey.model.HostPort;
 import dev.covey.model.ProblemException;
@@ -33,7 +34,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Receives the VPN core's connection webhooks on a Unix socket: one HTTP POST per connection or multiplexed request.
- * Destinations are neither stored nor logged.
+ * Destinations go only to the {@link ConnectionLog}.
  */
 final class EventSocket implements AutoCloseable {
 
@@ -54,9 +55,11 @@ final class EventSocket implements AutoCloseable {
     private final ServerSocketChannel server;
     private final Executor executor;
     private final Sink sink;
+    private final ConnectionLog log;
     private final Set<SocketChannel> open = ConcurrentHashMap.newKeySet();
 
-    EventSocket(Path path, Executor executor, Sink sink) throws IOException {
+    EventSocket(Path path, Executor executor, Sink sink, ConnectionLog log) throws IOException {
+        this.log = log;
         this.executor = executor;
         this.sink = sink;
         Files.deleteIfExists(path);
@@ -157,6 +160,12 @@ final class EventSocket implements AutoCloseable {
             Optional<CoreTag> tag = CoreTag.parse(event.path("inboundTag").asString(""));
             String email = event.path("email").asString("");
             if (tag.isPresent() && email.matches("[0-9]{1,18}")) {
+                if (!event.path("outboundTag").asString("").equals(BaseConfig.BLOCK)) {
+                    log.record(
+                            tag.get().id(),
+                            Long.parseLong(email),
+                            event.path("originalTarget").asString(""));
+                }
                 TcpFlow flow = new TcpFlow(
                         address(event.path("inboundLocal").asString("")),
                         address(event.path("source").asString("")));

@@ -21,8 +21,12 @@ record MasqueradeRelay(int port, HostPort site) {
     private static final Pattern TAG = Pattern.compile("relay/(\\d{1,5})/(.+)");
 
     static MasqueradeRelay onFreePort(HostPort site) throws DriverException {
+        return new MasqueradeRelay(freeLoopbackPort(), site);
+    }
+
+    static int freeLoopbackPort() throws DriverException {
         try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.ofLiteral(LOOPBACK))) {
-            return new MasqueradeRelay(probe.getLocalPort(), site);
+            return probe.getLocalPort();
         } catch (IOException e) {
             throw new DriverException("No loopback port is free: " + e.getMessage(), e);
         }

@@ -1,42 +1,64 @@
 package dev.covey.agent.vpn.xray;
 
 import dev.covey.agent.vpn.driver.InboundConfig;
+import dev.covey.agent.vpn.egress.ChainPosition;
 import dev.covey.agent.vpn.egress.EgressFilter;
+import dev.covey.agent.vpn.egress.EgressPolicy;
 import dev.covey.agent.vpn.egress.SpecialNetworks;
-import dev.covey.agent.vpn.egress.TrafficClasses;
 import dev.covey.model.CidrBlock;
 import dev.covey.model.HostLiterals;
+import dev.covey.model.TrafficBlocklist;
+import dev.covey.wire.v1.NextHopItem;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Builds the core's routing rules, in order. The first rule that matches a connection applies. */
 final class RoutingRules {
     private final List<Map<String, Object>> rules = new ArrayList<>();
 
-    private RoutingRules() {}
+    private final Map<String, CoreOutbound> outbounds = new TreeMap<>();
 
     /**
-     * Returns all rules. The last one matches everything.
+     * The listeners of one inbound.
      *
-     * @param inbounds by each tag that they have or are about to get
+     * @param tags each that it has, had or is about to get
+     * @param relay present at the entry of a chain
      */
-    static List<Map<String, Object>> of(
-            Collection<MasqueradeRelay> relays, Map<String, InboundConfig> inbounds, EgressFilter filter) {
-        RoutingRules all = new RoutingRules();
-        relays.forEach(all::relay);
-        all.add(Map.of("user", List.of("0")), BaseConfig.PROBE);
-        // Only inbounds that sniff their traffic can match this rule.
-        all.addForUsers(Map.of("protocol", List.of("bittorrent")), BaseConfig.BLOCK);
-        if (filter.isActive()) {
-            all.classifyForKernel(inbounds, filter);
-        } else {
-            all.filterInCore(inbounds, filter);
+    record Source(InboundConfig inbound, List<String> tags, Optional<ChainRelay> relay) {}
+
+    RoutingRules(Collection<MasqueradeRelay> relays, List<Source> sources, EgressFilter filter) {
+        relays.forEach(this::relay);
+        add(Map.of("user", List.of("0")), BaseConfig.PROBE);
+        for (Source source : sources) {
+            EgressPolicy policy = source.inbound().egress();
+            block(source, policy.blocked());
+            if (!policy.isExit()) {
+                policy.chain().flatMap(ChainPosition::next).ifPresent(hop -> forward(source, hop));
+            } else if (filter.isActive()) {
+                classifyForKernel(source, filter);
+            } else {
+                filterInCore(source, filter);
+            }
         }
-        return all.rules;
+        add(Map.of("network", "tcp,udp"), BaseConfig.BLOCK);
+    }
+
+    /** Returns all rules. The last one matches everything. */
+    List<Map<String, Object>> rules() {
+        return rules;
+    }
+
+    /** Returns the outbounds that the rules need besides those of {@link BaseConfig}, by tag. */
+    Map<String, CoreOutbound> outbounds() {
+        return outbounds;
     }
 
     private void relay(MasqueradeRelay relay) {
@@ -51,52 +73,98 @@ final class RoutingRules {
         add(Map.of("inboundTag", tag, "protocol", tls, "domain", List.of("full:" + host)), BaseConfig.DIRECT);
         add(Map.of("inboundTag", tag, "protocol", tls), BaseConfig.BLOCK);
         // The core waits only 200 ms for the name, which a user on a lossy link can exceed.
-        add(Map.of("inboundTag", tag), BaseConfig.outbound(TrafficClasses.HANDSHAKE_ONLY));
+        add(Map.of("inboundTag", tag), BaseConfig.HANDSHAKE_ONLY);
     }
 
-    private void classifyForKernel(Map<String, InboundConfig> inbounds, EgressFilter filter) {
-        inbounds.forEach((tag, inbound) -> {
-            if (!inbound.egress().allowed().isEmpty()) {
-                addForUsers(Map.of("inboundTag", List.of(tag)), BaseConfig.outbound(filter.classOf(inbound.id())));
-            }
-        });
-        addForUsers(Map.of("network", "tcp", "ip", texts(SpecialNetworks.ALL)), BaseConfig.BLOCK);
-        addForUsers(Map.of("network", "tcp"), BaseConfig.INTERNET_TCP);
-        addForUsers(Map.of("network", "tcp,udp"), BaseConfig.outbound(TrafficClasses.INTERNET));
-    }
-
-    /** Follows the order of the kernel filter, for destinations that are given by address. */
-    private void filterInCore(Map<String, InboundConfig> inbounds, EgressFilter filter) {
-        addForUsers(Map.of("ip", texts(SpecialNetworks.METADATA)), BaseConfig.BLOCK);
-        inbounds.forEach((tag, inbound) -> allow(
-                tag,
-                inbound.egress().allowed().stream()
-                        .filter(CidrBlock::isSingleAddress)
-                        .toList()));
-        filter.nodes().forEach((address, ports) -> {
-            List<String> ip = List.of(address.getHostAddress());
-            if (!ports.isEmpty() && SpecialNetworks.ALL.stream().noneMatch(each -> each.contains(address))) {
-                addForUsers(
-                        Map.of("ip", ip, "network", "tcp", "port", String.join(",", texts(ports))),
-                        BaseConfig.PUBLIC_ONLY);
-            }
-            addForUsers(Map.of("ip", ip), BaseConfig.BLOCK);
-        });
-        inbounds.forEach((tag, inbound) -> allow(tag, inbound.egress().allowed()));
-        addForUsers(Map.of("ip", texts(SpecialNetworks.ALL)), BaseConfig.BLOCK);
-        addForUsers(Map.of("network", "tcp,udp"), BaseConfig.PUBLIC_ONLY);
-    }
-
-    private void allow(String tag, List<CidrBlock> networks) {
-        if (!networks.isEmpty()) {
-            addForUsers(Map.of("inboundTag", List.of(tag), "ip", texts(networks)), BaseConfig.PUBLIC_ONLY);
+    private void block(Source source, TrafficBlocklist blocked) {
+        blockPorts(source, "tcp", blocked.tcpPorts());
+        if (blocked.torrents()) {
+            addFor(source, Map.of("protocol", List.of("bittorrent")), BaseConfig.BLOCK);
+            // Announcements and scrapes of HTTP trackers (BEP 3, BEP 48).
+            addFor(source, Map.of("attrs", Map.of(":path", "[?&]info_hash=")), BaseConfig.BLOCK);
+        }
+        if (!blocked.domains().isEmpty()) {
+            List<String> patterns = blocked.domains().stream()
+                    .map(domain -> "domain:" + domain.toLowerCase(Locale.ROOT))
+                    .flatMap(pattern -> Stream.of(pattern, pattern + "."))
+                    .toList();
+            addFor(source, Map.of("domain", patterns), BaseConfig.BLOCK);
         }
     }
 
-    /** The core reports these connections, so that the driver can cut them later. */
-    private void addForUsers(Map<String, Object> match, String outbound) {
+    private void blockPorts(Source source, String network, List<String> ports) {
+        if (!ports.isEmpty()) {
+            addFor(source, Map.of("network", network, "port", String.join(",", ports)), BaseConfig.BLOCK);
+        }
+    }
+
+    private void forward(Source source, NextHopItem hop) {
+        int idle = source.inbound().egress().idleTimeoutSeconds();
+        String next = use(CoreOutbound.toHop(hop, idle));
+        // The next listener would unpack a stream to this name, whose destinations these rules have not seen.
+        addFor(source, Map.of("domain", List.of("full:v1.mux.cool")), BaseConfig.BLOCK);
+        source.relay().ifPresent(relay -> {
+            add(Map.of("inboundTag", List.of(relay.tag())), next);
+            addFor(source, Map.of("network", "tcp"), use(relay.outbound(idle)));
+        });
+        addFor(source, Map.of(), next);
+    }
+
+    private void classifyForKernel(Source source, EgressFilter filter) {
+        EgressPolicy policy = source.inbound().egress();
+        int idle = policy.idleTimeoutSeconds();
+        if (policy.allowed().isEmpty()) {
+            addFor(source, Map.of("network", "tcp", "ip", texts(SpecialNetworks.ALL)), BaseConfig.BLOCK);
+            addFor(source, Map.of("network", "tcp"), use(CoreOutbound.internetTcp(idle)));
+        }
+        addFor(
+                source,
+                Map.of(),
+                use(CoreOutbound.classified(filter.classOf(source.inbound().id()), idle)));
+    }
+
+    /** Follows the order of the kernel filter, for destinations that are given by address. */
+    private void filterInCore(Source source, EgressFilter filter) {
+        EgressPolicy policy = source.inbound().egress();
+        String open = use(CoreOutbound.publicOnly(policy.idleTimeoutSeconds()));
+        blockPorts(source, "udp", policy.blocked().ports());
+        addByAddress(source, SpecialNetworks.METADATA, BaseConfig.BLOCK);
+        addByAddress(
+                source,
+                policy.allowed().stream().filter(CidrBlock::isSingleAddress).toList(),
+                open);
+        Map<InetAddress, Set<Integer>> nodes = filter.nodes();
+        nodes.forEach((address, ports) -> {
+            if (!ports.isEmpty() && SpecialNetworks.ALL.stream().noneMatch(each -> each.contains(address))) {
+                List<String> ip = List.of(address.getHostAddress());
+                addFor(source, Map.of("ip", ip, "network", "tcp", "port", String.join(",", texts(ports))), open);
+            }
+        });
+        addByAddress(
+                source, nodes.keySet().stream().map(InetAddress::getHostAddress).toList(), BaseConfig.BLOCK);
+        addByAddress(source, policy.allowed(), open);
+        addByAddress(source, SpecialNetworks.ALL, BaseConfig.BLOCK);
+        addFor(source, Map.of(), open);
+    }
+
+    private void addByAddress(Source source, List<?> networks, String outbound) {
+        if (!networks.isEmpty()) {
+            addFor(source, Map.of("ip", texts(networks)), outbound);
+        }
+    }
+
+    private String use(CoreOutbound outbound) {
+        outbounds.put(outbound.tag(), outbound);
+        return outbound.tag();
+    }
+
+    /** The core reports users' connections, so that the driver can cut them later. */
+    private void addFor(Source source, Map<String, Object> match, String outbound) {
         add(match, outbound);
-        rules.getLast().put("webhook", Map.of("url", CoreHome.EVENTS_IN_CORE));
+        rules.getLast().put("inboundTag", source.tags());
+        if (source.inbound().egress().hopCredential().isEmpty()) {
+            rules.getLast().put("webhook", Map.of("url", CoreHome.EVENTS_IN_CORE));
+        }
     }
 
     private void add(Map<String, Object> match, String outbound) {

@@ -8,11 +8,14 @@ import dev.covey.agent.vpn.driver.TrafficReading;
 import dev.covey.agent.vpn.driver.TrafficReading.Bytes;
 import dev.covey.agent.vpn.driver.VpnDriver;
 import dev.covey.agent.vpn.egress.EgressFilter;
+import dev.covey.agent.vpn.log.ConnectionLog;
 import dev.covey.model.HostAlert;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.task.OnDemandTimer;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
+import dev.covey.wire.v1.ConnectionReport;
+import dev.covey.wire.v1.SearchConnections;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -28,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,6 +51,7 @@ public final class XrayDriver implements VpnDriver {
     private final ConfigCompiler compiler;
     private final EgressFilter filter;
     private final CoreRouter router;
+    private final ConnectionLog log;
     private final List<OnDemandTimer> timers;
     private final TaskRunner tasks;
     private final Clock clock;
@@ -77,10 +82,12 @@ public final class XrayDriver implements VpnDriver {
         this.compiler = new ConfigCompiler(settings.binary(), tasks);
         this.filter = new EgressFilter(home.daemon(), home.trafficClasses());
         this.router = new CoreRouter(compiler, filter, ids);
+        this.log = new ConnectionLog(home.connectionLog(), clock, ConnectionLog.MAX_BYTES);
         this.tasks = tasks;
         this.clock = clock;
         this.supervisor = new CoreSupervisor(processes, home, tasks, clock);
         this.timers = List.of(
+                tasks.whileNeeded(ConnectionLog.FLUSH_INTERVAL, log::flush),
                 tasks.whileNeeded(FILTER_CHECK, this::repairFilter),
                 tasks.whileNeeded(FILTER_CHECK, filter::resolveNames));
     }
@@ -144,6 +151,10 @@ public final class XrayDriver implements VpnDriver {
 
     @Override
     public void route(Collection<InboundConfig> inbounds) throws DriverException {
+        log.configure(inbounds.stream()
+                .filter(inbound -> inbound.egress().logRetention().isPositive())
+                .collect(Collectors.toMap(
+                        InboundConfig::id, inbound -> inbound.egress().logRetention())));
         try {
             router.route(api(), inbounds);
         } finally {
@@ -151,12 +162,17 @@ public final class XrayDriver implements VpnDriver {
         }
     }
 
+    @Override
+    public ConnectionReport searchLog(SearchConnections search) throws IOException {
+        return log.search(search);
+    }
+
     private void listen() throws DriverException {
         if (events != null) {
             return;
         }
         try {
-            events = new EventSocket(home.events(), tasks, this::opened);
+            events = new EventSocket(home.events(), tasks, this::opened, log);
         } catch (IOException e) {
             throw new DriverException(
                     "The core cannot report connections: " + home.events() + ": " + e.getMessage(), e);
@@ -381,6 +397,7 @@ public final class XrayDriver implements VpnDriver {
                         "The VPN core still runs the previous version of Xray. At a quiet time, run 'kill %d' on this node; users then reconnect."
                                 .formatted(old.process().pid())));
         killer.warning().ifPresent(warnings::add);
+        log.warning().ifPresent(warnings::add);
         strayConnectionWarning.ifPresent(warnings::add);
         supervisor.problem().ifPresent(warnings::add);
         return warnings;
@@ -393,6 +410,7 @@ public final class XrayDriver implements VpnDriver {
         if (end == StopMode.ENDS) {
             filter.remove();
         }
+        log.flush();
         closeEvents();
         home.sockets().close();
     }

@@ -17,7 +17,11 @@ final class EchoServer implements AutoCloseable {
     }
 
     EchoServer(InetAddress address) throws IOException {
-        server = new ServerSocket(0, 50, address);
+        this(address, 0);
+    }
+
+    EchoServer(InetAddress address, int port) throws IOException {
+        server = new ServerSocket(port, 50, address);
         Thread.ofVirtual().start(this::accept);
     }
 

@@ -60,6 +60,10 @@ final class VpnClient implements AutoCloseable {
         return new VpnClient(List.of(binary.toString(), "run", "-c", config.toString()), socks);
     }
 
+    int socksPort() {
+        return socks;
+    }
+
     /** A connection to a server through the VPN. */
     Socket connect(int port) throws IOException {
         return connect("127.0.0.1", port);
@@ -143,7 +147,7 @@ final class VpnClient implements AutoCloseable {
         Map<String, Object> user = Map.of(
                 "id", profile.credential(),
                 "encryption", "none",
-                "flow", "xtls-rprx-vision");
+                "flow", "xtls-rprx-vision-udp443");
         Map<String, Object> server = Map.of(
                 "address", profile.host(),
                 "port", profile.port(),

@@ -7,6 +7,7 @@ import dev.covey.agent.vpn.driver.InboundConfig;
 import dev.covey.agent.vpn.driver.TrafficReading.Bytes;
 import dev.covey.agent.vpn.driver.VpnDriver;
 import dev.covey.model.HostPort;
+import dev.covey.wire.v1.EgressItem;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -162,15 +163,8 @@ final class XrayDriverTest extends XrayFixture {
     void torrentsAreBlockedOnlyOnInboundsThatBlockThem() throws Exception {
         driver.ensureRunning();
         InboundConfig open = inbound("a", RealCore.freePort());
-        InboundConfig blocking = new InboundConfig(
-                "b",
-                open.protocol(),
-                RealCore.freePort(),
-                open.masquerade(),
-                true,
-                open.privateKey(),
-                open.shortIds(),
-                allowing("127.0.0.1"));
+        InboundConfig blocking = withPolicy(
+                "b", RealCore.freePort(), policy(true, EgressItem.newBuilder().addAllowedNetworks("127.0.0.1")));
         driver.open(open, Map.of(1L, ONE));
         driver.open(blocking, Map.of(1L, ONE));
         byte[] handshake = new byte[68];

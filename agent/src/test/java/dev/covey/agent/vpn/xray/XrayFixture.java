@@ -14,6 +14,8 @@ import dev.covey.model.HostPort;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
+import dev.covey.wire.v1.EgressItem;
+import dev.covey.wire.v1.InboundItem;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
@@ -68,20 +70,28 @@ abstract class XrayFixture {
     }
 
     VpnDriver driver() {
-        XraySettings settings = new XraySettings(xray, directory.resolve("core"));
+        return driver("core");
+    }
+
+    VpnDriver driver(String home) {
+        XraySettings settings = new XraySettings(xray, directory.resolve(home));
         return new XrayDriver(settings, Clock.system(), IdGenerator.secure(), tasks);
     }
 
     InboundConfig inbound(String id, int port) {
+        return withPolicy(id, port, allowing("127.0.0.1"));
+    }
+
+    InboundConfig withPolicy(String id, int port, EgressPolicy policy) {
         return new InboundConfig(
                 id,
                 "vlessReality",
                 port,
                 new HostPort("localhost", lab.site().port()),
-                false,
+                policy.needsSniffing(),
                 keys.privateKey(),
                 List.of("ab12", "00ff"),
-                allowing("127.0.0.1"));
+                policy);
     }
 
     ProcessHandle core() {
@@ -159,6 +169,13 @@ abstract class XrayFixture {
         } catch (IOException e) {
             return -1;
         }
+    }
+
+    static EgressPolicy policy(boolean blockTorrents, EgressItem.Builder egress) {
+        return EgressPolicy.of(InboundItem.newBuilder()
+                .setBlockTorrents(blockTorrents)
+                .setEgress(egress)
+                .build());
     }
 
     static EgressPolicy allowing(String... networks) {
