@@ -19,6 +19,7 @@ public final class BenchMain {
             "elastic",
             "rollout",
             "balancer",
+            "vpn",
             "files",
             "migration");
 
@@ -61,6 +62,7 @@ public final class BenchMain {
             case "migration" -> "QEMU";
             case "peers" -> "peer";
             case "balancer" -> "HAProxy";
+            case "vpn" -> "Xray";
             default -> "etcd";
         };
     }
@@ -68,8 +70,10 @@ public final class BenchMain {
     private static void killServers() {
         ProcessHandle.current()
                 .descendants()
-                .filter(process ->
-                        process.info().command().orElse("").matches(".*(java|etcd|xray|haproxy|nomad|kube-apiserver)"))
+                .filter(process -> process.info()
+                        .command()
+                        .orElse("")
+                        .matches(".*(java|etcd|xray|haproxy|openssl|nomad|kube-apiserver)"))
                 .forEach(ProcessHandle::destroyForcibly);
     }
 
@@ -86,6 +90,7 @@ public final class BenchMain {
             case "elastic" -> new ElasticBench(report).growth();
             case "rollout" -> new ElasticBench(report).rollouts();
             case "balancer" -> new BalancerBench(report).run();
+            case "vpn" -> new VpnBench(report).run();
             case "scheduler" -> new SchedulerBench(report).run();
 
             case "files" -> new ConfigFilesBench(report).run();

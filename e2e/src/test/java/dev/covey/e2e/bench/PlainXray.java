@@ -1,0 +1,78 @@
+package dev.covey.e2e.bench;
+
+import dev.covey.model.json.Json;
+import dev.covey.node.fixtures.FreePorts;
+import dev.covey.pki.keys.RealityKeys;
+import dev.covey.runtime.ids.IdGenerator;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Starts Xray cores that are configured by hand, as its examples show: VLESS with Reality and Vision, and no counters.
+ */
+final class PlainXray implements AutoCloseable {
+
+    static final Path PROGRAM = Path.of(System.getenv().getOrDefault("COVEY_XRAY", "xray"));
+    static final String ACCOUNT = "11111111-1111-4111-8111-111111111111";
+    static final String SHORT_ID = "ab12";
+    static final RealityKeys KEYS = RealityKeys.generate(IdGenerator.secure()::secret);
+
+    private static final String CONFIG = """
+            {"log": {"loglevel": "none"}, "inbounds": [{"listen": "127.0.0.1", "port": %d, %s}], "outbounds": [{%s}]}
+            """;
+    private static final String INBOUND = """
+            "protocol": "vless",
+            "settings": {"decryption": "none", "clients": [{"id": "%s", "flow": "xtls-rprx-vision"}]},
+            "streamSettings": {"security": "reality", "realitySettings":
+              {"target": "127.0.0.1:%d", "serverNames": ["localhost"], "privateKey": "%s", "shortIds": ["%s"]}}
+            """;
+    private static final String OUTBOUND = """
+            "protocol": "vless",
+            "settings": {"vnext": [{"address": "127.0.0.1", "port": %d,
+              "users": [{"id": "%s", "encryption": "none", "flow": "xtls-rprx-vision"}]}]},
+            "streamSettings": {"security": "reality", "realitySettings":
+              {"serverName": "localhost", "fingerprint": "chrome", "publicKey": "%s", "shortId": "%s"}}
+            """;
+
+    private final List<Process> processes = new ArrayList<>();
+
+    /** Starts servers in a row, and returns the port of the first. */
+    int chain(int hops, int sitePort) throws IOException {
+        String inbound = INBOUND.formatted(ACCOUNT, sitePort, KEYS.privateKey(), SHORT_ID);
+        int port = start(inbound, "\"protocol\": \"freedom\"");
+        for (int i = 1; i < hops; i++) {
+            port = start(inbound, towards(port));
+        }
+        return port;
+    }
+
+    /** Starts a client of the server at a port, and returns its SOCKS port. */
+    int client(int serverPort) throws IOException {
+        return start("\"protocol\": \"socks\"", towards(serverPort));
+    }
+
+    private static String towards(int port) {
+        return OUTBOUND.formatted(port, ACCOUNT, KEYS.publicKey(), SHORT_ID);
+    }
+
+    /** Like Covey's cores, each gets a session of its own: the kernel shares processor time by session. */
+    private int start(String inbound, String outbound) throws IOException {
+        int port = FreePorts.free();
+        processes.add(new ProcessBuilder("setsid", PROGRAM.toString(), "run", "-config", "stdin:")
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start());
+        try (OutputStream config = processes.getLast().getOutputStream()) {
+            config.write(Json.utf8(CONFIG.formatted(port, inbound, outbound)));
+        }
+        return port;
+    }
+
+    @Override
+    public void close() {
+        processes.forEach(Process::destroyForcibly);
+    }
+}

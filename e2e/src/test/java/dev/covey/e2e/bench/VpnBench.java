@@ -1,0 +1,153 @@
+package dev.covey.e2e.bench;
+
+import static org.awaitility.Awaitility.await;
+
+import dev.covey.agent.vpn.driver.DriverException;
+import dev.covey.agent.vpn.driver.InboundConfig;
+import dev.covey.agent.vpn.driver.VpnDriver;
+import dev.covey.agent.vpn.xray.XrayDriver;
+import dev.covey.agent.vpn.xray.XraySettings;
+import dev.covey.node.fixtures.FreePorts;
+import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.task.TaskRunner;
+import dev.covey.runtime.time.Clock;
+import dev.covey.wire.v1.EgressItem;
+import dev.covey.wire.v1.InboundItem;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.stream.IntStream;
+
+/**
+ * Measures one download through Covey's cores, beside as many that are configured by hand. The two take turns in short
+ * rounds. Xray passes TLS 1.3 on as it is and encrypts everything else, for which TLS 1.2 stands.
+ */
+record VpnBench(BenchReport report) {
+
+    private static final BenchTarget AIM = BenchTarget.ratioAtLeast(0.95);
+    private static final long USER = 1;
+    private static final String WEB_SERVER = """
+            openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=localhost -keyout web.key -out web.pem
+            ln -s /dev/zero zeros
+            exec openssl s_server -quiet -WWW -key web.key -cert web.pem -accept 127.0.0.1:$0
+            """;
+    private static final String DOWNLOAD =
+            "curl -sk -m 2 -o /dev/null -w %%{speed_download} --noproxy none --tls-max %s --socks5 127.0.0.1:%d https://127.0.0.1:%d/zeros";
+
+    void run() throws IOException {
+        if (!Files.isExecutable(PlainXray.PROGRAM) || !Files.isExecutable(PlainHaproxy.PROGRAM)) {
+            report.say("Xray or HAProxy is not on this machine: the VPN is left out.");
+            return;
+        }
+        measure(1, "1-hop");
+        measure(3, "3-hops");
+    }
+
+    private void measure(int hops, String name) throws IOException {
+        Path directory = TempDirectories.make();
+        int webPort = FreePorts.free();
+        Process web = new ProcessBuilder("sh", "-ec", WEB_SERVER, Integer.toString(webPort))
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        TaskRunner tasks = new TaskRunner("bench");
+        List<XrayDriver> drivers = IntStream.range(0, hops)
+                .mapToObj(i -> new XraySettings(PlainXray.PROGRAM, directory.resolve("core-" + i)))
+                .map(settings -> new XrayDriver(settings, Clock.system(), IdGenerator.secure(), tasks))
+                .toList();
+        try (PlainHaproxy instances = PlainHaproxy.instances(directory);
+                PlainHaproxy site = instances.balancer(List.of("localhost"), "");
+                PlainXray plain = new PlainXray()) {
+            int ours = plain.client(open(drivers, site.ports().getFirst()));
+            int peer = plain.client(plain.chain(hops, site.ports().getFirst()));
+            drivers.getFirst().warnings().forEach(report::say);
+            // The agent reads the counters each second, and that is part of the price.
+            TaskRunner.Cancel meter = tasks.every(Duration.ofSeconds(1), drivers.getFirst()::read);
+            await().atMost(Duration.ofMinutes(2))
+                    .ignoreExceptions()
+                    .until(() -> download("1.3", ours, webPort) + download("1.3", peer, webPort) > 0);
+            for (String tls : List.of("1.3", "1.2")) {
+                compare(name, tls, ours, peer, webPort);
+            }
+            meter.cancel();
+        } catch (DriverException e) {
+            throw new IOException(e);
+        } finally {
+            drivers.forEach(driver -> driver.stop(VpnDriver.StopMode.ENDS));
+            tasks.close();
+            web.destroyForcibly();
+            TempDirectories.delete(directory);
+        }
+    }
+
+    private void compare(String name, String tls, int ours, int peer, int webPort) throws IOException {
+        List<Double> ofOurs = new ArrayList<>();
+        List<Double> ofPeer = new ArrayList<>();
+        for (int i = 0; i < report.times(3, 9); i++) {
+            ofOurs.add(download(tls, ours, webPort));
+            ofPeer.add(download(tls, peer, webPort));
+        }
+        report.publish(new BenchResult(
+                "vpn/" + name + "/tls-" + tls,
+                BenchReport.middle(ofOurs),
+                OptionalDouble.of(BenchReport.middle(ofPeer)),
+                "Mbit/s",
+                Optional.of(AIM)));
+    }
+
+    /** Opens a chain from its exit backwards, and returns the port of its entry. */
+    private static int open(List<XrayDriver> drivers, int sitePort) throws DriverException {
+        int next = 0;
+        for (int i = drivers.size() - 1; i >= 0; i--) {
+            InboundItem.Builder item = InboundItem.newBuilder()
+                    .setId("bench")
+                    .setProtocol("vlessReality")
+                    .setPort(FreePorts.free())
+                    .setMasqueradeHost("localhost")
+                    .setMasqueradePort(sitePort)
+                    .setPrivateKey(PlainXray.KEYS.privateKey())
+                    .addShortIds(PlainXray.SHORT_ID);
+            EgressItem.Builder egress = item.getEgressBuilder().addAllowedNetworks("127.0.0.1");
+            if (i > 0) {
+                egress.getChainBuilder().setCredential(PlainXray.ACCOUNT);
+            }
+            if (next != 0) {
+                egress.getChainBuilder()
+                        .getNextBuilder()
+                        .setHost("127.0.0.1")
+                        .setPort(next)
+                        .setServerName("localhost")
+                        .setPublicKey(PlainXray.KEYS.publicKey())
+                        .setShortId(PlainXray.SHORT_ID)
+                        .setCredential(PlainXray.ACCOUNT);
+            }
+            drivers.get(i).ensureRunning();
+            drivers.get(i)
+                    .open(
+                            InboundConfig.of(item.build()),
+                            Map.of(i == 0 ? USER : VpnDriver.HOP_USER, PlainXray.ACCOUNT));
+            next = item.getPort();
+        }
+        return next;
+    }
+
+    /** Downloads for two seconds, and returns megabits per second. */
+    private static double download(String tls, int socksPort, int webPort) throws IOException {
+        Process curl =
+                new ProcessBuilder(DOWNLOAD.formatted(tls, socksPort, webPort).split(" ")).start();
+        double bytesPerSecond =
+                Double.parseDouble(new String(curl.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+        if (bytesPerSecond == 0) {
+            throw new IOException("Nothing came through the client at port " + socksPort);
+        }
+        return bytesPerSecond * Byte.SIZE / 1e6;
+    }
+}
