@@ -231,6 +231,7 @@ export interface Cluster {
   self: boolean;
   profileTitle: string;
   supportUrl: string;
+  timeZone?: string;
   guestAllowedNetworks?: string[];
   electionTimeoutMillis?: number;
   nodeTimeoutMillis?: number;
@@ -547,12 +548,28 @@ export interface CreateInboundRequest {
   node: string;
   route?: string;
   port?: number;
-  masquerade: string;
+  masquerade?: string;
   blockTorrents?: boolean;
   allowedNetworks?: string[];
   ownSite?: boolean;
   localPort?: number;
   proxyProtocol?: boolean;
+  protocol?: "vless" | "trojan" | "shadowsocks" | "vmess";
+  transport?: "tcp" | "xhttp" | "grpc" | "ws" | "httpupgrade";
+  security?: "reality" | "tls" | "none";
+  path?: string;
+  cipher?: string;
+  serverNames?: string[];
+  advertise?: string[];
+  enabled?: boolean;
+  fallback?: boolean;
+  selfSigned?: boolean;
+  acmeDirectory?: string;
+  certificate?: string | null;
+  key?: string | null;
+  privateKey?: string | null;
+  shortIds?: string[] | null;
+  serverKey?: string | null;
   labels?: Record<string, string | null>;
 }
 
@@ -619,6 +636,18 @@ export interface CreateNetworkRequest {
   labels?: Record<string, string | null>;
 }
 
+export interface CreatePlanRequest {
+  name: string;
+  dataLimitBytes?: number;
+  reset?: string | null;
+  durationSeconds?: number;
+  onHold?: boolean;
+  routes?: string[];
+  deviceLimit?: number | null;
+  addressLimit?: number | null;
+  labels?: Record<string, string | null>;
+}
+
 export interface CreatePoolRequest {
   name: string;
   driver: "directory" | "btrfs" | "lvmThin" | "zfs" | "shared";
@@ -666,6 +695,14 @@ export interface CreateUserRequest {
   expiresAt?: string | null;
   routes?: string[];
   note?: string;
+  plan?: string | null;
+  owner?: string | null;
+  reset?: string | null;
+  resetAnchor?: string | null;
+  holdSeconds?: number | null;
+  holdUntil?: string | null;
+  deviceLimit?: number | null;
+  addressLimit?: number | null;
   labels?: Record<string, string | null>;
 }
 
@@ -695,6 +732,21 @@ export interface Deletion {
   endpoint: string;
   region: string;
   restoreCommand: string;
+}
+
+export interface Device {
+  id: string;
+  system: string;
+  model: string;
+  firstSeenAt: string;
+  lastSeenAt: string;
+  allowed: boolean;
+}
+
+export interface DeviceList {
+  items: Device[];
+  continue?: string;
+  revision: number;
 }
 
 export interface Domain {
@@ -1080,13 +1132,26 @@ export interface Inbound {
   ownSite: boolean;
   localPort: number;
   proxyProtocol: boolean;
+  protocol: "vless" | "trojan" | "shadowsocks" | "vmess";
+  transport: "tcp" | "xhttp" | "grpc" | "ws" | "httpupgrade";
+  security: "reality" | "tls" | "none";
+  path: string;
+  cipher: string;
+  serverNames: string[];
+  advertise: string[];
+  enabled: boolean;
+  fallback: boolean;
+  selfSigned: boolean;
+  acmeDirectory: string;
   nodeName: string;
   routeName: string;
-  protocol: "vlessReality";
+  way: string;
+  legacy: boolean;
+  certificateExpiresAt?: string;
   publicKey: string;
   shortIds: string[];
   status: {
-    state: "Pending" | "Active" | "Failed" | "Unavailable";
+    state: "Pending" | "Active" | "Failed" | "Unavailable" | "Disabled";
     why: string;
     observedGeneration: number;
     reason?: "serverUnavailable" | "noData" | "unreachable" | "masqueradeDown" | "suspect";
@@ -2090,6 +2155,34 @@ export interface TotpKey {
   qrSvg: string;
 }
 
+export interface Traffic {
+  timeZone: string;
+  total: {
+    name: string;
+    upBytes: number;
+    downBytes: number;
+    usedBytes: number;
+  };
+  days: {
+    name: string;
+    upBytes: number;
+    downBytes: number;
+    usedBytes: number;
+  }[];
+  nodes: {
+    name: string;
+    upBytes: number;
+    downBytes: number;
+    usedBytes: number;
+  }[];
+  users: {
+    name: string;
+    upBytes: number;
+    downBytes: number;
+    usedBytes: number;
+  }[];
+}
+
 export interface UpdateAdminRequest {
   name?: string | null;
   role?: null | "admin" | "operator" | "support" | "viewer";
@@ -2177,6 +2270,7 @@ export interface UpdateClusterRequest {
   } | null;
   profileTitle?: string | null;
   supportUrl?: string | null;
+  timeZone?: string | null;
   guestAllowedNetworks?: string[] | null;
   electionTimeoutMillis?: number | null;
   nodeTimeoutMillis?: number | null;
@@ -2206,6 +2300,18 @@ export interface UpdateInboundRequest {
   ownSite?: boolean;
   localPort?: number;
   proxyProtocol?: boolean;
+  path?: string;
+  serverNames?: string[];
+  advertise?: string[];
+  enabled?: boolean;
+  fallback?: boolean;
+  selfSigned?: boolean;
+  acmeDirectory?: string;
+  certificate?: string | null;
+  key?: string | null;
+  privateKey?: string | null;
+  shortIds?: string[] | null;
+  serverKey?: string | null;
   labels?: Record<string, string | null>;
 }
 
@@ -2275,6 +2381,7 @@ export interface UpdateOwnClusterRequest {
   name?: string | null;
   profileTitle?: string | null;
   supportUrl?: string | null;
+  timeZone?: string | null;
   guestAllowedNetworks?: string[] | null;
   electionTimeoutMillis?: number | null;
   nodeTimeoutMillis?: number | null;
@@ -2282,6 +2389,18 @@ export interface UpdateOwnClusterRequest {
   subscriptionPort?: number | null;
   consoleNetworks?: string[] | null;
   trustedProxies?: string[] | null;
+  labels?: Record<string, string | null>;
+}
+
+export interface UpdatePlanRequest {
+  name?: string;
+  dataLimitBytes?: number;
+  reset?: string | null;
+  durationSeconds?: number;
+  onHold?: boolean;
+  routes?: string[];
+  deviceLimit?: number | null;
+  addressLimit?: number | null;
   labels?: Record<string, string | null>;
 }
 
@@ -2305,6 +2424,14 @@ export interface UpdateUserRequest {
   expiresAt?: string | null;
   routes?: string[];
   note?: string;
+  plan?: string | null;
+  owner?: string | null;
+  reset?: string | null;
+  resetAnchor?: string | null;
+  holdSeconds?: number | null;
+  holdUntil?: string | null;
+  deviceLimit?: number | null;
+  addressLimit?: number | null;
   labels?: Record<string, string | null>;
 }
 
@@ -2367,15 +2494,22 @@ export interface User {
   expiresAt?: string;
   routes: string[];
   note: string;
+  plan?: string;
+  owner?: string;
+  reset?: string;
+  resetAnchor?: string;
+  holdSeconds?: number;
+  holdUntil?: string;
+  deviceLimit?: number;
+  addressLimit?: number;
   usedBytes: number;
   upBytes: number;
   downBytes: number;
   routeNames: string[];
+  planName?: string;
+  ownerName?: string;
   online: number;
-  status: {
-    state: "active" | "disabled" | "limited" | "expired";
-    since: string;
-  };
+  status: UserStatus;
 }
 
 export interface UserLinks {
@@ -2391,6 +2525,35 @@ export interface UserList {
   items: User[];
   continue?: string;
   revision: number;
+}
+
+export interface UserPlan {
+  id: string;
+  name: string;
+  generation: number;
+  createdAt: string;
+  labels: Record<string, string>;
+  revision: number;
+  dataLimitBytes: number;
+  reset?: string;
+  durationSeconds: number;
+  onHold: boolean;
+  routes: string[];
+  deviceLimit?: number;
+  addressLimit?: number;
+  routeNames: string[];
+}
+
+export interface UserPlanList {
+  items: UserPlan[];
+  continue?: string;
+  revision: number;
+}
+
+export interface UserStatus {
+  state: "active" | "disabled" | "limited" | "expired" | "onHold";
+  since: string;
+  nextResetAt?: string;
 }
 
 export interface Volume {
@@ -2768,6 +2931,28 @@ export interface Paths {
   "routes:bulk": {
     POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
   };
+  "plans": {
+    GET: {
+      query: {
+        filter?: string;
+        sort?: string;
+        limit?: number;
+        continue?: string;
+        q?: string;
+        watch?: boolean;
+      };
+      answer: UserPlanList;
+    };
+    POST: { query: { plan?: boolean }; body: CreatePlanRequest; answer: UserPlan };
+  };
+  "plans/{plan}": {
+    GET: { answer: UserPlan };
+    PATCH: { query: { plan?: boolean }; body: UpdatePlanRequest; answer: UserPlan };
+    DELETE: { query: { plan?: boolean }; answer: undefined };
+  };
+  "plans:bulk": {
+    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
+  };
   "users": {
     GET: {
       query: {
@@ -2790,6 +2975,9 @@ export interface Paths {
   "users/{user}:reset": {
     POST: { query: { plan?: boolean }; answer: User };
   };
+  "users/{user}:forget-devices": {
+    POST: { query: { plan?: boolean }; answer: User };
+  };
   "users/{user}:revoke": {
     POST: { query: { plan?: boolean }; answer: User };
   };
@@ -2804,6 +2992,18 @@ export interface Paths {
   };
   "users/{user}/qr": {
     GET: { query: { of?: string; revision?: number }; answer: Blob };
+  };
+  "traffic": {
+    GET: { query: { days?: number; node?: string }; answer: Traffic };
+  };
+  "users/{user}/traffic": {
+    GET: { query: { days?: number; node?: string }; answer: Traffic };
+  };
+  "users/{user}/devices": {
+    GET: { query: { filter?: string; sort?: string }; answer: DeviceList };
+  };
+  "users/{user}/devices/{device}:forget": {
+    POST: { query: { plan?: boolean }; answer: undefined };
   };
   "/sub/{token}": {
     GET: { query: { format?: string }; answer: Blob };

@@ -16,6 +16,7 @@ const PLAIN: Record<string, Form<{ id: string }>> = {
   "new-inbound": lazy(() => import("~/forms/NewInbound")),
   "new-elastic": lazy(() => import("~/forms/NewElastic")),
   "new-instance": lazy(() => import("~/forms/NewInstance")),
+  traffic: lazy(() => import("~/pages/users/TrafficDialog")),
   "new-volume": lazy(() => import("~/pages/volumes/NewVolume")),
   "new-route": lazy(() => import("~/forms/NewRoute")),
   "new-user": lazy(() => import("~/forms/NewUser")),
@@ -59,6 +60,8 @@ const EditRoute = lazy(() => import("~/forms/EditRoute"));
 const EditUser = lazy(() => import("~/forms/EditUser"));
 const UnlinkCluster = lazy(() => import("~/forms/UnlinkCluster"));
 const MakeMaster = lazy(() => import("~/forms/MakeMaster"));
+const TrafficDialog = lazy(() => import("~/pages/users/TrafficDialog"));
+const DevicesDialog = lazy(() => import("~/pages/users/DevicesDialog"));
 const RevokeUser = lazy(() => import("~/forms/RevokeUser"));
 const RolloutCluster = lazy(() => import("~/forms/RolloutCluster"));
 const SizeElastic = lazy(() => import("~/forms/SizeElastic"));
@@ -97,6 +100,8 @@ const ABOUT: Record<string, KindName> = {
   "edit-user": "users",
   "delete-user": "users",
   "user-link": "users",
+  "user-traffic": "users",
+  "user-devices": "users",
   "revoke-user": "users",
   "edit-node": "nodes",
   "delete-node": "nodes",
@@ -121,6 +126,10 @@ function About(props: { open: OpenDialog; onClose(): void }) {
       return <EditUser item={item as Kinds["users"]} onClose={onClose} />;
     case "user-link":
       return <UserLink item={item as Kinds["users"]} onClose={onClose} />;
+    case "user-traffic":
+      return <TrafficDialog item={item as Kinds["users"]} onClose={onClose} />;
+    case "user-devices":
+      return <DevicesDialog item={item as Kinds["users"]} onClose={onClose} />;
     case "revoke-user":
       return <RevokeUser item={item as Kinds["users"]} onClose={onClose} />;
     case "edit-node":

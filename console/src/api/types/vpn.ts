@@ -4,6 +4,8 @@ export type { Inbound, Route, User } from "../schema";
 
 export type InboundState = api.Inbound["status"]["state"];
 export type InboundReason = NonNullable<api.Inbound["status"]["reason"]>;
+export type Traffic = api.Traffic;
+export type TrafficSum = Traffic["total"];
 export type Algorithm = api.Route["algorithm"];
 export type UserState = api.User["status"]["state"];
 export type UserLink = api.UserLinks;

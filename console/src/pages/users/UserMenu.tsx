@@ -1,11 +1,13 @@
 import {
   Ban,
+  ChartColumn,
   CircleCheck,
   EllipsisVertical,
   KeyRound,
   Pencil,
   QrCode,
   RotateCcw,
+  Smartphone,
   Trash2,
 } from "lucide-react";
 import type { User } from "~/api/types/vpn";
@@ -41,6 +43,12 @@ export function UserMenu(props: {
         onSelect={() => show("edit-user", user.id)}
       >
         Edit…
+      </MenuItem>
+      <MenuItem icon={<ChartColumn size={14} />} onSelect={() => show("user-traffic", user.id)}>
+        Traffic…
+      </MenuItem>
+      <MenuItem icon={<Smartphone size={14} />} onSelect={() => show("user-devices", user.id)}>
+        Devices…
       </MenuItem>
       <MenuLine />
       {user.enabled ? (

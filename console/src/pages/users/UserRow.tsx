@@ -52,7 +52,7 @@ export const UserRow = memo(function UserRow(props: {
       <td data-label="Last day" className={styles["expiry"]}>
         <Expiry user={user} now={props.now} />
       </td>
-      <td data-label="Devices" className={styles["devices"]}>
+      <td data-label="Online" className={styles["devices"]}>
         {user.online > 0 ? user.online : <span className={t["muted"]}>–</span>}
       </td>
       <td className={cx(t["actions"], styles["buttonsCell"])}>

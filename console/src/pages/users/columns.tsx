@@ -14,5 +14,5 @@ export const columns = helper.columns([
     header: "Last day",
     sortFn: "basic",
   }),
-  helper.accessor("online", { id: "online", header: "Devices", sortFn: "basic" }),
+  helper.accessor("online", { id: "online", header: "Online", sortFn: "basic" }),
 ]);

@@ -5,6 +5,7 @@ import dev.covey.model.ProblemException;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.keyspace.KeyRange;
 import dev.covey.runtime.keyspace.KeySpace;
+import dev.covey.runtime.keyspace.KeyValue;
 import dev.covey.runtime.net.SocketDirectory;
 import dev.covey.runtime.quorum.QuorumMembership;
 import dev.covey.runtime.store.CommitOutcome;
@@ -36,6 +37,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -272,6 +274,11 @@ public final class EtcdStore implements Store, AutoCloseable {
     @Override
     public StoreWatch watch(KeyRange keys, long after, Consumer<WatchBatch> consumer) {
         return registry.open(keys, after, consumer);
+    }
+
+    @Override
+    public Stream<KeyValue> readDisk(StoreView at, KeyRange range) {
+        return local.client.diskRows(at.revision(), range);
     }
 
     @Override

@@ -5,9 +5,10 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.disk.DurableFiles;
 import dev.covey.pki.seal.SealKeys;
 import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.keyspace.Bytes;
+import dev.covey.runtime.keyspace.DiskRows;
 import dev.covey.runtime.keyspace.KeyRange;
 import dev.covey.runtime.keyspace.KeySpace;
-import dev.covey.runtime.keyspace.KeyValue;
 import dev.covey.runtime.keyspace.KvTransaction;
 import dev.covey.runtime.net.SocketDirectory;
 import dev.covey.runtime.store.StoreTransaction;
@@ -34,6 +35,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,8 +60,12 @@ public record OfflineStore(Path program, String node, SealKeys keys) {
      * @param keys with every write in its log, acknowledged or not
      * @param committed the last revision that the member knew to be committed
      * @param voters their node ids; empty if the member's log could not be replayed
+     * @param diskRows reads the directory again
      */
-    public record Contents(KeySpace keys, long committed, Set<String> voters) {}
+    public record Contents(KeySpace keys, long committed, Set<String> voters, DiskRows diskRows) {}
+
+    /** What replaying a member's log has shown; {@code last} is the revision at its end. */
+    private record ReplayResult(long last, long committed, Set<String> voters) {}
 
     /** Reads a member's directory. It works on a temporary copy beside it. */
     public Contents read(Path directory) {
@@ -68,6 +74,28 @@ public record OfflineStore(Path program, String node, SealKeys keys) {
 
     /** Like {@link #read(Path)}, with the history after a revision unless that is compacted. */
     public Contents read(Path directory, long historyAfter) {
+        return onCopy(
+                directory,
+                (etcd, log) -> new Contents(
+                        etcd.load(Math.min(historyAfter, log.last()), log.last()),
+                        log.committed(),
+                        log.voters(),
+                        etcd.client
+                                        .diskRows(log.last(), DiskRows.KEYS)
+                                        .findAny()
+                                        .isPresent()
+                                ? diskRows(directory)
+                                : DiskRows.NONE));
+    }
+
+    private DiskRows diskRows(Path directory) {
+        return consumer -> onCopy(directory, (etcd, log) -> {
+            etcd.client.diskRows(log.last(), DiskRows.KEYS).forEach(row -> consumer.accept(row.key(), row.value()));
+            return log;
+        });
+    }
+
+    private <T> T onCopy(Path directory, BiFunction<PrivateEtcd, ReplayResult, T> reader) {
         StoreDirectory original = new StoreDirectory(directory);
         StoreDirectory copy = scratch(directory);
         EtcdProcess.stop(original);
@@ -75,7 +103,7 @@ public record OfflineStore(Path program, String node, SealKeys keys) {
             Path source = completeCopy(original);
             copy.copyDataFrom(source);
             try {
-                return etcd.readWithLog(historyAfter);
+                return reader.apply(etcd, etcd.replayLog());
             } catch (UncheckedIOException | CompletionException e) {
                 // etcd stops at a damaged log, and at the member's own removal.
                 LOG.warn("reading the database file without its log: {}", e.getMessage());
@@ -83,7 +111,7 @@ public record OfflineStore(Path program, String node, SealKeys keys) {
                 StoreDirectory.deleteTree(copy.data());
                 etcd.process.run(node, List.of("--from=" + source), "restore");
                 long last = etcd.replay("commit-index");
-                return new Contents(etcd.load(Math.min(historyAfter, last), last), last, Set.of());
+                return reader.apply(etcd, new ReplayResult(last, last, Set.of()));
             }
         } catch (UncheckedIOException | CompletionException | CorruptValueException e) {
             throw new ProblemException(new Problem.Failed(
@@ -96,7 +124,7 @@ public record OfflineStore(Path program, String node, SealKeys keys) {
     }
 
     /** Replaces a directory by a database of one member with these keys, at later revisions. */
-    public void create(Path directory, KeySpace keys, IdGenerator ids) {
+    public void create(Path directory, KeySpace keys, DiskRows diskRows, IdGenerator ids) {
         StoreDirectory empty = scratch(directory);
         String token = "--token=" + ids.id();
         try (PrivateEtcd first = new PrivateEtcd(this, empty);
@@ -107,7 +135,9 @@ public record OfflineStore(Path program, String node, SealKeys keys) {
             etcd.process.run(
                     node, List.of(token, "--from=" + empty.data(), "--bump-revision=" + keys.revision()), "restore");
             etcd.lead(token);
-            etcd.fill(keys);
+            keys.list(KeyRange.all()).forEach(row -> etcd.put(row.key(), row.value()));
+            diskRows.forEach(etcd::put);
+            etcd.flush();
             etcd.process.stop();
             DurableFiles.syncTree(directory);
         } catch (IOException | UncheckedIOException | CompletionException e) {
@@ -146,6 +176,8 @@ public record OfflineStore(Path program, String node, SealKeys keys) {
         private final SocketDirectory sockets;
         private final EtcdClient client;
         private final TaskRunner keepAlive = new TaskRunner("offline-store");
+        private final List<KvTransaction.Write> batch = new ArrayList<>();
+        private long batchBytes;
 
         PrivateEtcd(OfflineStore owner, StoreDirectory directory) {
             this.owner = owner;
@@ -162,13 +194,12 @@ public record OfflineStore(Path program, String node, SealKeys keys) {
                     .join();
         }
 
-        Contents readWithLog(long historyAfter) {
+        ReplayResult replayLog() {
             long committed = replay("commit-index");
             Map<String, MemberEntry> members = new HashMap<>(client.members().join());
             members.values().removeIf(MemberEntry::getLearner);
             process.stop();
-            long last = replay("commit-log");
-            return new Contents(load(Math.min(historyAfter, last), last), committed, Set.copyOf(members.keySet()));
+            return new ReplayResult(replay("commit-log"), committed, Set.copyOf(members.keySet()));
         }
 
         /** Applies the log up to the index that a command prints, and returns the revision. */
@@ -209,20 +240,19 @@ public record OfflineStore(Path program, String node, SealKeys keys) {
             }
         }
 
-        void fill(KeySpace keys) {
-            List<KvTransaction.Write> batch = new ArrayList<>();
-            long bytes = 0;
-            for (KeyValue kv : keys.list(KeyRange.all())) {
-                long size = (long) kv.key().length() + kv.value().length();
-                if (batch.size() == StoreTransaction.MAX_CHANGES || bytes + size > StoreTransaction.MAX_BYTES) {
-                    client.txn(new KvTransaction(List.of(), batch)).join();
-                    batch.clear();
-                    bytes = 0;
-                }
-                batch.add(new KvTransaction.Write(kv.key(), kv.value()));
-                bytes += size;
+        void put(Bytes key, Bytes value) {
+            long size = (long) key.length() + value.length();
+            if (batch.size() == StoreTransaction.MAX_CHANGES || batchBytes + size > StoreTransaction.MAX_BYTES) {
+                flush();
             }
+            batch.add(new KvTransaction.Write(key, value));
+            batchBytes += size;
+        }
+
+        void flush() {
             client.txn(new KvTransaction(List.of(), batch)).join();
+            batch.clear();
+            batchBytes = 0;
         }
 
         @Override

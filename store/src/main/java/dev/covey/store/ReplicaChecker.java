@@ -119,7 +119,7 @@ final class ReplicaChecker {
         if (local.voters().size() > 2 && clock.since(scrubbedAt).compareTo(SCRUB_INTERVAL) > 0) {
             scrubbedAt = clock.nanos();
             try {
-                local.client.scan(0, _ -> {});
+                local.client.scrub();
             } catch (CorruptValueException e) {
                 local.record.markDamaged(String.valueOf(e.getMessage()));
             }

@@ -1,6 +1,8 @@
 package dev.covey.store;
 
+import dev.covey.model.ProblemException;
 import dev.covey.runtime.keyspace.Bytes;
+import dev.covey.runtime.keyspace.DiskRows;
 import dev.covey.runtime.keyspace.KeyRange;
 import dev.covey.runtime.keyspace.KeyValue;
 import dev.covey.runtime.keyspace.KvTransaction;
@@ -62,10 +64,30 @@ final class RowMaintenance {
     long reencrypt() {
         local.client.earlierWrites().join();
         long switched = confirmedRevision();
-        for (Bytes from = KeyRange.all().key(); ; ) {
-            List<KeyValue> batch = fitting(local.mirror.keys().list(new KeyRange(from, RESERVED), BATCH_ROWS));
+        rewrite(
+                new KeyRange(KeyRange.all().key(), RESERVED),
+                switched,
+                rest -> local.mirror.keys().list(rest, BATCH_ROWS));
+        rewrite(DiskRows.KEYS, switched, this::firstDiskRows);
+        return confirmedRevision();
+    }
+
+    private List<KeyValue> firstDiskRows(KeyRange range) {
+        try {
+            return local.client
+                    .diskRows(local.mirror.keys().revision(), range)
+                    .limit(DiskRows.PAGE_ROWS)
+                    .toList();
+        } catch (ProblemException e) {
+            throw new UnavailableException("the local database is down");
+        }
+    }
+
+    private void rewrite(KeyRange range, long switched, Function<KeyRange, List<KeyValue>> firstRows) {
+        for (Bytes from = range.key(); ; ) {
+            List<KeyValue> batch = fitting(firstRows.apply(new KeyRange(from, range.end())));
             if (batch.isEmpty()) {
-                return confirmedRevision();
+                return;
             }
             List<KeyValue> old =
                     batch.stream().filter(row -> row.modRevision() <= switched).toList();

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.covey.model.json.Json;
 import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.keyspace.DiskRows;
 import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.runtime.quorum.QuorumView;
 import dev.covey.runtime.store.KeySpaceView;
@@ -168,7 +169,7 @@ class DamageTest {
             KeySpace next = StoreIncarnation.next(a.store().view().keys(), 2);
             a.stop();
             new OfflineStore(TestMember.PROGRAM, "a", cluster.keys)
-                    .create(a.directory.root(), next, IdGenerator.secure());
+                    .create(a.directory.root(), next, DiskRows.NONE, IdGenerator.secure());
             a.start();
             StoreView view = cluster.withMasters("b").confirmed("b");
             assertThat(view.incarnation()).isEqualTo(2);

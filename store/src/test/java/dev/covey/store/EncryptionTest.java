@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.pki.seal.SealKeys;
 import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.keyspace.DiskRows;
 import dev.covey.runtime.keyspace.KeyEvent;
 import dev.covey.runtime.keyspace.KeyRange;
 import dev.covey.runtime.keyspace.KeySpace;
@@ -36,6 +37,7 @@ class EncryptionTest {
             cluster.promote("b", "w");
             cluster.write("r/token/1", "precious");
             cluster.write("k/1", "a public key");
+            cluster.write("z/a/1", "precious");
 
             assertThat(text(cluster.confirmed("w"), "k/1")).isEqualTo("a public key");
             assertThat(cluster.confirmed("w").list("r/token/")).isEmpty();
@@ -52,6 +54,8 @@ class EncryptionTest {
                 forge(cluster, etcd, "k/2", RawEtcd.withChecksum("k/2", etcd.get("k/1")));
                 assertThat(cluster.active().forgeries().orElseThrow()).contains("'r/token/2'");
                 cluster.write("r/token/2", "by a master");
+                etcd.put("z/a/2", RawEtcd.withChecksum("z/a/2", genuine));
+                byte[] diskRow = etcd.get("z/a/1");
 
                 rotate(cluster);
                 assertThat(Arrays.copyOf(etcd.get("r/token/1"), 4)).isNotEqualTo(Arrays.copyOf(genuine, 4));
@@ -59,6 +63,13 @@ class EncryptionTest {
                 cluster.member("b").start();
                 assertThat(text(cluster.confirmed("b"), "r/token/1")).isEqualTo("precious");
                 forge(cluster, etcd, "r/token/1", genuine);
+                assertThat(Arrays.copyOf(etcd.get("z/a/1"), 4)).isNotEqualTo(Arrays.copyOf(diskRow, 4));
+                for (String master : List.of("a", "b")) {
+                    assertThat(cluster.confirmed(master).list(DiskRows.PREFIX)).isEmpty();
+                    assertThat(cluster.member(master).store().readDisk(cluster.confirmed(master), DiskRows.KEYS))
+                            .map(row -> row.value().utf8())
+                            .containsExactly("precious");
+                }
             }
             assertThat(cluster.voters()).containsExactlyInAnyOrder("a", "b", "w");
         }

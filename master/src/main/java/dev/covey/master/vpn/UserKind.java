@@ -11,6 +11,7 @@ import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.master.platform.kinds.ResourceChange;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.ResourceSettings;
+import dev.covey.master.vpn.devices.UserDevices;
 import dev.covey.master.vpn.limits.UsageCounter;
 import dev.covey.model.KindDescription.Column;
 import dev.covey.model.KindDescription.Verb;
@@ -57,6 +58,9 @@ public final class UserKind {
                                 "",
                                 false),
                         UserKind::reset)
+                .action(
+                        new Verb("forget-devices", "Forgets all devices of a user.", "has no devices now", "", false),
+                        UserKind::forgetDevices)
                 .action(
                         new Verb("revoke", "Replaces a user's link and credential.", "has a new link", LINK_HINT, true),
                         (user, change) -> revoke(user, change, seals))
@@ -152,6 +156,7 @@ public final class UserKind {
     }
 
     private static CommandPlan delete(Resource<UserSpec, UserStatus> user, ResourceChange change) {
+        UserDevices.forgetAll(change.builder(), change.resources().view(), user.id());
         change.builder()
                 .delete(user)
                 .delete(SecretIndex.SUBSCRIPTION.row(user.spec().subscriptionHash()));
@@ -167,6 +172,11 @@ public final class UserKind {
         return change.plan("usage at " + counted + " bytes");
     }
 
+    private static CommandPlan forgetDevices(Resource<UserSpec, UserStatus> user, ResourceChange change) {
+        UserDevices.forgetAll(change.builder(), change.resources().view(), user.id());
+        return change.plan("name " + user.name());
+    }
+
     private static CommandPlan rotate(Resource<UserSpec, UserStatus> user, ResourceChange change, StoreSealer seals) {
         UserSpec spec = user.spec();
         var credential =
@@ -176,6 +186,7 @@ public final class UserKind {
     }
 
     private static CommandPlan revoke(Resource<UserSpec, UserStatus> user, ResourceChange change, StoreSealer seals) {
+        UserDevices.forgetAll(change.builder(), change.resources().view(), user.id());
         UserSecrets secrets =
                 UserSecrets.make(user.key(), seals, change.context().ids());
         change.builder()

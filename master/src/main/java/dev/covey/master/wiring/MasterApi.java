@@ -101,6 +101,12 @@ import dev.covey.master.vpn.PlanKind;
 import dev.covey.master.vpn.RouteKind;
 import dev.covey.master.vpn.UserKind;
 import dev.covey.master.vpn.UserLinkEndpoints;
+import dev.covey.master.vpn.devices.DeviceEndpoints;
+import dev.covey.master.vpn.devices.DeviceRegistry;
+import dev.covey.master.vpn.history.TrafficCompactor;
+import dev.covey.master.vpn.history.TrafficEndpoints;
+import dev.covey.master.vpn.history.TrafficHistory;
+import dev.covey.master.vpn.subscription.AccountDetailsLoader;
 import dev.covey.master.vpn.subscription.SubscriptionEndpoint;
 import dev.covey.master.vpn.subscription.SubscriptionRequest;
 import dev.covey.master.vpn.subscription.SubscriptionResponse;
@@ -185,6 +191,7 @@ public final class MasterApi implements AutoCloseable {
         backgroundTasks = List.of(
                 tasks.every(PORT_CHECK_INTERVAL, subscriptionPort::reconcile),
                 wiring.mirror().start(tasks),
+                new TrafficCompactor(dependencies.state().store()).start(tasks),
                 wiring.linkedClusters.startPolling(tasks, wiring.commands),
                 wiring.failedLogins.start(tasks));
     }
@@ -255,6 +262,8 @@ public final class MasterApi implements AutoCloseable {
         private final LinkedClusterWiring linkedClusters;
         private final FailedLoginAudit failedLogins;
         private final SubscriptionService subscriptions;
+        private final DeviceRegistry devices;
+        private final TrafficHistory history;
 
         Wiring(ApiDependencies dependencies) {
             this.dependencies = dependencies;
@@ -282,11 +291,14 @@ public final class MasterApi implements AutoCloseable {
             this.forwarder = dependencies.outside().forwarder().apply(reader);
             this.formatter = new JoinCommandFormatter(
                     dependencies.trust().authorities(), dependencies.trust().serverPin(), dependencies.self());
+            this.devices = new DeviceRegistry(executor, forwarder, machine.tasks(), machine.time(), machine.ids());
+            this.history = new TrafficHistory(state.store(), machine.time());
             this.subscriptions = new SubscriptionService(
                     state.store()::view,
                     dependencies.trust().seals()::open,
                     machine.time(),
-                    new RoutingSnapshotCache(live.metrics(), machine.clock(), dependencies.self()));
+                    new RoutingSnapshotCache(live.metrics(), machine.clock(), dependencies.self()),
+                    new AccountDetailsLoader(devices::register, history));
         }
 
         /** Only an up-to-date master may say that a link does not exist. */
@@ -488,6 +500,9 @@ public final class MasterApi implements AutoCloseable {
             all.addAll(kinds.of(PlanKind.declare()));
             all.addAll(kinds.of(UserKind.declare(trust.seals())));
             all.addAll(new UserLinkEndpoints(executor, subscriptions).endpoints());
+            all.addAll(new TrafficEndpoints(executor, history).endpoints());
+            all.addAll(new DeviceEndpoints(executor).endpoints());
+            all.add(devices.endpoint());
             all.addAll(new SubscriptionEndpoint(subscriptions).endpoints());
             var relay = new SubscriptionRelayEndpoints(reader, subscriptions);
             all.addAll(relay.endpoints());

@@ -86,10 +86,8 @@ final class RestoreCommand implements Runnable {
         }
     }
 
-    /** A method of its own, so that the backup is not in memory beside the running node's copy of the data. */
-    private NodeFile restore(DataDirectory directory) {
+    private NodeFile restoreArchive(DataDirectory directory, BackupArchive archive) {
         OutputPrinter output = connection.output();
-        BackupArchive archive = archive(directory, output);
         BackupRestorer restorer = new BackupRestorer(directory, clock, IdGenerator.secure());
         NodePlan plan = options.plan(BackupRestorer.formerAddress(archive));
         NodePlan.check(plan.faults(directory.root(), Set.of(NodeRole.MASTER), clock.instant()));
@@ -115,18 +113,20 @@ final class RestoreCommand implements Runnable {
         NodeRunner.ready(connection.output(), directory);
     }
 
-    private BackupArchive archive(DataDirectory directory, OutputPrinter output) {
+    /** A method of its own, so that the backup is not in memory beside the running node's copy of the data. */
+    private NodeFile restore(DataDirectory directory) {
+        OutputPrinter output = connection.output();
         if (from.isEmpty() == (copy == null)) {
             throw new CliException(ExitCode.USAGE, "Give either a PLACE or --from-dir.");
         }
         if (copy != null) {
             output.note("Reading " + copy);
-            return new CopiedDirectory(new DataDirectory(copy)).read();
+            return restoreArchive(directory, new CopiedDirectory(new DataDirectory(copy)).read());
         }
         String secret = passphrase.need();
         try (FetchedBackup fetched = FetchedBackup.of(from, access(), directory.root(), clock)) {
             output.note("Reading " + fetched.name());
-            return BackupArchive.read(fetched.file(), secret);
+            return restoreArchive(directory, BackupArchive.read(fetched.file(), secret));
         }
     }
 

@@ -6,6 +6,7 @@ import dev.covey.master.cluster.backups.BackupTargetResolver;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.node.directory.NodeFile;
 import dev.covey.node.program.BuildVersion;
+import dev.covey.runtime.keyspace.DiskRows;
 import dev.covey.runtime.store.StoreView;
 import dev.covey.store.EtcdStore;
 import java.time.InstantSource;
@@ -36,6 +37,8 @@ record BackupSource(NodeContext context, EtcdStore store, InstantSource time) {
                 new BackupArchive.Origin(node.clusterId(), node.nodeId(), time.instant(), BuildVersion.text()),
                 keyStore.authorities(),
                 keyStore.masterKeys(),
-                view.keys());
+                view.keys(),
+                consumer ->
+                        store.readDisk(view, DiskRows.KEYS).forEach(row -> consumer.accept(row.key(), row.value())));
     }
 }

@@ -63,7 +63,7 @@ public record BackupRestorer(DataDirectory directory, InstantSource clock, IdGen
                             InstallDirectory.etcd(),
                             node.nodeId(),
                             archive.keys().sealKeys())
-                    .create(directory.store(), state, ids);
+                    .create(directory.store(), state, archive.diskRows(), ids);
             directory.write(node);
             return node;
         } catch (RuntimeException e) {

@@ -37,7 +37,8 @@ public record CopiedDirectory(DataDirectory copy) {
             Instant changed =
                     ClusterTime.read(new KeySpaceView(survivor.keys())).orElse(Instant.EPOCH);
             BackupArchive.Origin origin = new BackupArchive.Origin(node.clusterId(), node.nodeId(), changed, "");
-            return new BackupArchive(origin, identity.authorities(), master.keys(), survivor.keys());
+            return new BackupArchive(
+                    origin, identity.authorities(), master.keys(), survivor.keys(), survivor.diskRows());
         }
     }
 

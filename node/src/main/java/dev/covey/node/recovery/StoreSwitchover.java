@@ -51,7 +51,7 @@ public record StoreSwitchover(DataDirectory directory) {
             long incarnation = StoreIncarnation.choose(survivor.keys(), now, ids);
             KeySpace state =
                     epoch(recovery(plan, survivor, incarnation, now), ids).after(survivor.keys());
-            new StoppedMaster(directory, node.nodeId()).store().create(fresh(), state, ids);
+            new StoppedMaster(directory, node.nodeId()).store().create(fresh(), state, survivor.diskRows(), ids);
             Path kept = directory.root().resolve("store-before-epoch-" + Epoch.name(incarnation));
             SecretFile.write(marker(), kept.getFileName() + "\n");
             exchange();

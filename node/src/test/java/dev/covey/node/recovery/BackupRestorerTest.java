@@ -20,6 +20,8 @@ import dev.covey.pki.identity.MasterKeys;
 import dev.covey.pki.identity.NodeIdentity;
 import dev.covey.pki.x509.TrustBundle;
 import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.keyspace.Bytes;
+import dev.covey.runtime.keyspace.DiskRows;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.KeySpaceView;
 import dev.covey.runtime.store.StoreIncarnation;
@@ -28,8 +30,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,6 +53,11 @@ class BackupRestorerTest {
             Optional.empty(),
             Optional.empty());
 
+    /** Several pages and several transactions. */
+    private static final Map<Bytes, Bytes> DISK_ROWS = IntStream.range(0, 70)
+            .boxed()
+            .collect(Collectors.toMap(i -> Bytes.of("z/a/" + i), i -> Bytes.of(("row " + i).repeat(5000))));
+
     @TempDir
     Path disk;
 
@@ -56,7 +67,8 @@ class BackupRestorerTest {
                 new BackupArchive.Origin(RecoveryFixture.CLUSTER, "m3", RecoveryFixture.NOW, "0.1.0"),
                 TrustBundle.of(keys.authority().certificate()),
                 keys,
-                RecoveryFixture.state());
+                RecoveryFixture.state(),
+                DISK_ROWS::forEach);
     }
 
     private BackupRestorer into(DataDirectory directory) {
@@ -64,14 +76,20 @@ class BackupRestorerTest {
     }
 
     @Test
-    void theRestoredNodeIsTheOldMasterWithANewKeyAndAddress() {
+    void theRestoredNodeIsTheOldMasterWithANewKeyAndAddress() throws IOException {
         DataDirectory directory = new DataDirectory(disk.resolve("data"));
-        BackupArchive archive = archive();
+        Path file = Files.createFile(disk.resolve("backup"));
+        archive().write(file, "a long passphrase", IDS::secret);
+        BackupArchive archive = BackupArchive.read(file, "a long passphrase");
         NodeFile node = into(directory).restore(archive, PLAN);
         assertThat(node.nodeId()).isEqualTo("m3");
         assertThat(directory.node()).hasValue(node);
         OfflineStore.Contents survivor = RecoveryFixture.offline().read(directory.store());
         assertThat(survivor.voters()).containsExactly("m3");
+        Map<Bytes, Bytes> diskRows = new HashMap<>();
+        survivor.diskRows().forEach(diskRows::put);
+        assertThat(diskRows).isEqualTo(DISK_ROWS);
+        assertThat(survivor.keys().list(DiskRows.KEYS)).isEmpty();
         NodeIdentity identity = new IdentityDirectory(directory.pki()).load().orElseThrow();
         NodeSpec spec = new Resources(new KeySpaceView(survivor.keys()))
                 .require(Type.NODE, "m3")

@@ -8,6 +8,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.keyspace.DiskRows;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.KeySpaceView;
 import dev.covey.runtime.store.StoreIncarnation;
@@ -35,7 +36,8 @@ class StoreSwitchoverTest {
         directory = new DataDirectory(root.resolve("data"));
         Files.createDirectories(directory.root());
         RecoveryFixture.storeKeys(directory);
-        RecoveryFixture.offline().create(directory.store(), RecoveryFixture.state(), IdGenerator.secure());
+        RecoveryFixture.offline()
+                .create(directory.store(), RecoveryFixture.state(), DiskRows.NONE, IdGenerator.secure());
     }
 
     private Path recover() {

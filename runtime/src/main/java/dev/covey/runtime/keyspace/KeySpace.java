@@ -187,6 +187,11 @@ public final class KeySpace {
                 : Optional.empty();
     }
 
+    /** Returns the same keys at the next revision, which changed only {@link DiskRows}. */
+    public KeySpace skipRevision() {
+        return new KeySpace(revision + 1, index, totals, history.with(new KeySpaceCommit(revision + 1, List.of())));
+    }
+
     /** Applies writes as the next revision. As in etcd, deleting absent keys takes no revision. */
     public KeySpace apply(List<KvTransaction.Write> writes) {
         long at = revision + 1;

@@ -3,8 +3,10 @@ package dev.covey.runtime.keyspace;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 
 /**
  * Serializes a key space without its history, for backups. The format has no checksum because the backup's
@@ -20,10 +22,7 @@ public final class SnapshotCodec {
         out.writeLong(keys.revision());
         out.writeInt(all.size());
         for (KeyValue kv : all) {
-            for (Bytes bytes : List.of(kv.key(), kv.value())) {
-                out.writeInt(bytes.length());
-                out.write(bytes.shared());
-            }
+            writeRow(kv.key(), kv.value(), out);
             out.writeLong(kv.createRevision());
             out.writeLong(kv.modRevision());
             out.writeLong(kv.version());
@@ -45,6 +44,39 @@ public final class SnapshotCodec {
             throw new IOException("data follows the end of the snapshot");
         }
         return KeySpace.of(revision, all);
+    }
+
+    /** Writes disk rows, one at a time, and a mark for their end. */
+    public static void writeDiskRows(DiskRows rows, DataOutputStream out) throws IOException {
+        try {
+            rows.forEach((key, value) -> {
+                try {
+                    out.writeBoolean(true);
+                    writeRow(key, value, out);
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            });
+        } catch (UncheckedIOException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+        out.writeBoolean(false);
+    }
+
+    /** Reads what {@link #writeDiskRows} wrote, and returns the number of rows. */
+    public static long readDiskRows(DataInputStream in, BiConsumer<Bytes, Bytes> consumer) throws IOException {
+        long count = 0;
+        for (; in.readBoolean(); count++) {
+            consumer.accept(bytes(in), bytes(in));
+        }
+        return count;
+    }
+
+    private static void writeRow(Bytes key, Bytes value, DataOutputStream out) throws IOException {
+        for (Bytes bytes : List.of(key, value)) {
+            out.writeInt(bytes.length());
+            out.write(bytes.shared());
+        }
     }
 
     private static Bytes bytes(DataInputStream in) throws IOException {

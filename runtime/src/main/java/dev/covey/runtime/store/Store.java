@@ -1,8 +1,10 @@
 package dev.covey.runtime.store;
 
 import dev.covey.runtime.keyspace.KeyRange;
+import dev.covey.runtime.keyspace.KeyValue;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Reads, writes and watches the cluster's replicated database through the local member. Thread-safe and non-blocking.
@@ -40,6 +42,17 @@ public interface Store {
     /** Watches the rows under a prefix. */
     default StoreWatch watch(long after, String prefix, Consumer<WatchBatch> consumer) {
         return watch(KeySpaceView.range(prefix), after, consumer);
+    }
+
+    /**
+     * Reads a range of {@link dev.covey.runtime.keyspace.DiskRows} in order, as they were at a recent view. Unlike the
+     * other methods it blocks, also while the stream is consumed. It needs no quorum, and leaves out forged and damaged
+     * rows. The default is for a store that has no disk.
+     *
+     * @throws dev.covey.model.ProblemException from the stream, if the local database is down or the view is too old
+     */
+    default Stream<KeyValue> readDisk(StoreView at, KeyRange range) {
+        return at.keys().list(range).stream();
     }
 
     /** Returns this member's view of leadership. */

@@ -1,6 +1,9 @@
 package dev.covey.store.etcd;
 
 import com.google.protobuf.ByteString;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.runtime.keyspace.DiskRows;
 import dev.covey.runtime.keyspace.KeyRange;
 import dev.covey.runtime.keyspace.KeyValue;
 import dev.covey.runtime.keyspace.KvTransaction;
@@ -27,13 +30,17 @@ import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Calls the local etcd over its Unix socket. Thread-safe. Futures complete on the client's only network thread, so what
@@ -169,28 +176,59 @@ public final class EtcdClient implements AutoCloseable {
     }
 
     /**
-     * Reads all local keys at a revision, page by page. Blocks; needs no quorum.
+     * Reads all local keys but the {@link DiskRows} at a revision, page by page. Blocks; needs no quorum.
      *
      * @throws CompletionException if etcd does not answer or has compacted the revision
      * @throws CorruptValueException if the database file is damaged
      */
     public void scan(long revision, Consumer<KeyValue> consumer) {
+        KeyRange all = KeyRange.all();
+        for (KeyRange range :
+                List.of(new KeyRange(all.key(), DiskRows.KEYS.key()), new KeyRange(DiskRows.KEYS.end(), all.end()))) {
+            rows(revision, range, PAGE_KEYS, this::page).map(codec::decode).forEach(consumer);
+        }
+    }
+
+    /** Verifies the checksums of all rows, also those on disk only. Blocks, and throws what {@link #scan} throws. */
+    public void scrub() {
+        scan(0, _ -> {});
+        rows(0, DiskRows.KEYS, DiskRows.PAGE_ROWS, this::page).forEach(codec::decode);
+    }
+
+    /** Implements {@link dev.covey.runtime.store.Store#readDisk}. */
+    public Stream<KeyValue> diskRows(long revision, KeyRange range) {
+        return rows(revision, range, DiskRows.PAGE_ROWS, this::diskPage)
+                .map(codec::open)
+                .filter(KeyValue::isReadable);
+    }
+
+    private Rpc.RangeResponse diskPage(Rpc.RangeRequest.Builder request) {
+        try {
+            return page(request);
+        } catch (CompletionException e) {
+            throw new ProblemException(new Problem.Unavailable(
+                    "This master cannot read its database now (%s). Try again."
+                            .formatted(Status.fromThrowable(e).getCode()),
+                    Duration.ofSeconds(1)));
+        }
+    }
+
+    /** Reads each further page when the stream reaches it. */
+    private static Stream<Rpc.KeyValue> rows(
+            long revision, KeyRange range, int pageKeys, Function<Rpc.RangeRequest.Builder, Rpc.RangeResponse> read) {
         ByteString zero = EtcdCodec.encode(KeyRange.all().key());
         var request = Rpc.RangeRequest.newBuilder()
-                .setKey(zero)
-                .setRangeEnd(zero)
+                .setKey(EtcdCodec.encode(range.key()))
+                .setRangeEnd(EtcdCodec.encode(range.end()))
                 .setRevision(revision)
                 .setSerializable(true)
-                .setLimit(PAGE_KEYS);
-        while (true) {
-            Rpc.RangeResponse page = page(request);
-            page.getKvsList().forEach(kv -> consumer.accept(codec.decode(kv)));
-            if (!page.getMore()) {
-                return;
-            }
-            request.setKey(page.getKvsList().getLast().getKey().concat(zero));
-            request.setLimit(Math.min(PAGE_KEYS, request.getLimit() * 2));
-        }
+                .setLimit(pageKeys);
+        UnaryOperator<Rpc.RangeResponse> next = page -> page.getMore()
+                ? read.apply(request.setKey(page.getKvsList().getLast().getKey().concat(zero))
+                        .setLimit(Math.min(pageKeys, request.getLimit() * 2)))
+                : Rpc.RangeResponse.getDefaultInstance();
+        return Stream.iterate(read.apply(request), page -> page.getKvsCount() > 0, next)
+                .flatMap(page -> page.getKvsList().stream());
     }
 
     /** etcd limits a page by keys, not bytes; this asks for fewer keys until the page fits. */

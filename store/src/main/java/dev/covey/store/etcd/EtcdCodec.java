@@ -49,14 +49,18 @@ record EtcdCodec(RowCipher cipher) {
 
     /** Decodes a row from the database file, where a wrong checksum means that the disk has changed it. */
     KeyValue decode(Rpc.KeyValue kv) {
-        Bytes key = Bytes.wrap(kv.getKey().toByteArray());
-        byte[] stored = kv.getValue().toByteArray();
-        Bytes value = cipher.open(key, stored, kv.getModRevision());
-        KeyValue row = new KeyValue(key, value, kv.getCreateRevision(), kv.getModRevision(), kv.getVersion());
-        if (!row.isReadable() && !RowCipher.isIntact(key, stored)) {
-            throw new CorruptValueException(key, "does not match its checksum");
+        KeyValue row = open(kv);
+        if (!row.isReadable() && !RowCipher.isIntact(row.key(), kv.getValue().toByteArray())) {
+            throw new CorruptValueException(row.key(), "does not match its checksum");
         }
         return row;
+    }
+
+    /** Decodes a row, whose value is unreadable if it is forged or damaged. */
+    KeyValue open(Rpc.KeyValue kv) {
+        Bytes key = Bytes.wrap(kv.getKey().toByteArray());
+        Bytes value = cipher.open(key, kv.getValue().toByteArray(), kv.getModRevision());
+        return new KeyValue(key, value, kv.getCreateRevision(), kv.getModRevision(), kv.getVersion());
     }
 
     /** Decodes a new write, where a wrong checksum means that no master made it. */

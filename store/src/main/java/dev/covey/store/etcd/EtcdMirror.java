@@ -1,5 +1,7 @@
 package dev.covey.store.etcd;
 
+import dev.covey.runtime.keyspace.Bytes;
+import dev.covey.runtime.keyspace.DiskRows;
 import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.runtime.keyspace.KeyValue;
 import dev.covey.runtime.keyspace.KvTransaction;
@@ -17,8 +19,8 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An in-memory copy of the local etcd: one read at a revision, then one watch from the next. Its revision never falls.
- * Thread-safe, but only one thread may call {@link #follow}.
+ * An in-memory copy of the local etcd without its {@link DiskRows}: one read at a revision, then one watch from the
+ * next. Its revision never falls. Thread-safe, but only one thread may call {@link #follow}.
  */
 public final class EtcdMirror {
 
@@ -105,11 +107,13 @@ public final class EtcdMirror {
         }
         Map<Long, List<KvTransaction.Write>> commits = new LinkedHashMap<>();
         for (Rpc.Event event : response.getEventsList()) {
-            commits.computeIfAbsent(event.getKv().getModRevision(), _ -> new ArrayList<>())
-                    .add(client.codec.decode(event));
+            var writes = commits.computeIfAbsent(event.getKv().getModRevision(), _ -> new ArrayList<>());
+            if (!DiskRows.KEYS.contains(Bytes.wrap(event.getKv().getKey().toByteArray()))) {
+                writes.add(client.codec.decode(event));
+            }
         }
         commits.forEach((revision, writes) -> {
-            KeySpace next = keys.apply(writes);
+            KeySpace next = writes.isEmpty() ? keys.skipRevision() : keys.apply(writes);
             if (next.revision() != revision) {
                 throw new IllegalStateException("the watch skipped or repeated a revision");
             }

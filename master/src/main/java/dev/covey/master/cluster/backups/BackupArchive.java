@@ -7,6 +7,7 @@ import dev.covey.pki.RandomSource;
 import dev.covey.pki.identity.MasterKeys;
 import dev.covey.pki.passphrase.PassphraseCipher;
 import dev.covey.pki.x509.TrustBundle;
+import dev.covey.runtime.keyspace.DiskRows;
 import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.runtime.keyspace.SnapshotCodec;
 import java.io.BufferedInputStream;
@@ -23,18 +24,22 @@ import java.time.Instant;
 import java.util.Arrays;
 
 /**
- * The contents and file format of a cluster backup. The file is the line {@code covey backup 3}, then, encrypted: who
- * wrote it (JSON), the masters' keys (PEM), both behind their length, and a snapshot of the database. Prints without
- * the keys.
+ * The contents and file format of a cluster backup. The file is the line {@code covey backup 4}, then, encrypted: who
+ * wrote it (JSON), the masters' keys (PEM), both behind their length, the disk rows (not in version 3), and a snapshot
+ * of the database. Prints without the keys.
  *
  * @param origin where it comes from
  * @param authorities that the cluster trusts
  * @param keys without which nothing sealed in the database can be read, and no node be let in
  * @param state of the database
+ * @param diskRows the rest of the database, which need not fit into memory
  */
-public record BackupArchive(Origin origin, TrustBundle authorities, MasterKeys keys, KeySpace state) {
+public record BackupArchive(
+        Origin origin, TrustBundle authorities, MasterKeys keys, KeySpace state, DiskRows diskRows) {
 
-    private static final byte[] MAGIC = "covey backup 3\n".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] MAGIC = "covey backup 4\n".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] VERSION_3 = "covey backup 3\n".getBytes(StandardCharsets.US_ASCII);
+    private static final int PARTS = 3;
     private static final int LARGEST_PART = 1 << 20;
     private static final int BUFFER = 1 << 16;
 
@@ -56,6 +61,7 @@ public record BackupArchive(Origin origin, TrustBundle authorities, MasterKeys k
             part(out, Json.text(origin));
             part(out, authorities.pem());
             part(out, keys.pem());
+            SnapshotCodec.writeDiskRows(diskRows, out);
             SnapshotCodec.write(state, out);
             // Marks the backup as complete, so it must not run after a failure.
             out.close();
@@ -69,26 +75,41 @@ public record BackupArchive(Origin origin, TrustBundle authorities, MasterKeys k
     }
 
     /**
-     * Reads a backup.
+     * Reads a backup. The file must stay until its disk rows have been read.
      *
      * @throws ProblemException if the passphrase is wrong, or the file is damaged or not a backup
      */
     public static BackupArchive read(Path file, String passphrase) {
+        DiskRows secondPass = consumer -> open(file, passphrase, (in, _) -> {
+            for (int i = 0; i < PARTS; i++) {
+                part(in);
+            }
+            return SnapshotCodec.readDiskRows(in, consumer);
+        });
+        return open(file, passphrase, (in, hasDiskRows) -> {
+            Origin origin = Json.read(part(in), Origin.class);
+            TrustBundle bundle = TrustBundle.parse(text(part(in)));
+            MasterKeys keys = MasterKeys.parse(text(part(in)), bundle);
+            boolean any = hasDiskRows && SnapshotCodec.readDiskRows(in, (_, _) -> {}) > 0;
+            return new BackupArchive(origin, bundle, keys, SnapshotCodec.read(in), any ? secondPass : DiskRows.NONE);
+        });
+    }
+
+    private interface ContentReader<T> {
+        T read(DataInputStream in, boolean hasDiskRows) throws IOException;
+    }
+
+    private static <T> T open(Path file, String passphrase, ContentReader<T> reader) {
         try (InputStream raw = new BufferedInputStream(Files.newInputStream(file), BUFFER)) {
-            if (!Arrays.equals(raw.readNBytes(MAGIC.length), MAGIC)) {
+            byte[] magic = raw.readNBytes(MAGIC.length);
+            boolean current = Arrays.equals(magic, MAGIC);
+            if (!current && !Arrays.equals(magic, VERSION_3)) {
                 throw refused("backup_foreign", file, "it is not a backup, or comes from another version of Covey");
             }
-            return read(new DataInputStream(PassphraseCipher.decrypt(raw, passphrase)));
+            return reader.read(new DataInputStream(PassphraseCipher.decrypt(raw, passphrase)), current);
         } catch (IOException e) {
             throw refused("backup_damaged", file, String.valueOf(e.getMessage()));
         }
-    }
-
-    private static BackupArchive read(DataInputStream in) throws IOException {
-        Origin origin = Json.read(part(in), Origin.class);
-        TrustBundle bundle = TrustBundle.parse(text(part(in)));
-        MasterKeys keys = MasterKeys.parse(text(part(in)), bundle);
-        return new BackupArchive(origin, bundle, keys, SnapshotCodec.read(in));
     }
 
     private static byte[] part(DataInputStream in) throws IOException {

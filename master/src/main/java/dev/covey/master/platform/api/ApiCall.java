@@ -1,13 +1,21 @@
 package dev.covey.master.platform.api;
 
 import dev.covey.master.platform.auth.ApiCaller;
+import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.IdempotencyKey;
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.master.platform.http.RequestBinder;
+import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.http.RequestPeer;
+import dev.covey.master.platform.http.RequestTarget;
+import dev.covey.model.TokenScope;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.ids.IdGenerator;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.net.InetAddress;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -27,6 +35,22 @@ public record ApiCall(
     public static final String REQUEST_ID = "Request-Id";
 
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9._:-]{1,128}");
+
+    /** Returns a call that a master makes on its own behalf. The body is JSON or empty. */
+    public static ApiCall internal(
+            CommandActor actor, RequestMethod method, String path, byte[] body, IdGenerator ids) {
+        ApiRequest request = new ApiRequest(
+                method,
+                RequestTarget.parse(path, ""),
+                name -> Optional.of("application/json").filter(_ -> body.length > 0 && name.equals("Content-Type")),
+                () -> new ByteArrayInputStream(body),
+                new RequestPeer(InetAddress.getLoopbackAddress(), List.of()));
+        return new ApiCall(
+                request,
+                Map.of(),
+                Optional.of(new ApiCaller(actor, Optional.empty(), TokenScope.ALL, false)),
+                ids.id());
+    }
 
     /** The id that the caller chose, or a new one. */
     static String requestId(ApiRequest request, IdGenerator ids) {

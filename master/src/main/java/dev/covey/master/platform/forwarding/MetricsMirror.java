@@ -3,28 +3,20 @@ package dev.covey.master.platform.forwarding;
 import dev.covey.master.platform.api.ActiveMasterForwarder;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
-import dev.covey.master.platform.auth.ApiCaller;
 import dev.covey.master.platform.command.CommandActor;
-import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.RequestMethod;
-import dev.covey.master.platform.http.RequestPeer;
-import dev.covey.master.platform.http.RequestTarget;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.metrics.NodeMetrics;
 import dev.covey.model.AccessRole;
 import dev.covey.model.ProblemException;
-import dev.covey.model.TokenScope;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.store.StoreLeadership;
 import dev.covey.runtime.task.TaskRunner;
-import java.io.InputStream;
-import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -83,15 +75,12 @@ public final class MetricsMirror {
     }
 
     private ApiCall call() {
-        ApiRequest request = new ApiRequest(
+        return ApiCall.internal(
+                new CommandActor("master", AccessRole.VIEWER),
                 RequestMethod.GET,
-                RequestTarget.parse(ApiEndpoint.SELF + "/metrics", ""),
-                name -> Optional.empty(),
-                InputStream::nullInputStream,
-                new RequestPeer(InetAddress.getLoopbackAddress(), List.of()));
-        ApiCaller caller =
-                new ApiCaller(new CommandActor("master", AccessRole.VIEWER), Optional.empty(), TokenScope.ALL, false);
-        return new ApiCall(request, Map.of(), Optional.of(caller), ids.id());
+                ApiEndpoint.SELF + "/metrics",
+                new byte[0],
+                ids);
     }
 
     private static List<NodeMetrics> figures(ApiResponse answer) {

@@ -44,6 +44,11 @@ public record UsageCounter(long up, long down, long weighted) {
         return new UsageCounter(up + moreUp, down + moreDown, weighted + moreWeighted);
     }
 
+    /** The sum of two counters. */
+    public UsageCounter plus(UsageCounter other) {
+        return plus(other.up, other.down, other.weighted);
+    }
+
     /** The change that writes it. */
     public RowMutation put(long number) {
         return new RowMutation.Put(row(number), Json.bytes(this));

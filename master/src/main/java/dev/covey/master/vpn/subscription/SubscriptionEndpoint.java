@@ -7,6 +7,7 @@ import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.QueryParameter;
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.vpn.devices.DeviceInfo;
 import java.util.List;
 import java.util.function.Function;
 
@@ -48,7 +49,8 @@ public final class SubscriptionEndpoint {
                 request.target().parameter(FORMAT.name()),
                 request.header("Accept"),
                 request.header("User-Agent"),
-                request.header("Host")));
+                request.header("Host"),
+                DeviceInfo.of(request)));
         return new ApiResponse(response.status(), response.headers(), new ApiResponse.Content.Bytes(response.body()));
     }
 }

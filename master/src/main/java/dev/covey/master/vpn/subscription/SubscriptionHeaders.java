@@ -21,8 +21,26 @@ final class SubscriptionHeaders {
 
     private SubscriptionHeaders() {}
 
-    /** Returns the response for a VPN app. */
-    static SubscriptionResponse file(
+    /**
+     * Returns the response for a VPN app. A refused device gets a notice, and the headers that Remnawave introduced.
+     */
+    static SubscriptionResponse forDevice(
+            SubscriptionProfile profile, SubscriptionFormat format, SubscriptionRequest request) {
+        if (!profile.details().limitsDevices()
+                || !SubscriptionClient.of(request).isRefused(profile)) {
+            return file(profile, format, request);
+        }
+        boolean hasId = request.device().isPresent();
+        var notice = hasId
+                ? SubscriptionNotices.deviceLimit(profile.details().deviceLimit())
+                : SubscriptionNotices.NO_DEVICE_ID;
+        return file(profile.withNotice(notice), format, request)
+                .with("X-Hwid-Active", "true")
+                .with("X-Hwid-Limit", "true")
+                .with(hasId ? "X-Hwid-Max-Devices-Reached" : "X-Hwid-Not-Supported", "true");
+    }
+
+    private static SubscriptionResponse file(
             SubscriptionProfile profile, SubscriptionFormat format, SubscriptionRequest request) {
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put("Content-Type", format.mediaType());

@@ -12,7 +12,13 @@ final class SubscriptionNotices {
     /** The user may use the service, but no server works. */
     static final Notice NOWHERE = new Notice("No server is available now");
 
+    static final Notice NO_DEVICE_ID = new Notice("Use an app that sends a device id (HWID)");
+
     private SubscriptionNotices() {}
+
+    static Notice deviceLimit(int limit) {
+        return new Notice("Device limit reached: " + limit);
+    }
 
     /** Why this account may not use the service; absent if it may. */
     static Optional<Notice> of(AccountSummary account) {

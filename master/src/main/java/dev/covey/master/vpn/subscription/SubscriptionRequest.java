@@ -1,5 +1,6 @@
 package dev.covey.master.vpn.subscription;
 
+import dev.covey.master.vpn.devices.DeviceInfo;
 import java.util.Optional;
 
 /**
@@ -9,18 +10,20 @@ import java.util.Optional;
  * @param accept the header
  * @param userAgent the header
  * @param host the header
+ * @param device from the headers that name it
  */
 public record SubscriptionRequest(
         String token,
         Optional<String> format,
         Optional<String> accept,
         Optional<String> userAgent,
-        Optional<String> host) {
+        Optional<String> host,
+        Optional<DeviceInfo> device) {
 
-    /** A request without a Host header. */
+    /** A request without a Host header or a device. */
     public SubscriptionRequest(
             String token, Optional<String> format, Optional<String> accept, Optional<String> userAgent) {
-        this(token, format, accept, userAgent, Optional.empty());
+        this(token, format, accept, userAgent, Optional.empty(), Optional.empty());
     }
 
     /** Everything but the token. */

@@ -33,7 +33,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Serves users' subscriptions. Safe from any thread; never waits for anything. */
+/** Serves users' subscriptions. Safe from any thread; waits only as {@link AccountDetailsLoader} does. */
 public final class SubscriptionService {
 
     private static final Logger LOG = LoggerFactory.getLogger(SubscriptionService.class);
@@ -42,6 +42,7 @@ public final class SubscriptionService {
     private final SecretUnsealer unsealer;
     private final InstantSource time;
     private final RoutingSnapshotCache cache;
+    private final AccountDetailsLoader details;
 
     /**
      * Creates the service.
@@ -50,17 +51,22 @@ public final class SubscriptionService {
      * @param time cluster time
      */
     public SubscriptionService(
-            Supplier<StoreView> views, SecretUnsealer unsealer, InstantSource time, RoutingSnapshotCache cache) {
+            Supplier<StoreView> views,
+            SecretUnsealer unsealer,
+            InstantSource time,
+            RoutingSnapshotCache cache,
+            AccountDetailsLoader details) {
         this.views = views;
         this.unsealer = unsealer;
         this.time = time;
         this.cache = cache;
+        this.details = details;
     }
 
     /** Answers GET; for HEAD the caller leaves out the body. */
     public SubscriptionResponse answer(SubscriptionRequest request) {
         try {
-            return find(views.get(), request.token())
+            return find(views.get(), request.token(), SubscriptionClient.of(request))
                     .map(profile -> render(request, profile))
                     .orElseGet(SubscriptionResponse::notFound);
         } catch (ProblemException e) {
@@ -71,17 +77,18 @@ public final class SubscriptionService {
     /**
      * Returns the profile that a token opens in a view.
      *
-     * @throws ProblemException if the user's secrets cannot be opened
+     * @throws ProblemException if the user's secrets cannot be opened, or a new device cannot be recorded
      */
-    public Optional<SubscriptionProfile> find(StoreView view, String token) {
-        Optional<Resource<UserSpec, UserStatus>> user = TokenLookup.find(view, token);
+    public Optional<SubscriptionProfile> find(StoreView view, String token, SubscriptionClient client) {
+        return TokenLookup.find(view, token)
+                .map(user -> details.addTo(profileOrLog(view, user, token), view, user, client));
+    }
+
+    private SubscriptionProfile profileOrLog(StoreView view, Resource<UserSpec, UserStatus> user, String token) {
         try {
-            return user.map(found -> profile(view, found, token));
+            return profile(view, user, token);
         } catch (ProblemException e) {
-            LOG.error(
-                    "subscription of user {}: {}",
-                    user.orElseThrow().id(),
-                    e.problem().message());
+            LOG.error("subscription of user {}: {}", user.id(), e.problem().message());
             throw e;
         }
     }
@@ -114,7 +121,8 @@ public final class SubscriptionService {
         }
         return switch (requested.get()) {
             case RequestedFormat.Page _ -> SubscriptionHeaders.page(profile, SubscriptionPage.html(profile));
-            case RequestedFormat.File(SubscriptionFormat format) -> SubscriptionHeaders.file(profile, format, request);
+            case RequestedFormat.File(SubscriptionFormat format) ->
+                SubscriptionHeaders.forDevice(profile, format, request);
         };
     }
 

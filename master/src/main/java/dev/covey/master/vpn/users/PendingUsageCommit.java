@@ -1,12 +1,14 @@
 package dev.covey.master.vpn.users;
 
 import dev.covey.master.cluster.membership.UsageMark;
+import dev.covey.master.vpn.history.TrafficTable;
 import dev.covey.master.vpn.limits.UsageCounter;
 import dev.covey.master.vpn.users.NodeLedger.Sum;
 import dev.covey.model.Epoch;
 import dev.covey.runtime.store.CommitCondition;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreTransaction;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,15 +41,20 @@ record PendingUsageCommit(Map<NodeLedger, Part> parts, List<RowMutation> deletio
         return counters;
     }
 
-    /** Asserts that the marks are unchanged, and writes marks and counters at one revision. */
-    StoreTransaction transaction(Epoch epoch, Map<Long, UsageCounter> counters) {
+    /** Asserts that the marks are unchanged, and writes marks, counters and history at one revision. */
+    StoreTransaction transaction(Epoch epoch, Map<Long, UsageCounter> counters, long revision, LocalDate today) {
+        TrafficTable history = new TrafficTable();
         List<CommitCondition> conditions = new ArrayList<>();
         List<RowMutation> changes = new ArrayList<>();
         parts.forEach((node, part) -> {
             conditions.add(new CommitCondition.RowAt(UsageMark.row(node.node), node.rowRevision()));
             changes.add(part.mark().put(node.node));
+            part.sums()
+                    .forEach((number, sum) ->
+                            history.add(number, node.node, new UsageCounter(sum.up, sum.down, sum.weighted)));
         });
         counters.forEach((number, counter) -> changes.add(counter.put(number)));
+        history.append(revision, today).ifPresent(changes::add);
         changes.addAll(deletions);
         String reason = "traffic of " + parts.size() + " nodes";
         return StoreTransaction.of(conditions, changes, "dispatch", reason).under(epoch);

@@ -16,6 +16,7 @@ import dev.covey.runtime.task.ExponentialBackoff;
 import dev.covey.wire.v1.UsageBatch;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,6 +55,7 @@ final class UsageLedger {
     private final IdGenerator ids;
     private final DispatchMailbox mailbox;
     private final UserCatalog catalog;
+    private final Supplier<LocalDate> today;
     private final Consumer<String> counted;
     private final Map<String, NodeLedger> nodes = new HashMap<>();
     private final Map<Long, UsageCounter> counters = new HashMap<>();
@@ -82,12 +85,14 @@ final class UsageLedger {
             IdGenerator ids,
             DispatchMailbox mailbox,
             UserCatalog catalog,
+            Supplier<LocalDate> today,
             Consumer<String> counted) {
         this.epoch = epoch;
         this.store = store;
         this.ids = ids;
         this.mailbox = mailbox;
         this.catalog = catalog;
+        this.today = today;
         this.counted = counted;
     }
 
@@ -228,7 +233,7 @@ final class UsageLedger {
     private void send(PendingUsageCommit going, long nanos) {
         asking = true;
         Map<Long, UsageCounter> totals = going.counters(this::counter);
-        store.commit(going.transaction(epoch, totals))
+        store.commit(going.transaction(epoch, totals, store.view().revision(), today.get()))
                 .whenComplete((answer, failure) -> mailbox.post(() -> {
                     asking = false;
                     notBefore = nanos + AGAIN.after(failures++, ids).toNanos();

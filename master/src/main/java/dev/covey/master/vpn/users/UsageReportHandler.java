@@ -7,6 +7,7 @@ import dev.covey.model.EventSpec.Severity;
 import dev.covey.wire.v1.FromMaster;
 import dev.covey.wire.v1.UsageBatch;
 import dev.covey.wire.v1.UsageSeen;
+import java.time.LocalDate;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
@@ -37,6 +38,8 @@ final class UsageReportHandler {
                 context.ids(),
                 context.mailbox(),
                 users,
+                () -> LocalDate.ofInstant(
+                        context.dependencies().time().now(), context.resources().timeZone()),
                 node -> context.sessions().of(node).ifPresent(this::acknowledge));
     }
 

@@ -18,6 +18,7 @@ import dev.covey.pki.identity.MasterKeys;
 import dev.covey.pki.x509.TrustBundle;
 import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.keyspace.DiskRows;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.KeySpaceView;
@@ -65,7 +66,8 @@ class BackupsTest {
                 new BackupArchive.Origin(CLUSTER, "m1", bench.clock.instant(), "0.1.0"),
                 TrustBundle.of(keys.authority().certificate()),
                 keys,
-                bench.store.view().keys());
+                bench.store.view().keys(),
+                DiskRows.NONE);
     }
 
     /** Seals as the seed does. */

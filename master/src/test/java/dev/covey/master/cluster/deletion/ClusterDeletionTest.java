@@ -21,6 +21,7 @@ import dev.covey.model.Type;
 import dev.covey.pki.x509.TrustBundle;
 import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.keyspace.DiskRows;
 import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.Resources;
@@ -182,7 +183,8 @@ final class ClusterDeletionTest {
                 new BackupArchive.Origin(ApiFixture.CLUSTER, ApiFixture.NODE, fixture.time.instant(), "1"),
                 TrustBundle.of(fixture.keys.authority().certificate()),
                 fixture.keys,
-                fixture.store.view().keys());
+                fixture.store.view().keys(),
+                DiskRows.NONE);
     }
 
     /** Starts the controllers, as a newly elected master does. */

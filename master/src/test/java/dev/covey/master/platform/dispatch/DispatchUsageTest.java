@@ -3,6 +3,7 @@ package dev.covey.master.platform.dispatch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.cluster.membership.UsageMark;
+import dev.covey.master.vpn.history.TrafficHistory;
 import dev.covey.master.vpn.limits.UsageCounter;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeSpec;
@@ -34,7 +35,13 @@ class DispatchUsageTest {
     }
 
     private long counted(long user) {
-        return UsageCounter.of(bench.store.view(), user).weighted();
+        UsageCounter counter = UsageCounter.of(bench.store.view(), user);
+        if (!counter.equals(UsageCounter.ZERO)) {
+            var history = new TrafficHistory(bench.store, bench.clock)
+                    .read(new Resources(bench.store.view()), 2, Optional.of(user), Optional.empty());
+            assertThat(history.users()).as("the history agrees").containsEntry(user, counter);
+        }
+        return counter.weighted();
     }
 
     @Test

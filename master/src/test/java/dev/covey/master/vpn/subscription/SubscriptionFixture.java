@@ -4,6 +4,8 @@ import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.metrics.NodeMetrics;
 import dev.covey.master.platform.metrics.NodeMetrics.Beat;
 import dev.covey.master.platform.metrics.NodeMetrics.InboundMetrics;
+import dev.covey.master.vpn.devices.UserDevices;
+import dev.covey.master.vpn.history.TrafficHistory;
 import dev.covey.master.vpn.limits.UsageCounter;
 import dev.covey.master.vpn.subscription.choice.RoutingSnapshotCache;
 import dev.covey.model.InboundSettings;
@@ -57,7 +59,8 @@ public final class SubscriptionFixture {
             store::view,
             (row, secret) -> ResourceSeeder.open(secret),
             clock,
-            new RoutingSnapshotCache(telemetry, clock, "m1"));
+            new RoutingSnapshotCache(telemetry, clock, "m1"),
+            details());
 
     /** With a cluster and the master {@code m1}. */
     public SubscriptionFixture() {
@@ -194,5 +197,11 @@ public final class SubscriptionFixture {
     /** A body as text. */
     public static String text(SubscriptionResponse response) {
         return new String(response.body(), StandardCharsets.UTF_8);
+    }
+
+    /** Knows only the devices that a test has written. */
+    AccountDetailsLoader details() {
+        return new AccountDetailsLoader(
+                (user, _) -> UserDevices.of(store.view(), user.id()), new TrafficHistory(store, clock));
     }
 }

@@ -44,7 +44,8 @@ public final class SubscriptionRate {
                 fixture.store::view,
                 sealer::openText,
                 Instant::now,
-                new RoutingSnapshotCache(new ClusterMetrics(), Clock.system(), "m1"));
+                new RoutingSnapshotCache(new ClusterMetrics(), Clock.system(), "m1"),
+                fixture.details());
     }
 
     /** Runs. */

@@ -21,6 +21,8 @@ final class PageStylesheet {
             dd{margin:0;overflow-wrap:anywhere}
             progress{display:block;width:100%;accent-color:var(--accent)}
             svg{display:block;width:100%;max-width:18rem;margin:.75rem auto;border-radius:.5rem}
+            .bars{max-width:none;margin-bottom:0;border-radius:0;border-bottom:1px solid var(--edge);fill:var(--accent)}
+            .axis{display:flex;justify-content:space-between;margin-top:.25rem;font-size:.8rem;color:var(--soft)}
             .notice{font-weight:600;color:var(--warn)}
             .link code{display:block;font-size:.8rem;overflow-wrap:anywhere;user-select:all;\
             color:var(--soft)}

@@ -38,9 +38,13 @@ public final class SubscriptionPage {
             page.append("<p class=\"notice\">").append(escaped(notice.name())).append("</p>\n");
         } else {
             subscription(page, profile);
-            lines(page, profile.entries());
+            // Direct links would get around the limit.
+            if (!profile.details().limitsDevices()) {
+                lines(page, profile.entries());
+            }
             alternatives(page, profile.urls().alternatives());
         }
+        page.append(TrafficChart.html(profile.details().traffic()));
         if (!profile.supportUrl().isEmpty()) {
             support(page, profile.supportUrl());
         }
@@ -53,6 +57,13 @@ public final class SubscriptionPage {
         row(page, "Account", escaped(profile.user()));
         row(page, "State", state(account.state()));
         row(page, "Traffic", traffic(account));
+        if (profile.details().limitsDevices()) {
+            row(
+                    page,
+                    "Devices",
+                    profile.details().devices().size() + " of "
+                            + profile.details().deviceLimit());
+        }
         row(
                 page,
                 "Expires",

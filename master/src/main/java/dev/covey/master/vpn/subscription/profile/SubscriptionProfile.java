@@ -17,7 +17,19 @@ public record SubscriptionProfile(
         ProfileUrls urls,
         String user,
         AccountSummary account,
-        List<ProfileEntry> entries) {
+        List<ProfileEntry> entries,
+        AccountDetails details) {
+
+    /** Creates a profile without details. */
+    public SubscriptionProfile(
+            String title,
+            String supportUrl,
+            ProfileUrls urls,
+            String user,
+            AccountSummary account,
+            List<ProfileEntry> entries) {
+        this(title, supportUrl, urls, user, account, entries, AccountDetails.NONE);
+    }
 
     /** Copies the list. */
     public SubscriptionProfile {
@@ -34,7 +46,17 @@ public record SubscriptionProfile(
 
     /** Returns a copy with other URLs. */
     public SubscriptionProfile withUrls(ProfileUrls others) {
-        return new SubscriptionProfile(title, supportUrl, others, user, account, entries);
+        return new SubscriptionProfile(title, supportUrl, others, user, account, entries, details);
+    }
+
+    /** Returns a copy with other details. */
+    public SubscriptionProfile withDetails(AccountDetails others) {
+        return new SubscriptionProfile(title, supportUrl, urls, user, account, entries, others);
+    }
+
+    /** Returns a copy with a notice in place of its entries. */
+    public SubscriptionProfile withNotice(ProfileEntry.Notice notice) {
+        return new SubscriptionProfile(title, supportUrl, urls, user, account, List.of(notice), details);
     }
 
     /** Omits all secrets. */

@@ -1,5 +1,6 @@
 package dev.covey.master.vpn.subscription.relay;
 
+import dev.covey.master.vpn.subscription.profile.AccountDetails;
 import dev.covey.model.ProblemException;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.json.Json;
@@ -127,6 +128,12 @@ public final class ProfileCache {
     private static boolean givesSameAccess(RelayedProfile one, RelayedProfile other) {
         return one.servers().equals(other.servers())
                 && one.urls().equals(other.urls())
+                && one.details()
+                        .map(AccountDetails::deviceLimit)
+                        .equals(other.details().map(AccountDetails::deviceLimit))
+                && one.details()
+                        .map(AccountDetails::devices)
+                        .equals(other.details().map(AccountDetails::devices))
                 && one.account().expiresAt().equals(other.account().expiresAt());
     }
 

@@ -1,5 +1,6 @@
 package dev.covey.master.vpn.subscription.relay;
 
+import dev.covey.master.vpn.subscription.SubscriptionClient;
 import dev.covey.model.AcmeSettings;
 import dev.covey.model.FieldChecks;
 import java.util.List;
@@ -22,8 +23,8 @@ public final class RelayProtocol {
 
     private RelayProtocol() {}
 
-    /** Asks for the profile of a token. */
-    public record LookupRequest(String token) {
+    /** Asks for the profile of a token. Nodes of earlier versions name no client. */
+    public record LookupRequest(String token, Optional<SubscriptionClient> client) {
         @Override
         public String toString() {
             return "LookupRequest";

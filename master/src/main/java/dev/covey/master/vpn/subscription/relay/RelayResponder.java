@@ -1,6 +1,7 @@
 package dev.covey.master.vpn.subscription.relay;
 
 import dev.covey.master.platform.auth.SecretIndex;
+import dev.covey.master.vpn.subscription.SubscriptionClient;
 import dev.covey.master.vpn.subscription.SubscriptionService;
 import dev.covey.master.vpn.subscription.relay.RelayProtocol.CheckReply;
 import dev.covey.master.vpn.subscription.relay.RelayProtocol.CheckRequest;
@@ -14,13 +15,16 @@ import dev.covey.runtime.store.CommitCondition;
 import dev.covey.runtime.store.StoreView;
 import java.util.List;
 
-/** The master's end of the {@link RelayProtocol}. Thread-safe; never waits. */
+/** The master's end of the {@link RelayProtocol}. Thread-safe; a lookup may block. */
 public record RelayResponder(SubscriptionService subscriptions) {
 
     /** Looks up the profile of a token. */
     public LookupReply lookup(StoreView view, LookupRequest request) {
         return new LookupReply(
-                view.revision(), subscriptions.find(view, request.token()).map(RelayedProfile::of));
+                view.revision(),
+                subscriptions
+                        .find(view, request.token(), request.client().orElse(SubscriptionClient.UNKNOWN))
+                        .map(RelayedProfile::of));
     }
 
     /** Tells a node which of its copies it must delete. */

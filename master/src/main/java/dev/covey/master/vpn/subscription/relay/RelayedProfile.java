@@ -1,10 +1,12 @@
 package dev.covey.master.vpn.subscription.relay;
 
+import dev.covey.master.vpn.subscription.profile.AccountDetails;
 import dev.covey.master.vpn.subscription.profile.AccountSummary;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry;
 import dev.covey.master.vpn.subscription.profile.ProfileUrls;
 import dev.covey.master.vpn.subscription.profile.SubscriptionProfile;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A {@link SubscriptionProfile} with its entries split by type, so that it can be read from JSON. */
@@ -15,7 +17,8 @@ public record RelayedProfile(
         String user,
         AccountSummary account,
         List<ProfileEntry.Server> servers,
-        List<ProfileEntry.Notice> notices) {
+        List<ProfileEntry.Notice> notices,
+        Optional<AccountDetails> details) {
 
     static RelayedProfile of(SubscriptionProfile profile) {
         return new RelayedProfile(
@@ -25,13 +28,15 @@ public record RelayedProfile(
                 profile.user(),
                 profile.account(),
                 entries(profile, ProfileEntry.Server.class),
-                entries(profile, ProfileEntry.Notice.class));
+                entries(profile, ProfileEntry.Notice.class),
+                Optional.of(profile.details()));
     }
 
     SubscriptionProfile toProfile() {
         List<ProfileEntry> entries =
                 Stream.<ProfileEntry>concat(servers.stream(), notices.stream()).toList();
-        return new SubscriptionProfile(title, supportUrl, urls, user, account, entries);
+        return new SubscriptionProfile(
+                title, supportUrl, urls, user, account, entries, details.orElse(AccountDetails.NONE));
     }
 
     private static <T> List<T> entries(SubscriptionProfile profile, Class<T> type) {

@@ -1,5 +1,6 @@
 package dev.covey.master.vpn.subscription.relay;
 
+import dev.covey.master.vpn.subscription.SubscriptionClient;
 import dev.covey.master.vpn.subscription.SubscriptionRequest;
 import dev.covey.master.vpn.subscription.SubscriptionResponse;
 import dev.covey.master.vpn.subscription.SubscriptionService;
@@ -39,9 +40,12 @@ public final class SubscriptionRelay {
         if (!BearerTokens.isSubscription(token)) {
             return SubscriptionResponse.notFound();
         }
-        Optional<LookupReply> reply = lookup(token);
+        SubscriptionClient client = SubscriptionClient.of(request);
+        Optional<LookupReply> reply = lookup(new LookupRequest(token, Optional.of(client)));
         if (reply.isEmpty()) {
+            // Only a master can say whether there is room for a device.
             return cache.get(token)
+                    .filter(copy -> !client.isRefused(copy.toProfile()))
                     .map(copy -> SubscriptionService.render(request, copy.toProfile()))
                     .orElseGet(SubscriptionRelay::unavailable);
         }
@@ -84,7 +88,7 @@ public final class SubscriptionRelay {
         return masters.call(RelayProtocol.CHECK, new CheckRequest(since, hashes), CheckReply.class);
     }
 
-    private Optional<LookupReply> lookup(String token) {
+    private Optional<LookupReply> lookup(LookupRequest request) {
         try {
             if (!lookups.tryAcquire(1, TimeUnit.SECONDS)) {
                 return Optional.empty();
@@ -94,7 +98,7 @@ public final class SubscriptionRelay {
             return Optional.empty();
         }
         try {
-            return masters.call(RelayProtocol.LOOKUP, new LookupRequest(token), LookupReply.class);
+            return masters.call(RelayProtocol.LOOKUP, request, LookupReply.class);
         } finally {
             lookups.release();
         }

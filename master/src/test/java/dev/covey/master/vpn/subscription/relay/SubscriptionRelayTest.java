@@ -2,6 +2,8 @@ package dev.covey.master.vpn.subscription.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.master.vpn.devices.DeviceInfo;
+import dev.covey.master.vpn.devices.UserDevices;
 import dev.covey.master.vpn.subscription.SubscriptionFixture;
 import dev.covey.master.vpn.subscription.SubscriptionRequest;
 import dev.covey.master.vpn.subscription.SubscriptionResponse;
@@ -202,14 +204,55 @@ final class SubscriptionRelayTest {
                 .doesNotContain("m1.example", ":8443/sub");
     }
 
+    @Test
+    void withoutMastersOnlyKnownDevicesGetTheCopyAndThePageHasNoDirectLinks() {
+        assertThat(statuses(1)).containsOnly(200);
+        fixture.change(
+                1,
+                user -> user.withSettings(
+                        Json.read(Json.tree(user.settings()).put("deviceLimit", 1), UserSettings.class)));
+        TransactionBuilder builder = new TransactionBuilder(fixture.store.view());
+        UserDevices.addAll(
+                builder,
+                fixture.store.view(),
+                fixture.found(1).id(),
+                List.of(DeviceInfo.ofHardwareId("phone", "", "")),
+                fixture.clock.instant());
+        fixture.seed.commit(builder);
+        assertThat(SubscriptionFixture.text(onDevice("tablet")))
+                .contains("limit")
+                .doesNotContain("Berlin");
+
+        masterUp = false;
+        relay = boot();
+
+        assertThat(SubscriptionFixture.text(onDevice("phone"))).contains("Berlin");
+        assertThat(onDevice("tablet").status()).isEqualTo(503);
+        assertThat(statuses(1)).containsOnly(503);
+        assertThat(SubscriptionFixture.text(get(1, Optional.of("html"))))
+                .contains("1 of 1")
+                .doesNotContain("vless:");
+    }
+
+    private SubscriptionResponse onDevice(String id) {
+        Optional<String> none = Optional.empty();
+        return relay.answer(new SubscriptionRequest(
+                SubscriptionFixture.token(1),
+                Optional.of("links"),
+                none,
+                none,
+                none,
+                Optional.of(DeviceInfo.ofHardwareId(id, "", ""))));
+    }
+
     private Map<String, String> headersAt(String host) {
         return at(host, Optional.empty()).headers();
     }
 
     private SubscriptionResponse at(String host, Optional<String> format) {
         Optional<String> none = Optional.empty();
-        return relay.answer(
-                new SubscriptionRequest(SubscriptionFixture.token(1), format, none, none, Optional.of(host)));
+        return relay.answer(new SubscriptionRequest(
+                SubscriptionFixture.token(1), format, none, none, Optional.of(host), Optional.empty()));
     }
 
     private String link() {

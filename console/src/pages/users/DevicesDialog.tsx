@@ -1,0 +1,89 @@
+import { call } from "~/api/client";
+import { apiPath } from "~/api/paths";
+import { asProblem } from "~/api/problem";
+import type { User } from "~/api/types/vpn";
+import { useWriteReason } from "~/app/useWriteReason";
+import { useAction } from "~/forms/useAction";
+import { useList } from "~/live/useList";
+import { Button } from "~/ui/Button";
+import { Dialog, DialogBody } from "~/ui/Dialog";
+import { Empty } from "~/ui/Empty";
+import { FieldStack } from "~/ui/Field";
+import { Notice } from "~/ui/Notice";
+import { Skeleton } from "~/ui/Skeleton";
+import { Head, TableFrame, tableStyles as t } from "~/ui/Table";
+import { day } from "~/util/time";
+import { plural } from "~/util/words";
+
+/** Lists the devices that have fetched a user's subscription, and forgets them. */
+export default function DevicesDialog(props: { item: User; onClose(): void }) {
+  const { id, name, deviceLimit } = props.item;
+  const reason = useWriteReason("users");
+  const { items, error, again } = useList(apiPath("users/{user}/devices", id));
+  const forget = useAction(
+    (device: string, requestId) =>
+      call(apiPath("users/{user}/devices/{device}:forget", id, device), {
+        method: "POST",
+        requestId,
+      }),
+    again,
+  );
+  const problem = error ? asProblem(error) : forget.problem;
+  return (
+    <Dialog
+      title={`Devices of ${name}`}
+      description={
+        deviceLimit
+          ? `Up to ${plural(deviceLimit, "device")} can fetch the subscription.`
+          : "Devices are recorded only while the user has a device limit."
+      }
+      place="side"
+      wide
+      onClose={props.onClose}
+    >
+      <DialogBody>
+        <FieldStack>
+          {problem ? <Notice tone="bad">{problem.detail}</Notice> : null}
+          {items === undefined && !error ? <Skeleton rows={2} /> : null}
+          {items?.length === 0 ? (
+            <Empty title="No device yet">An app must send a device id (HWID), as Happ does.</Empty>
+          ) : null}
+          {items?.length ? (
+            <TableFrame
+              label="Devices"
+              footer="Forgetting makes room for another device. To cut one off, revoke the links."
+            >
+              <Head
+                columns={["Device", "First seen", "Last seen", { name: "Actions", hidden: true }]}
+              />
+              <tbody>
+                {items.map((device) => (
+                  <tr key={device.id}>
+                    <td>
+                      {device.model || device.id}
+                      <div className={t["muted"]}>
+                        {device.system}
+                        {device.allowed ? null : " (over the limit)"}
+                      </div>
+                    </td>
+                    <td data-label="First seen">{day(device.firstSeenAt)}</td>
+                    <td data-label="Last seen">{day(device.lastSeenAt)}</td>
+                    <td className={t["actions"]}>
+                      <Button
+                        reason={reason}
+                        busy={forget.busy}
+                        onClick={() => void forget.run(device.id)}
+                      >
+                        Forget
+                      </Button>
+                    </td>
+                  </tr>
+                ))}
+              </tbody>
+            </TableFrame>
+          ) : null}
+        </FieldStack>
+      </DialogBody>
+    </Dialog>
+  );
+}

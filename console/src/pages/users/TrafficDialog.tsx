@@ -1,0 +1,93 @@
+import { keepPreviousData, useQuery } from "@tanstack/react-query";
+import { useState } from "react";
+import { call } from "~/api/client";
+import { apiPath } from "~/api/paths";
+import { asProblem } from "~/api/problem";
+import type { TrafficSum, User } from "~/api/types/vpn";
+import { Dialog, DialogBody } from "~/ui/Dialog";
+import { FieldStack } from "~/ui/Field";
+import { Notice } from "~/ui/Notice";
+import { Segments } from "~/ui/Segments";
+import { Skeleton } from "~/ui/Skeleton";
+import { Head, TableFrame } from "~/ui/Table";
+import { bytes } from "~/util/bytes";
+import { TrafficBars } from "./TrafficBars";
+
+const PERIODS = ["7", "30", "90", "365"].map((value) => ({ value, label: `${value} days` }));
+const GROUPS = { nodes: "Node", users: "User", days: "Day" } as const;
+type Group = keyof typeof GROUPS;
+
+/** Shows the traffic history of one user, or of all. */
+export default function TrafficDialog(props: { item?: User; onClose(): void }) {
+  const { item } = props;
+  const [days, setDays] = useState("30");
+  const [group, setGroup] = useState<Group>("nodes");
+  const query = { days: Number(days) };
+  const { data, error, isPending } = useQuery({
+    queryKey: ["traffic", item?.id, days],
+    queryFn: ({ signal }) =>
+      item
+        ? call(apiPath("users/{user}/traffic", item.id), { query, signal })
+        : call(apiPath("traffic"), { query, signal }),
+    placeholderData: keepPreviousData,
+    staleTime: 0,
+  });
+  const groups: Group[] = item ? ["nodes", "days"] : ["nodes", "users", "days"];
+  return (
+    <Dialog
+      title={`Traffic of ${item?.name ?? "all users"}`}
+      description="Used is what counts against limits: both directions times the node's coefficient."
+      place="side"
+      wide
+      onClose={props.onClose}
+    >
+      <DialogBody>
+        <FieldStack>
+          <Segments label="Period" value={days} choices={PERIODS} onChange={setDays} />
+          {isPending ? <Skeleton rows={2} height={120} /> : null}
+          {error ? <Notice tone="bad">{asProblem(error).detail}</Notice> : null}
+          {data ? (
+            <>
+              <TrafficBars traffic={data} />
+              <Segments
+                label="Group by"
+                value={group}
+                choices={groups.map((value) => ({
+                  value,
+                  label: `By ${GROUPS[value].toLowerCase()}`,
+                }))}
+                onChange={setGroup}
+              />
+              <Sums
+                heading={GROUPS[group]}
+                sums={group === "days" ? data.days.toReversed() : data[group]}
+              />
+            </>
+          ) : null}
+        </FieldStack>
+      </DialogBody>
+    </Dialog>
+  );
+}
+
+function Sums(props: { heading: string; sums: readonly TrafficSum[] }) {
+  const sums = props.sums.filter((sum) => sum.upBytes + sum.downBytes > 0);
+  if (sums.length === 0) {
+    return <p>No traffic in this period.</p>;
+  }
+  return (
+    <TableFrame label={`Traffic by ${props.heading.toLowerCase()}`}>
+      <Head columns={[props.heading, "Up", "Down", "Used"]} />
+      <tbody>
+        {sums.map((sum) => (
+          <tr key={sum.name}>
+            <td>{sum.name}</td>
+            <td data-label="Up">{bytes(sum.upBytes)}</td>
+            <td data-label="Down">{bytes(sum.downBytes)}</td>
+            <td data-label="Used">{bytes(sum.usedBytes)}</td>
+          </tr>
+        ))}
+      </tbody>
+    </TableFrame>
+  );
+}

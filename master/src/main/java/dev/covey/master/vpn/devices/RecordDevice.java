@@ -1,0 +1,55 @@
+package dev.covey.master.vpn.devices;
+
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.model.Kind;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.model.UserSpec;
+import dev.covey.model.UserStatus;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.StoreView;
+
+/**
+ * Adds a device if its user has room for it, or notes that a known one is still in use.
+ *
+ * @param user an id
+ * @param subscriptionHash the user's when the device asked, so that a revoked link takes no place
+ */
+public record RecordDevice(String user, String subscriptionHash, DeviceInfo device) {
+    Command command() {
+        return new Command() {
+            @Override
+            public Kind kind() {
+                return Kind.USER;
+            }
+
+            @Override
+            public String verb() {
+                return "record-device";
+            }
+
+            @Override
+            public boolean isAudited() {
+                return false;
+            }
+
+            @Override
+            public CommandPlan plan(CommandContext context) {
+                Resource<UserSpec, UserStatus> found = context.resources().require(Type.USER, user);
+                StoreView view = context.resources().view();
+                TransactionBuilder builder =
+                        context.newTransaction().expect(found.key().specRow(), found.revision());
+                found.spec()
+                        .settings()
+                        .deviceLimit()
+                        .filter(_ -> found.spec().subscriptionHash().equals(subscriptionHash))
+                        .ifPresent(limit -> UserDevices.of(view, user)
+                                .seen(device, limit, context.now())
+                                .write(builder, view, user));
+                return CommandPlan.of(builder, found.key(), "device " + device.id());
+            }
+        };
+    }
+}
