@@ -18,6 +18,7 @@ import dev.covey.cli.command.FieldRefusals;
 import dev.covey.cli.command.FirewallCommands;
 import dev.covey.cli.command.FlavorCommands;
 import dev.covey.cli.command.ImageCommands;
+import dev.covey.cli.command.InboundCommands;
 import dev.covey.cli.command.InstanceBackupCommands;
 import dev.covey.cli.command.InstanceCommands;
 import dev.covey.cli.command.InstanceDomainCommands;
@@ -133,6 +134,7 @@ public final class CliFactory {
                     case "cloud" -> new CloudCommands();
                     case "flavor" -> new FlavorCommands();
                     case "image" -> new ImageCommands(clock);
+                    case "inbound" -> new InboundCommands();
                     case "instance" -> new InstanceCommands(clock);
                     case "node" -> new NodeCommands(clock);
                     case "pool" -> new PoolCommands(clock);

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -34,6 +35,15 @@ import tools.jackson.databind.node.ObjectNode;
  * @param selfSigned Whether Covey signs its certificate itself, instead of ordering one by ACME.
  * @param acmeDirectory The ACME directory to order from, which accepts its terms. Defaults to that of the masters, or
  *     to Let's Encrypt.
+ * @param hops Up to four more workers that traffic passes, in order. It leaves at the last.
+ * @param hopMasquerades The sites that the hops look like: one for all, or one for each. Defaults to the masquerade.
+ * @param hopPort The TCP port on which hops listen; 0 lets each take a free one.
+ * @param allowSmtp Whether users can reach TCP port 25. Hosters close servers that send spam.
+ * @param blockedPorts Ports and ranges, such as 6881-6889, that users cannot reach over TCP or UDP.
+ * @param blockedDomains Domains that users cannot reach, with their subdomains.
+ * @param idleTimeoutSeconds A silent connection is closed within this time, and not before half of it.
+ * @param connectionLogSeconds How long its worker remembers which user reached which address, up to 7 days; 0 for no
+ *     log.
  * @param certificate Your own certificate chain, in PEM.
  * @param key The key of your own certificate, in PEM.
  * @param privateKey An existing Reality key, in base64url.
@@ -73,6 +83,37 @@ public record InboundSettings(
         @Setting(byDefault = "false") boolean selfSigned,
         @Setting(byDefault = "\"\"", label = "URL") String acmeDirectory,
 
+        @Setting(byDefault = "[]", option = "--hop", refersTo = Kind.NODE)
+        List<String> hops,
+
+        @Setting(byDefault = "[]", option = "--hop-masquerade", label = "HOST[:PORT]")
+        List<String> hopMasquerades,
+
+        @Setting(byDefault = "0", min = 0, max = 65535) int hopPort,
+        @Setting(byDefault = "false") boolean allowSmtp,
+
+        @Setting(byDefault = "[]", option = "--block-port", label = "PORTS")
+        List<String> blockedPorts,
+
+        @Setting(byDefault = "[]", option = "--block-domain", label = "HOST")
+        List<String> blockedDomains,
+
+        @Setting(
+                byDefault = "" + IdleTimeouts.DEFAULT,
+                min = IdleTimeouts.MIN,
+                max = IdleTimeouts.MAX,
+                option = "--idle-timeout",
+                format = ValueFormat.SECONDS)
+        int idleTimeoutSeconds,
+
+        @Setting(
+                byDefault = "0",
+                min = 0,
+                max = MAX_LOG_SECONDS,
+                option = "--connection-log",
+                format = ValueFormat.SECONDS)
+        int connectionLogSeconds,
+
         @Setting(writeOnly = true, format = ValueFormat.FILE)
         Optional<String> certificate,
 
@@ -87,6 +128,9 @@ public record InboundSettings(
 
         @Setting(writeOnly = true, format = ValueFormat.FILE)
         Optional<String> serverKey) {
+
+    /** The longest retention of a connection log. */
+    public static final int MAX_LOG_SECONDS = 7 * 86_400;
 
     /** Returns the default settings: VLESS with Reality, and a masquerade site on the internet. */
     public static InboundSettings of(String node, String route, int port, String masquerade) {
@@ -134,6 +178,18 @@ public record InboundSettings(
         FieldChecks.require(!proxyProtocol || localPort != 0, "proxyProtocol", "needs a local port.");
         allowedNetworks = List.copyOf(allowedNetworks);
         CidrBlock.checkAllowList("allowedNetworks", allowedNetworks);
+        hops = List.copyOf(hops);
+        hopMasquerades = List.copyOf(hopMasquerades);
+        checkHops(node, hops, hopMasquerades, reality && !ownSite && localPort == 0);
+        FieldChecks.range("hopPort", hopPort, 0, 65535);
+        TrafficBlocklist blocked = new TrafficBlocklist(!allowSmtp, blockTorrents, blockedPorts, blockedDomains);
+        blockedPorts = blocked.ports();
+        blockedDomains = blocked.domains();
+        IdleTimeouts.check(idleTimeoutSeconds);
+        FieldChecks.require(
+                connectionLogSeconds == 0 || (connectionLogSeconds >= 60 && connectionLogSeconds <= MAX_LOG_SECONDS),
+                "connectionLogSeconds",
+                "must be from 1 minute to 7 days, or 0 for no log.");
     }
 
     private static void checkNames(WayIn.Security security, String masquerade, List<String> names) {
@@ -150,6 +206,26 @@ public record InboundSettings(
         }
     }
 
+    private static void checkHops(String entry, List<String> hops, List<String> sites, boolean hasPublicSite) {
+        FieldChecks.maxCount("hops", hops.size(), InboundHop.MAX);
+        FieldChecks.maxCount("hopMasquerades", sites.size(), InboundHop.MAX);
+        sites.forEach(site -> HostPort.parse("hopMasquerades", site, 443));
+        if (hops.isEmpty()) {
+            return;
+        }
+        FieldChecks.require(
+                !hops.contains(entry), "hops", "cannot name the inbound's own worker, which is the first hop already.");
+        FieldChecks.require(Set.copyOf(hops).size() == hops.size(), "hops", "cannot name a worker twice.");
+        FieldChecks.require(
+                hasPublicSite || !sites.isEmpty(),
+                "hopMasquerades",
+                "is required, because the inbound has no masquerade site on the internet for its hops to use.");
+        FieldChecks.require(
+                sites.size() <= 1 || sites.size() == hops.size(),
+                "hopMasquerades",
+                "must name one site for all hops, or one for each.");
+    }
+
     private static void checkAdvertised(List<String> addresses, WayIn way, List<String> names) {
         FieldChecks.maxCount("advertise", addresses.size(), 32);
         boolean reality = way.security() == WayIn.Security.REALITY;
@@ -164,6 +240,11 @@ public record InboundSettings(
                     "advertise",
                     "has an sni that is not among the server names, so Reality would refuse it.");
         }
+    }
+
+    /** Returns the masquerade site of the hop at this index of {@link #hops}. */
+    String hopMasquerade(int index) {
+        return hopMasquerades.isEmpty() ? masquerade : hopMasquerades.get(Math.min(index, hopMasquerades.size() - 1));
     }
 
     /** How apps talk to it. */

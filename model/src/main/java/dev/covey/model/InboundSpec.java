@@ -1,7 +1,10 @@
 package dev.covey.model;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
 
 /**
  * An entry point into the VPN on one worker.
@@ -10,21 +13,25 @@ import java.util.Optional;
  * @param publicKey the key that all clients get: Reality's in base64url, the server key of Shadowsocks 2022, or empty
  * @param shortIds up to 64 Reality short ids, each 0-16 hexadecimal digits
  * @param tls present if its security is TLS
+ * @param hops one for each of {@link InboundSettings#hops}
  */
 public record InboundSpec(
         InboundSettings settings,
         SealedSecret privateKey,
         String publicKey,
         List<String> shortIds,
-        Optional<InboundTls> tls)
+        Optional<InboundTls> tls,
+        List<InboundHop> hops)
         implements ResourceSpec {
 
     /** Creates an inbound without a certificate. */
     public InboundSpec(InboundSettings settings, SealedSecret privateKey, String publicKey, List<String> shortIds) {
-        this(settings, privateKey, publicKey, shortIds, Optional.empty());
+        this(settings, privateKey, publicKey, shortIds, Optional.empty(), List.of());
     }
 
     public InboundSpec {
+        // Rows from before chains have no such field.
+        hops = List.copyOf(Objects.requireNonNullElse(hops, List.of()));
         FieldChecks.id("node", settings.node());
         if (!settings.route().isEmpty()) {
             FieldChecks.id("route", settings.route());
@@ -70,7 +77,7 @@ public record InboundSpec(
 
     /** Returns a copy with other settings. */
     public InboundSpec withSettings(InboundSettings other) {
-        return new InboundSpec(other, privateKey, publicKey, shortIds, tls);
+        return new InboundSpec(other, privateKey, publicKey, shortIds, tls, hops);
     }
 
     /** Returns a copy in the given route; empty for none. */
@@ -80,12 +87,30 @@ public record InboundSpec(
 
     /** Returns a copy with other keys. */
     public InboundSpec withKeys(SealedSecret secret, String forClients, List<String> ids) {
-        return new InboundSpec(settings, secret, forClients, ids, tls);
+        return new InboundSpec(settings, secret, forClients, ids, tls, hops);
     }
 
     /** Returns a copy with another certificate or issuer. */
     public InboundSpec withTls(InboundTls other) {
-        return new InboundSpec(settings, privateKey, publicKey, shortIds, Optional.of(other));
+        return new InboundSpec(settings, privateKey, publicKey, shortIds, Optional.of(other), hops);
+    }
+
+    /** Returns a copy with other hops. */
+    public InboundSpec withHops(List<InboundHop> others) {
+        return new InboundSpec(settings, privateKey, publicKey, shortIds, tls, others);
+    }
+
+    /** The TCP port that it takes on each of its workers, by node id, from the entry to the exit. */
+    public SequencedMap<String, Integer> portsByNode() {
+        SequencedMap<String, Integer> ports = new LinkedHashMap<>();
+        ports.put(node(), port());
+        hops.forEach(hop -> ports.put(hop.node(), hop.port()));
+        return ports;
+    }
+
+    /** Whether the node with this id is its entry or one of its hops. */
+    public boolean passes(String worker) {
+        return node().equals(worker) || settings.hops().contains(worker);
     }
 
     /** The certificate that it shows, if it has one. */

@@ -27,13 +27,17 @@ public record InboundStatus(State state, String why, long observedGeneration, Op
         UNREACHABLE,
         /** Its worker cannot reach the masquerade site. */
         MASQUERADE_DOWN,
+        /** A later hop of its chain is lost, removed, failed or unreachable. */
+        HOP_BROKEN,
+        /** The worker of a later hop is drained or in maintenance. */
+        HOP_DRAINED,
         /** Probes fail, but too few witnesses agree; it stays active. */
         SUSPECT
     }
 
-    /** Whether its worker runs it, but it is unavailable because probes fail. */
+    /** Whether its worker runs it, but it is unavailable because probes fail or a hop is broken. */
     public boolean withdrawnByProbes() {
-        return reason.filter(r -> r == Reason.UNREACHABLE || r == Reason.MASQUERADE_DOWN)
+        return reason.filter(r -> r == Reason.UNREACHABLE || r == Reason.MASQUERADE_DOWN || r == Reason.HOP_BROKEN)
                 .isPresent();
     }
 

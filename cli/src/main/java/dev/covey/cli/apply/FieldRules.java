@@ -10,7 +10,8 @@ final class FieldRules {
     private static final Set<String> SECRETS =
             Set.of("password", "passphrase", "secret", "secretKey", "privateKey", "serverKey", "key", "value");
     private static final Set<String> SEALED = Set.of("environment", "userData");
-    private static final Set<String> ORDERED = Set.of("command", "bridges", "serverNames", "advertise");
+    private static final Set<String> ORDERED =
+            Set.of("command", "bridges", "hops", "hopMasquerades", "serverNames", "advertise");
 
     private FieldRules() {}
 
@@ -33,7 +34,7 @@ final class FieldRules {
     static Optional<DeclaredKind> target(String field) {
         return Optional.ofNullable(
                 switch (field) {
-                    case "node", "nodes", "prefer", "replicateTo" -> DeclaredKind.NODE;
+                    case "node", "nodes", "hops", "prefer", "replicateTo" -> DeclaredKind.NODE;
                     case "route", "routes", "vpnRoute" -> DeclaredKind.ROUTE;
                     case "plan" -> DeclaredKind.PLAN;
                     case "owner" -> DeclaredKind.ADMIN;

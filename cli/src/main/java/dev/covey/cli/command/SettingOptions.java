@@ -116,7 +116,9 @@ final class SettingOptions {
         return switch (option.format()) {
             case TRAFFIC -> nodes.numberNode(ApiRequests.size(text));
             case CAPACITY -> nodes.numberNode(ApiRequests.capacity(text));
-            case SECONDS -> nodes.numberNode(ApiRequests.parseDuration(text).toSeconds());
+            case SECONDS ->
+                nodes.numberNode(
+                        text.equals("0") ? 0 : ApiRequests.parseDuration(text).toSeconds());
             case MINUTES -> {
                 long minutes = ApiRequests.parseDuration(text).toMinutes();
                 if (minutes == 0) {

@@ -95,6 +95,10 @@ final class LoadBalancerPlacer {
                 .filter(i -> i.node().equals(node.id())
                         && !(wanted.sharesPorts() && i.settings().ownSite()))
                 .forEach(i -> taken.add(i.port()));
+        resources.stream(Type.INBOUND)
+                .flatMap(i -> i.spec().hops().stream())
+                .filter(hop -> hop.node().equals(node.id()))
+                .forEach(hop -> taken.add(hop.port()));
         resources.list(Type.LOAD_BALANCER).stream()
                 .map(Resource::spec)
                 .filter(b -> b.node().equals(node.id()) && !b.cluster().equals(wanted.cluster()))

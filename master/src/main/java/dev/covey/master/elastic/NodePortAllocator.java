@@ -26,7 +26,9 @@ final class NodePortAllocator {
     NodePortAllocator(Resources resources, List<Resource<InstanceSpec, InstanceStatus>> instances) {
         instances.forEach(
                 i -> i.spec().ports().stream().map(PublishedPort::outside).forEach(taken::add));
-        resources.list(Type.INBOUND).forEach(i -> taken.add(i.spec().port()));
+        resources
+                .list(Type.INBOUND)
+                .forEach(i -> taken.addAll(i.spec().portsByNode().values()));
         resources.list(Type.LOAD_BALANCER).forEach(b -> taken.addAll(b.spec().ports()));
         resources
                 .list(Type.CLUSTER)

@@ -4,25 +4,39 @@ import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.master.platform.dispatch.AssignmentSource;
 import dev.covey.master.platform.dispatch.PlacedItem;
+import dev.covey.model.InboundEndpoint;
+import dev.covey.model.InboundHop;
+import dev.covey.model.InboundListener;
+import dev.covey.model.InboundSettings;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
+import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.NodeSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.WayIn;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.EndpointItems;
+import dev.covey.wire.UserCredentials;
+import dev.covey.wire.v1.ChainItem;
 import dev.covey.wire.v1.EgressItem;
 import dev.covey.wire.v1.InboundItem;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.ItemStatus;
+import dev.covey.wire.v1.NextHopItem;
 import dev.covey.wire.v1.NodeAddress;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
-/** Assigns inbounds to their workers. Each is tagged with its route, which selects the worker's users. */
+/**
+ * Assigns inbounds to their workers. Each is tagged with its route, which selects the worker's users. Later hops get no
+ * users.
+ */
 public record InboundAssignments(SecretUnsealer unsealer, Supplier<List<NodeAddress>> nodeAddresses)
         implements AssignmentSource {
 
@@ -39,39 +53,99 @@ public record InboundAssignments(SecretUnsealer unsealer, Supplier<List<NodeAddr
         return resources
                 .get(Type.INBOUND, id)
                 .filter(inbound -> inbound.spec().settings().enabled())
-                .map(this::inbound)
-                .stream()
+                .map(inbound -> items(inbound, resources))
+                .orElse(List.of());
+    }
+
+    @Override
+    public List<String> itemKeys(Key key) {
+        return IntStream.rangeClosed(1, 1 + InboundHop.MAX)
+                .mapToObj(number -> InboundListener.id(key.toString(), number))
                 .toList();
     }
 
-    private PlacedItem inbound(Resource<InboundSpec, InboundStatus> inbound) {
-        InboundSpec spec = inbound.spec();
+    private List<PlacedItem> items(Resource<InboundSpec, InboundStatus> inbound, Resources resources) {
+        List<InboundListener> chain = InboundListener.of(inbound.id(), inbound.spec());
+        InboundSettings settings = inbound.spec().settings();
+        if (chain.size() == 1) {
+            return List.of(item(inbound, chain.getFirst(), egress(settings, true, true)));
+        }
+        List<NodeSpec> workers = chain.stream()
+                .flatMap(hop -> resources.get(Type.NODE, hop.spec().node()).stream())
+                .map(Resource::spec)
+                .toList();
+        if (workers.size() < chain.size()) {
+            // Skipping a removed hop would let traffic take a path that nobody chose.
+            return List.of(item(
+                    inbound, chain.getFirst(), egress(settings, true, false).setChain(ChainItem.getDefaultInstance())));
+        }
+        List<PlacedItem> items = new ArrayList<>();
+        for (int i = 0; i < chain.size(); i++) {
+            boolean exit = i == chain.size() - 1;
+            ChainItem.Builder place = ChainItem.newBuilder().setCredential(credential(inbound.key(), chain.get(i)));
+            if (!exit) {
+                place.setNext(next(
+                        inbound.key(), chain.get(i + 1), InboundListener.address(workers.get(i), workers.get(i + 1))));
+            }
+            items.add(item(inbound, chain.get(i), egress(settings, i == 0, exit).setChain(place)));
+        }
+        return items;
+    }
+
+    /** It depends on the previous worker, so one that leaves the chain cannot log in any more. The entry has none. */
+    private String credential(Key inbound, InboundListener hop) {
+        return hop.previous()
+                .map(worker -> UserCredentials.nodeKey(
+                        unsealer.open(inbound.specRow(), hop.spec().privateKey()), worker))
+                .orElse("");
+    }
+
+    private NextHopItem.Builder next(Key inbound, InboundListener hop, String host) {
+        InboundEndpoint endpoint = InboundEndpoint.direct(host, hop.spec());
+        return NextHopItem.newBuilder()
+                .setHost(host)
+                .setPort(endpoint.port())
+                .setServerName(endpoint.serverName())
+                .setPublicKey(endpoint.publicKey())
+                .setShortId(endpoint.shortId())
+                .setCredential(credential(inbound, hop));
+    }
+
+    private EgressItem.Builder egress(InboundSettings settings, boolean entry, boolean exit) {
+        return EgressItem.newBuilder()
+                .addAllAllowedNetworks(exit ? settings.allowedNetworks() : List.of())
+                .addAllNodes(nodeAddresses.get())
+                .setAllowSmtp(settings.allowSmtp())
+                .addAllBlockedPorts(settings.blockedPorts())
+                .addAllBlockedDomains(settings.blockedDomains())
+                .setIdleTimeoutSeconds(settings.idleTimeoutSeconds())
+                .setConnectionLogSeconds(entry ? settings.connectionLogSeconds() : 0);
+    }
+
+    private PlacedItem item(
+            Resource<InboundSpec, InboundStatus> inbound, InboundListener listener, EgressItem.Builder egress) {
+        InboundSpec spec = listener.spec();
         String privateKey = unsealer.open(inbound.key().specRow(), spec.privateKey());
         InboundItem.Builder item = InboundItem.newBuilder()
-                .setId(inbound.id())
+                .setId(listener.id())
                 .setGeneration(inbound.meta().generation())
                 .setPort(spec.port())
                 .setLocalPort(spec.sitePort())
                 .setProxyProtocol(spec.sendsProxyHeader())
-                .setBlockTorrents(spec.settings().blockTorrents())
-                .setEgress(EgressItem.newBuilder()
-                        .addAllAllowedNetworks(spec.settings().allowedNetworks())
-                        .addAllNodes(nodeAddresses.get()))
+                .setBlockTorrents(inbound.spec().settings().blockTorrents())
+                .setEgress(egress)
                 .setProbeCredential(ProbeCoordinator.credential(privateKey))
                 .addAllShortIds(spec.shortIds())
                 .setRoute(spec.route());
-        addWay(item, inbound, privateKey);
+        addWay(item, inbound.key(), spec, privateKey);
+        Set<String> tags = spec.route().isEmpty() ? Set.of(ANY_INBOUND) : Set.of(ANY_INBOUND, spec.route());
         return new PlacedItem(
                 spec.node(),
-                Item.newBuilder()
-                        .setKey(inbound.key().toString())
-                        .setInbound(item)
-                        .build(),
-                spec.route().isEmpty() ? Set.of(ANY_INBOUND) : Set.of(ANY_INBOUND, spec.route()));
+                Item.newBuilder().setKey(listener.itemKey()).setInbound(item).build(),
+                listener.previous().isEmpty() ? tags : Set.of());
     }
 
-    private void addWay(InboundItem.Builder item, Resource<InboundSpec, InboundStatus> inbound, String realityKey) {
-        InboundSpec spec = inbound.spec();
+    private void addWay(InboundItem.Builder item, Key inbound, InboundSpec spec, String realityKey) {
         WayIn way = spec.settings().way();
         item.setProtocol("vlessReality").addAllServerNames(spec.settings().serverNames());
         if (!way.equals(WayIn.DEFAULT)) {
@@ -86,7 +160,7 @@ public record InboundAssignments(SecretUnsealer unsealer, Supplier<List<NodeAddr
                 item.setAcmeAccount(spec.tls().orElseThrow().challenge());
                 spec.certificate()
                         .ifPresent(held -> item.setCertificate(held.chain())
-                                .setPrivateKey(unsealer.open(inbound.key().specRow(), held.key())));
+                                .setPrivateKey(unsealer.open(inbound.specRow(), held.key())));
             }
             case NONE -> item.setPrivateKey(spec.publicKey());
         }

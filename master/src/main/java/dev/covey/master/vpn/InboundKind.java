@@ -10,6 +10,7 @@ import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.ResourceSettings;
 import dev.covey.master.platform.kinds.WriteRequest;
 import dev.covey.model.HostPort;
+import dev.covey.model.InboundHop;
 import dev.covey.model.InboundSettings;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
@@ -42,10 +43,17 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
             "The VPN core keeps running and open connections stay. After a change of port or site,"
                     + " apps must refresh their subscription to open new ones.";
 
+    private static final String HOP_PORTS =
+            "Open the hops' ports on {hops} in the providers' firewalls; 'covey inbound show' lists them.";
+
     /** Parts of a request that are read before the rest. */
     private record WorkerField(String node, Optional<Boolean> ownSite) {}
 
-    private record SiteField(Optional<String> masquerade, Optional<Boolean> ownSite, Optional<Integer> localPort) {}
+    private record SiteField(
+            Optional<String> masquerade,
+            Optional<Boolean> ownSite,
+            Optional<Integer> localPort,
+            Optional<List<String>> hopMasquerades) {}
 
     /** Returns the declaration for callers inside the master, which accept any masquerade site. */
     public static ResourceKind<InboundSpec, InboundStatus> withoutProbe(StoreSealer seals) {
@@ -71,6 +79,7 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
                                         (request, _) -> WayDefaults.of(request).usualCipher())
                                 .computing("path", WayDefaults::path)
                                 .completing(new InboundKeys(seals)::complete)
+                                .completing(new HopPlanner(seals)::complete)
                                 .check(InboundKind::check)
                                 .precheck(this::checkSite),
                         FORCE)
@@ -84,10 +93,13 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
                 .note("create", OPENED, "allowedNetworks")
                 .note("update", OPENED, "allowedNetworks")
                 .note("update", REFRESH, "port", "masquerade", "path", "serverNames")
+                .note("create", HOP_PORTS, "hops")
+                .note("update", HOP_PORTS, "hops")
                 .labelSwitch("probes", "Have workers probe it (the default), or offer it unchecked.")
                 .columns(
                         "Manages inbounds (VPN entry points on workers).",
                         Column.of("Node", "nodeName"),
+                        Column.of("Hops", "hopNames"),
                         Column.of("Port", "port"),
                         Column.of("Route", "routeName"),
                         Column.of("Way", "way"),
@@ -99,6 +111,7 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
                         Column.text("BitTorrent", "{blockTorrents:blocked/allowed}")
                                 .detail(),
                         Column.of("Allowed networks", "allowedNetworks").detail(),
+                        Column.of("Ports of hops", "hopPorts").detail(),
                         Column.of("Own site", "ownSite").detail(),
                         Column.of("Local port", "localPort").detail(),
                         Column.of("Certificate expires", "certificateExpiresAt", ValueFormat.DATE)
@@ -170,11 +183,17 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
         Optional<String> masquerade = given.masquerade().filter(site -> !site.isEmpty());
         // Only its worker can reach a site on that worker.
         boolean local = given.ownSite().orElse(false) || given.localPort().orElse(0) != 0;
-        if (masquerade.isEmpty() || local || write.flags().contains(FORCE)) {
-            return;
+        if (!write.flags().contains(FORCE)) {
+            masquerade.filter(_ -> !local).ifPresent(site -> checkSite("masquerade", site));
+            given.hopMasquerades().orElse(List.of()).stream()
+                    .limit(InboundHop.MAX)
+                    .distinct()
+                    .forEach(site -> checkSite("hopMasquerades", site));
         }
-        String site = masquerade.get();
-        SiteProbe.Finding finding = probe.probe(HostPort.parse("masquerade", site, 443));
+    }
+
+    private void checkSite(String field, String site) {
+        SiteProbe.Finding finding = probe.probe(HostPort.parse(field, site, 443));
         switch (finding) {
             case GOOD -> {}
             case NO_TLS_1_3 ->

@@ -65,12 +65,13 @@ public final class InboundProbeRound {
                 .forEach(inbound -> assign(inbound.node(), inbound));
         for (ProbedInbound inbound : inbounds) {
             String position = Sha256Digests.hex(inbound.target().getHost());
-            List<String> witnesses = Stream.of(ring.tailMap(position, false), ring.headMap(position, false))
+            List<String> neighbors = Stream.of(ring.tailMap(position, false), ring.headMap(position, false))
                     .flatMap(part -> part.entrySet().stream())
                     .map(Map.Entry::getValue)
                     .filter(witness -> !behindSameNat.test(witness, inbound.node()))
                     .limit(WITNESSES_PER_INBOUND)
                     .toList();
+            List<String> witnesses = inbound.previousHop().map(List::of).orElse(neighbors);
             witnesses.forEach(witness -> assign(witness, inbound));
             if (!witnesses.isEmpty()) {
                 onDuty.put(inbound.id(), witnesses.get(Math.floorMod(number, witnesses.size())));
@@ -190,7 +191,9 @@ public final class InboundProbeRound {
         }
         List<String> failing = witnesses(inbound, ProbeOutcome.FAILED);
         long failures = failing.stream().filter(credible::contains).count();
-        if (failures >= MIN_AGREEING_WITNESSES && failures > passes) {
+        // A hop has one client, and is of no use if that cannot reach it, whoever is at fault.
+        boolean cutOff = inbound.previousHop().filter(failing::contains).isPresent();
+        if (cutOff || (failures >= MIN_AGREEING_WITNESSES && failures > passes)) {
             return ProbeVerdict.UNREACHABLE;
         }
         if (passes > failures || (failing.isEmpty() && own == ProbeOutcome.PASSED)) {

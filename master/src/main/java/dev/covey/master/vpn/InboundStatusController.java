@@ -2,6 +2,7 @@ package dev.covey.master.vpn;
 
 import dev.covey.model.EventSpec;
 import dev.covey.model.EventSpec.Severity;
+import dev.covey.model.InboundListener;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.InboundStatus.Reason;
@@ -21,6 +22,7 @@ import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowChange;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -57,12 +59,12 @@ public final class InboundStatusController implements Controller {
         String id = change.id();
         boolean ofNode = change.key().startsWith(Key.statusPrefix(Kind.NODE))
                 || change.key().startsWith(Key.specPrefix(Kind.NODE));
-        return ofNode ? on(id, resources) : List.of(id);
+        return ofNode ? on(id, resources) : List.of(InboundListener.inboundOf(id));
     }
 
     private static List<String> on(String node, Resources resources) {
         return resources.list(Type.INBOUND).stream()
-                .filter(i -> i.spec().node().equals(node))
+                .filter(i -> i.spec().passes(node))
                 .map(Resource::id)
                 .toList();
     }
@@ -78,11 +80,12 @@ public final class InboundStatusController implements Controller {
     private static ReconcilePlan plan(Resource<InboundSpec, InboundStatus> inbound, ReconcileContext context) {
         Optional<Resource<NodeSpec, NodeStatus>> node =
                 context.resources().get(Type.NODE, inbound.spec().node());
-        InboundStatus now = evaluate(
+        InboundStatus entry = evaluate(
                 inbound.spec(),
                 node,
                 ObservedInbound.of(context.view(), inbound.id()),
                 ProbeVerdict.of(context.view(), inbound.id()));
+        InboundStatus now = entry.state() == State.ACTIVE ? ofChain(inbound, entry, context) : entry;
         TransactionBuilder builder = context.newTransaction();
         builder.status(inbound.key(), now);
         boolean changed = inbound.status().filter(s -> s.state() == now.state()).isEmpty();
@@ -92,6 +95,45 @@ public final class InboundStatusController implements Controller {
         probeEvent(inbound, now).ifPresent(event -> context.event(builder, event));
         String why = now.why().isEmpty() ? "" : ": " + now.why();
         return ReconcilePlan.of(builder, inbound.name() + " is " + EnumNames.of(now.state()) + why);
+    }
+
+    /** Returns the status that names the first hop that is broken, or else the first that is not ready. */
+    private static InboundStatus ofChain(
+            Resource<InboundSpec, InboundStatus> inbound, InboundStatus entry, ReconcileContext context) {
+        return InboundListener.of(inbound.id(), inbound.spec()).stream()
+                .skip(1)
+                .flatMap(hop -> obstacle(hop, entry.observedGeneration(), context).stream())
+                .max(Comparator.comparing(InboundStatus::withdrawnByProbes))
+                .orElse(entry);
+    }
+
+    private static Optional<InboundStatus> obstacle(InboundListener hop, long seen, ReconcileContext context) {
+        var node = context.resources().get(Type.NODE, hop.spec().node());
+        if (node.isEmpty()) {
+            return Optional.of(unavailable(
+                    Reason.HOP_BROKEN,
+                    "Hop %d: Its worker was removed. Set the hops again.".formatted(hop.number()),
+                    seen));
+        }
+        String name = "Hop %d ('%s'): ".formatted(hop.number(), node.get().name());
+        if (node.get().spec().availability() != NodeSpec.Availability.ACTIVE) {
+            return Optional.of(unavailable(Reason.HOP_DRAINED, name + "Its worker is out of service.", seen));
+        }
+        InboundStatus own = evaluate(
+                hop.spec(),
+                node,
+                ObservedInbound.of(context.view(), hop.id())
+                        .filter(report -> report.node().equals(hop.spec().node())),
+                ProbeVerdict.of(context.view(), hop.id()));
+        String why = own.reason().equals(Optional.of(Reason.UNREACHABLE))
+                ? "Unreachable from the previous hop: check the firewall for port %d."
+                        .formatted(hop.spec().port())
+                : own.why();
+        return switch (own.state()) {
+            case ACTIVE, DISABLED -> Optional.empty();
+            case PENDING -> Optional.of(new InboundStatus(State.PENDING, name + why, seen));
+            case FAILED, UNAVAILABLE -> Optional.of(unavailable(Reason.HOP_BROKEN, name + why, seen));
+        };
     }
 
     private static void recordFailure(

@@ -5,6 +5,7 @@ import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.master.platform.metrics.NodeMetrics;
+import dev.covey.model.InboundHop;
 import dev.covey.model.InboundSettings;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
@@ -21,6 +22,8 @@ public record InboundView(
         @JsonUnwrapped InboundSettings settings,
         String nodeName,
         String routeName,
+        List<String> hopNames,
+        List<Integer> hopPorts,
         String way,
         boolean legacy,
         @OmittedIfEmpty Optional<Instant> certificateExpiresAt,
@@ -40,6 +43,13 @@ public record InboundView(
                 spec.settings(),
                 context.name(Type.NODE, spec.node()),
                 context.name(Type.ROUTE, spec.route()),
+                spec.hops().stream()
+                        .map(hop -> context.resources()
+                                .get(Type.NODE, hop.node())
+                                .map(Resource::name)
+                                .orElse("(removed)"))
+                        .toList(),
+                spec.hops().stream().map(InboundHop::port).toList(),
                 spec.settings().way().title(),
                 spec.settings().way().legacy(),
                 InboundKeys.expiry(spec),

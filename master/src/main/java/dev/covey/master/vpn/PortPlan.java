@@ -43,6 +43,9 @@ public final class PortPlan {
             taken.put(ports.raft(), "Raft");
         }
         for (Resource<InboundSpec, InboundStatus> inbound : resources.list(Type.INBOUND)) {
+            inbound.spec().hops().stream()
+                    .filter(hop -> hop.node().equals(node.id()) && !inbound.id().equals(except))
+                    .forEach(hop -> taken.put(hop.port(), "a hop of inbound '" + inbound.name() + "'"));
             if (inbound.spec().node().equals(node.id()) && !inbound.id().equals(except)) {
                 taken.put(inbound.spec().port(), "inbound '" + inbound.name() + "'");
                 ofInbounds.add(inbound.spec().port());

@@ -6,8 +6,11 @@ import dev.covey.master.platform.dispatch.DispatchFeature;
 import dev.covey.master.platform.dispatch.NodeAssignments;
 import dev.covey.master.platform.dispatch.ReportAlarms;
 import dev.covey.model.InboundEndpoint;
+import dev.covey.model.InboundListener;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
 import dev.covey.model.NodePurpose;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.Resource;
@@ -99,16 +102,27 @@ public final class ProbeCoordinator implements DispatchFeature {
         changed.forEach((id, verdict) -> context.reports().write(verdict.change(id)));
         for (StoreRow row : resources.view().list(ProbeVerdict.PREFIX)) {
             if (resources
-                    .get(Type.INBOUND, row.id())
+                    .get(Type.INBOUND, InboundListener.inboundOf(row.id()))
                     .filter(ProbeCoordinator::isEnabled)
+                    .filter(_ -> context.catalog()
+                            .nodeOf(new Key(Kind.INBOUND, row.id()))
+                            .isPresent())
                     .isEmpty()) {
                 context.reports().write(new RowMutation.Delete(row.key()));
             }
         }
         if (rounds == 0) {
-            resources.list(Type.INBOUND).forEach(this::isChanged);
+            resources
+                    .list(Type.INBOUND)
+                    .forEach(inbound -> InboundListener.of(inbound.id(), inbound.spec())
+                            .forEach(listener ->
+                                    isChanged(listener, inbound.meta().generation())));
         }
-        generations.keySet().removeIf(id -> resources.get(Type.INBOUND, id).isEmpty());
+        generations
+                .keySet()
+                .removeIf(id -> resources
+                        .get(Type.INBOUND, InboundListener.inboundOf(id))
+                        .isEmpty());
         Map<String, String> workers = workers();
         round = new InboundProbeRound(
                 ++rounds, workers.isEmpty() ? List.of() : inbounds(resources, changed), workers, this::isBehindSameNat);
@@ -125,10 +139,9 @@ public final class ProbeCoordinator implements DispatchFeature {
                 && !"off".equals(inbound.meta().labels().get("probes"));
     }
 
-    /** Returns whether the inbound is new or has changed since the last call. */
-    private boolean isChanged(Resource<InboundSpec, InboundStatus> inbound) {
-        Long generation = inbound.meta().generation();
-        return !generation.equals(generations.put(inbound.id(), generation));
+    /** Returns whether the listener is new or its inbound has changed since the last call. */
+    private boolean isChanged(InboundListener listener, Long generation) {
+        return !generation.equals(generations.put(listener.id(), generation));
     }
 
     private boolean isBehindSameNat(String witness, String owner) {
@@ -153,34 +166,44 @@ public final class ProbeCoordinator implements DispatchFeature {
         StoreView view = resources.view();
         Set<String> doubts = round.doubts();
         for (Resource<InboundSpec, InboundStatus> inbound : resources.list(Type.INBOUND)) {
-            String id = inbound.id();
-            if (isEnabled(inbound)
-                    && ObservedInbound.of(view, id)
-                            .filter(ObservedInbound::active)
-                            .isPresent()) {
-                ProbeVerdict verdict = changed.getOrDefault(id, ProbeVerdict.of(view, id));
-                boolean inDoubt = isChanged(inbound) || verdict != ProbeVerdict.HEALTHY || doubts.contains(id);
-                target(inbound)
-                        .map(target -> new ProbedInbound(inbound.spec().node(), target, verdict, inDoubt))
-                        .ifPresent(inbounds::add);
+            for (InboundListener listener : InboundListener.of(inbound.id(), inbound.spec())) {
+                String id = listener.id();
+                if (isEnabled(inbound)
+                        && ObservedInbound.of(view, id)
+                                .filter(ObservedInbound::active)
+                                .isPresent()) {
+                    ProbeVerdict verdict = changed.getOrDefault(id, ProbeVerdict.of(view, id));
+                    boolean inDoubt = isChanged(listener, inbound.meta().generation())
+                            || verdict != ProbeVerdict.HEALTHY
+                            || doubts.contains(id);
+                    target(listener)
+                            .map(target -> new ProbedInbound(
+                                    listener.spec().node(), target, verdict, inDoubt, listener.previous()))
+                            .ifPresent(inbounds::add);
+                }
             }
         }
         return inbounds;
     }
 
-    private Optional<ProbeTarget> target(Resource<InboundSpec, InboundStatus> inbound) {
-        InboundSpec spec = inbound.spec();
+    private Optional<ProbeTarget> target(InboundListener listener) {
+        InboundSpec spec = listener.spec();
         NodeAssignments.AssignedItem assigned =
-                context.catalog().node(spec.node()).items().get(inbound.key().toString());
-        Optional<String> host =
-                context.member(spec.node()).map(node -> node.spec().publicAddress());
+                context.catalog().node(spec.node()).items().get(listener.itemKey());
+        Optional<String> host = context.member(spec.node())
+                .map(Resource::spec)
+                .map(to -> listener.previous()
+                        .flatMap(context::member)
+                        .map(from -> InboundListener.address(from.spec(), to))
+                        .orElse(to.publicAddress()));
         if (assigned == null || host.isEmpty()) {
             return Optional.empty();
         }
         InboundEndpoint endpoint = InboundEndpoint.direct(host.get(), spec);
         InboundItem item = assigned.item().getInbound();
         ProbeTarget.Builder target = ProbeTarget.newBuilder()
-                .setInbound(inbound.id())
+                .setInbound(listener.id())
+                .setHop(listener.previous().isPresent())
                 .setHost(host.get())
                 .setPort(spec.port())
                 .setMasqueradeHost(item.getMasqueradeHost())

@@ -19,6 +19,7 @@ import dev.covey.master.guests.migration.MigrationWatcher;
 import dev.covey.master.guests.volumes.VolumeAssignments;
 import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.master.platform.dispatch.DispatchFeatures;
+import dev.covey.master.vpn.ChainRefresher;
 import dev.covey.master.vpn.InboundAssignments;
 import dev.covey.master.vpn.ProbeCoordinator;
 import dev.covey.master.vpn.users.UserAssigner;
@@ -47,6 +48,7 @@ public final class DispatchWiring {
                     addresses,
                     new UserAssigner(context, users),
                     new InboundAssignments(unsealer, addresses::current),
+                    new ChainRefresher(context),
                     new InstanceAssignments(context),
                     new GuestEgressAssigner(context, addresses::current),
                     new LoadBalancerAssignments(context),

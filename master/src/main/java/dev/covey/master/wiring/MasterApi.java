@@ -107,6 +107,7 @@ import dev.covey.master.vpn.history.TrafficCompactor;
 import dev.covey.master.vpn.history.TrafficEndpoints;
 import dev.covey.master.vpn.history.TrafficHistory;
 import dev.covey.master.vpn.subscription.AccountDetailsLoader;
+import dev.covey.master.vpn.connections.ConnectionLogEndpoints;
 import dev.covey.master.vpn.subscription.SubscriptionEndpoint;
 import dev.covey.master.vpn.subscription.SubscriptionRequest;
 import dev.covey.master.vpn.subscription.SubscriptionResponse;
@@ -499,6 +500,11 @@ public final class MasterApi implements AutoCloseable {
             all.addAll(kinds.of(RouteKind.declare()));
             all.addAll(kinds.of(PlanKind.declare()));
             all.addAll(kinds.of(UserKind.declare(trust.seals())));
+            all.addAll(new ConnectionLogEndpoints(
+                            executor,
+                            dependencies.outside().broker(),
+                            dependencies.machine().time())
+                    .endpoints());
             all.addAll(new UserLinkEndpoints(executor, subscriptions).endpoints());
             all.addAll(new TrafficEndpoints(executor, history).endpoints());
             all.addAll(new DeviceEndpoints(executor).endpoints());

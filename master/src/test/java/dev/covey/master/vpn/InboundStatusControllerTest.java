@@ -11,6 +11,7 @@ import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreTestDsl;
 import java.time.Instant;
 import java.util.List;
@@ -111,5 +112,38 @@ class InboundStatusControllerTest {
         bench.settle();
 
         assertThat(status().state()).isEqualTo(State.UNAVAILABLE);
+    }
+
+    @Test
+    void aChainIsActiveOnlyWhileAllItsHopsAreAndNamesTheOneThatIsNot() {
+        bench.seed.node("w2", NodeRole.WORKER).node("w3", NodeRole.WORKER).hops("i1", "w2", "w3");
+        report(1, true, "");
+        assertThat(statusAfter(new ObservedInbound("w2", 1, true, "").put("i1-hop2")))
+                .startsWith("PENDING Hop 3 ('w3')");
+        assertThat(statusAfter(new ObservedInbound("former", 1, true, "").put("i1-hop3")))
+                .startsWith("PENDING Hop 3");
+        assertThat(statusAfter(new ObservedInbound("w3", 1, false, "Port taken.").put("i1-hop3")))
+                .isEqualTo("UNAVAILABLE Hop 3 ('w3'): Port taken.");
+        assertThat(statusAfter(new ObservedInbound("w3", 1, true, "").put("i1-hop3")))
+                .startsWith("ACTIVE");
+        assertThat(statusAfter(ProbeVerdict.UNREACHABLE.change("i1-hop3")))
+                .startsWith("UNAVAILABLE Hop 3 ('w3'): Unreachable from the previous hop");
+
+        bench.seed.status(Kind.NODE, "w2", new NodeStatus(NodeStatus.State.LOST, Instant.EPOCH, "", "", List.of()));
+        bench.settle();
+        assertThat(status().why()).isEqualTo("Hop 2 ('w2'): Server unavailable.");
+        bench.seed.commit(new TransactionBuilder(bench.store.view())
+                .delete(bench.resources().require(Type.NODE, "w2")));
+        bench.settle();
+        assertThat(status().why()).startsWith("Hop 2: Its worker was removed.");
+        assertThat(bench.resources().list(Type.EVENT))
+                .map(event -> event.spec().reason())
+                .containsExactlyInAnyOrder("inbound_unreachable", "inbound_recovered", "inbound_unreachable");
+    }
+
+    private String statusAfter(RowMutation change) {
+        StoreTestDsl.done(bench.store, change);
+        bench.settle();
+        return status().state() + " " + status().why();
     }
 }

@@ -1,5 +1,6 @@
 package dev.covey.runtime.resource;
 
+import dev.covey.model.InboundHop;
 import dev.covey.model.InboundSettings;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.Key;
@@ -26,9 +27,11 @@ import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Writes resources as the API would, for tests and simulations. Ids are names; secrets are "sealed" by a prefix, see
@@ -106,6 +109,18 @@ public final class ResourceSeeder {
                         sealed("key of " + id),
                         "k".repeat(43),
                         List.of("ab")));
+    }
+
+    /** Sets the hops of an inbound. */
+    public ResourceSeeder hops(String inbound, String... nodes) {
+        List<InboundHop> hops = Stream.of(nodes)
+                .map(node -> new InboundHop(node, 8446, sealed("key on " + node), "h".repeat(43), "cd"))
+                .toList();
+        return change(
+                Type.INBOUND,
+                inbound,
+                spec -> spec.withSettings(spec.settings().with(Map.of("hops", nodes)))
+                        .withHops(hops));
     }
 
     /** A user without limit and expiry. */

@@ -183,6 +183,7 @@ public final class InboundProber implements ProbeRunner, AutoCloseable {
     private static boolean hasRoute(ProbeTarget target) {
         try {
             return target.getOwn()
+                    || target.getHop()
                     || Arrays.stream(InetAddress.getAllByName(target.getHost()))
                             .anyMatch(address -> isRoutable(new InetSocketAddress(address, target.getPort())));
         } catch (UnknownHostException e) {

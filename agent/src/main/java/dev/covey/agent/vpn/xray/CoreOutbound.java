@@ -1,17 +1,21 @@
 package dev.covey.agent.vpn.xray;
 
 import dev.covey.agent.vpn.egress.TrafficClasses;
+import dev.covey.model.InboundEndpoint;
+import dev.covey.model.VpnAccount;
 import dev.covey.model.json.Json;
 import dev.covey.pki.Sha256Digests;
+import dev.covey.wire.XrayOutbound;
 import dev.covey.wire.v1.NextHopItem;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * One way out of the core. Its tag is a hash of its settings, so inbounds share equal outbounds, and a restarted agent
  * recognises them. Removing one leaves its connections open. {@code toString} omits the settings.
  */
-record CoreOutbound(String protocol, Map<String, Object> settings, Map<String, Object> stream) {
+record CoreOutbound(String protocol, Object settings, Object stream) {
 
     static final String TAG_PREFIX = "out/";
 
@@ -55,25 +59,12 @@ record CoreOutbound(String protocol, Map<String, Object> settings, Map<String, O
 
     /** To the next worker of a chain. Without its suffix, the flow would refuse QUIC. */
     static CoreOutbound toHop(NextHopItem hop, int idleSeconds) {
-        Map<String, Object> account = Map.of(
-                "id",
-                hop.getCredential(),
-                "encryption",
-                "none",
-                "flow",
-                "xtls-rprx-vision-udp443",
-                "level",
-                idleSeconds);
-        Map<String, Object> server = Map.of("address", hop.getHost(), "port", hop.getPort(), "users", List.of(account));
-        Map<String, Object> reality = Map.of(
-                "serverName", hop.getServerName(),
-                "fingerprint", "chrome",
-                "publicKey", hop.getPublicKey(),
-                "shortId", hop.getShortId());
-        return new CoreOutbound(
-                "vless",
-                Map.of("vnext", List.of(server)),
-                Map.of("network", "raw", "security", "reality", "realitySettings", reality));
+        InboundEndpoint to = new InboundEndpoint(
+                hop.getHost(), hop.getPort(), hop.getServerName(), hop.getPublicKey(), hop.getShortId());
+        ObjectNode outbound =
+                XrayOutbound.of(to, new VpnAccount(hop.getCredential(), VpnAccount.VISION + "-udp443", ""));
+        outbound.withObject("/settings/vnext/0/users/0").put("level", idleSeconds);
+        return new CoreOutbound("vless", outbound.path("settings"), outbound.path("streamSettings"));
     }
 
     String tag() {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Describes the effects of a deletion for {@code ?plan=true}, without changing anything. Not thread-safe. */
 public final class DeletionPlanner {
@@ -48,8 +49,14 @@ public final class DeletionPlanner {
         List<Resource<InboundSpec, InboundStatus>> inbounds = DeleteNode.inbounds(resources, node.id());
         removes.add(node);
         removes.addAll(inbounds);
+        List<Resource<InboundSpec, InboundStatus>> chains = resources.stream(Type.INBOUND)
+                .filter(inbound -> inbound.spec().settings().hops().contains(node.id()))
+                .toList();
+        chains.forEach(chain -> effects.add(
+                "The chain of inbound '%s' breaks at hop %d, and carries no traffic until you change its hops."
+                        .formatted(chain.name(), chain.spec().settings().hops().indexOf(node.id()) + 2)));
         emptied(inbounds);
-        connected(inbounds);
+        connected(Stream.concat(inbounds.stream(), chains.stream()).toList());
         if (node.spec().mayVote()) {
             effects.add(oneLess(node));
         }

@@ -66,7 +66,10 @@ record PurposeRemovalCheck(Resources resources, Resource<NodeSpec, NodeStatus> n
     private Stream<Resource<?, ?>> work(NodePurpose purpose) {
         List<Resource<?, ?>> work = new ArrayList<>();
         switch (purpose) {
-            case VPN -> work.addAll(DeleteNode.inbounds(resources, node.id()));
+            case VPN ->
+                resources.stream(Type.INBOUND)
+                        .filter(inbound -> inbound.spec().passes(node.id()))
+                        .forEach(work::add);
             case INSTANCES -> {
                 resources.stream(Type.INSTANCE).filter(this::hasInstance).forEach(work::add);
                 resources.stream(Type.VOLUME).filter(this::hasVolume).forEach(work::add);

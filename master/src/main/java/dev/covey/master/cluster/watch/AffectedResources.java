@@ -132,7 +132,7 @@ final class AffectedResources {
         }
         if (wanted.contains(Kind.INBOUND)) {
             resources.list(Type.INBOUND).stream()
-                    .filter(i -> Set.of(i.spec().node(), i.spec().route()).contains(key.id()))
+                    .filter(i -> i.spec().passes(key.id()) || i.spec().route().equals(key.id()))
                     .forEach(i -> keys.add(i.key()));
         }
         if (wanted.contains(Kind.USER)) {

@@ -51,9 +51,7 @@ public final class WorkerInventory {
                 hosts.put(node.id(), host(node));
             }
         }
-        resources
-                .list(Type.INBOUND)
-                .forEach(i -> occupy(i.spec().node(), i.spec().port()));
+        resources.list(Type.INBOUND).forEach(i -> i.spec().portsByNode().forEach(this::occupy));
         resources
                 .list(Type.LOAD_BALANCER)
                 .forEach(b -> b.spec().ports().forEach(port -> occupy(b.spec().node(), port)));

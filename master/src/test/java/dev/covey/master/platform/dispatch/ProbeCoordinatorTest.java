@@ -255,6 +255,21 @@ final class ProbeCoordinatorTest {
         assertThat(after(1)).isEqualTo(Map.of("i1", UNREACHABLE));
     }
 
+    @Test
+    void aHopIsJudgedByThePreviousHopAlone() {
+        workers(5);
+        bench.seed.hops("i1", "w2", "w3");
+        bench.settle();
+        Objects.requireNonNull(agents.get("w2")).report(2, "i1-hop2", 2, ItemStatus.State.ACTIVE);
+        Objects.requireNonNull(agents.get("w3")).report(2, "i1-hop3", 2, ItemStatus.State.ACTIVE);
+        blocked = (worker, inbound) -> inbound.equals("i1-hop3") && !worker.equals("w2");
+        assertThat(after(9)).isEmpty();
+        blocked = (worker, inbound) -> inbound.equals("i1-hop3") && worker.equals("w2");
+        assertThat(after(3)).isEqualTo(Map.of("i1-hop3", UNREACHABLE));
+        bench.seed.hops("i1", "w2");
+        assertThat(after(2)).isEmpty();
+    }
+
     private void workers(int count) {
         for (int n = 1; n <= count; n++) {
             if (n > 2) {

@@ -79,7 +79,7 @@ final class AutomaticRules {
         incoming.addAll(inboundPorts(node));
         List<Integer> outgoing = new ArrayList<>(clusterPorts());
         outgoing.addAll(transfers);
-        inbounds.forEach(inbound -> outgoing.add(inbound.port()));
+        inbounds.forEach(inbound -> outgoing.addAll(inbound.portsByNode().values()));
         balancersOn(node)
                 .forEach(balancer -> balancer.members()
                         .forEach(member -> outgoing.add(member.at().port())));
@@ -152,7 +152,7 @@ final class AutomaticRules {
                 .map(InboundSpec::port)
                 .toList();
         List<FirewallRule.Builder> rules = new ArrayList<>();
-        if (!own.isEmpty()) {
+        if (!inboundPorts(node).isEmpty()) {
             rules.add(tcp("VPN inbounds", inboundPorts(node)));
         }
         if (!datagrams.isEmpty()) {
@@ -188,8 +188,7 @@ final class AutomaticRules {
 
     List<Integer> inboundPorts(String node) {
         return inbounds.stream()
-                .filter(inbound -> inbound.node().equals(node))
-                .map(InboundSpec::port)
+                .flatMap(inbound -> Stream.ofNullable(inbound.portsByNode().get(node)))
                 .distinct()
                 .toList();
     }

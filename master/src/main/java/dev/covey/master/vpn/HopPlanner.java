@@ -1,0 +1,51 @@
+package dev.covey.master.vpn;
+
+import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.master.platform.kinds.ResourceChange;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.InboundHop;
+import dev.covey.model.InboundSpec;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.NodePurpose;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.pki.keys.RealityKeys;
+import dev.covey.runtime.ids.IdGenerator;
+
+/** Gives each hop of a new or changed inbound its port and key. A worker that stays in the chain keeps them. */
+record HopPlanner(StoreSealer seals) {
+
+    InboundSpec complete(InboundSpec spec, ResourceChange change) {
+        return spec.withHops(spec.settings().hops().stream()
+                .map(node -> hop(node, spec, change))
+                .toList());
+    }
+
+    private InboundHop hop(String id, InboundSpec spec, ResourceChange change) {
+        int wanted = spec.settings().hopPort();
+        boolean removed = change.resources().get(Type.NODE, id).isEmpty();
+        return spec.hops().stream()
+                .filter(hop -> hop.node().equals(id) && (wanted == 0 || wanted == hop.port() || removed))
+                .findFirst()
+                .orElseGet(() -> create(change.resources().require(Type.NODE, id), wanted, change));
+    }
+
+    private InboundHop create(Resource<NodeSpec, NodeStatus> node, int wanted, ResourceChange change) {
+        FieldChecks.require(
+                node.spec().worker(), "hops", "must name workers, and '%s' is not one.".formatted(node.name()));
+        NodePurpose.VPN.require("hops", node);
+        PortPlan ports = new PortPlan(change.resources(), node, change.key().id());
+        change.builder().expectUnchanged(Key.specPrefix(Kind.INBOUND));
+        IdGenerator ids = change.context().ids();
+        RealityKeys keys = RealityKeys.generate(ids::secret);
+        return new InboundHop(
+                node.id(),
+                wanted == 0 ? ports.next() : ports.free(wanted),
+                seals.seal(change.key().specRow(), keys.privateKey()),
+                keys.publicKey(),
+                RealityKeys.shortId(ids::secret));
+    }
+}
