@@ -99,6 +99,7 @@ public final class VpnReconciler implements StepLoop.Step {
 
     private void take(DesiredState.Changes changes) {
         changes.items().forEach((key, item) -> {
+            driver.addressLimiter().ifPresent(limiter -> limiter.assign(key, item));
             OptionalLong user = table.change(key, item);
             user.ifPresentOrElse(dirtyUsers::add, () -> dirtyInbounds = true);
             failures.remove(key);

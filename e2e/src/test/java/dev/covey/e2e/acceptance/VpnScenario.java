@@ -49,7 +49,17 @@ final class VpnScenario {
         phase("what was sent is counted", this::everythingIsCounted);
         phase("all masters die, a worker reboots", this::allMastersDieAndAWorkerReboots);
         phase("masters come back, counters arrive", this::mastersComeBack);
+        SharedAccountChapter shared = new SharedAccountChapter(cluster);
+        phase(
+                "addresses are limited",
+                () -> shared.aSecondAddressIsCut(first(), cluster.worker(other().worker()), app));
+        phase("a standby limits devices", shared::aStandbyRecordsADevice);
         phase("a link outlives two master swaps", () -> new OldLinkChapter(cluster, app).run());
+        LabHost master = cluster.workers().getLast();
+        phase(
+                "a worker limits devices",
+                () -> shared.aWorkerRecordsADevice(master, cluster.workers().getFirst()));
+        phase("the traffic history is restored", () -> shared.theHistoryIsRestored(master));
     }
 
     private static void phase(String title, Runnable events) {

@@ -178,6 +178,14 @@ final class VpnTestCluster {
                 .findFirst();
     }
 
+    LabHost standby() {
+        LabHost active = active().orElseThrow();
+        return masters.keySet().stream()
+                .filter(host -> !host.equals(active))
+                .findFirst()
+                .orElseThrow();
+    }
+
     /** Begins to write to a user's notes through all masters but one. */
     RunningProcess writeThroughAllBut(LabHost excepted, String user) {
         String token = value("token create writer-%s --role admin".formatted(excepted.name()));

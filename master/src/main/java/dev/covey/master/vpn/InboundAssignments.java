@@ -133,6 +133,7 @@ public record InboundAssignments(SecretUnsealer unsealer, Supplier<List<NodeAddr
                 .setLocalPort(spec.sitePort())
                 .setProxyProtocol(spec.sendsProxyHeader())
                 .setBlockTorrents(inbound.spec().settings().blockTorrents())
+                .setRelayed(!spec.settings().advertise().isEmpty())
                 .setEgress(egress)
                 .setProbeCredential(ProbeCoordinator.credential(privateKey))
                 .addAllShortIds(spec.shortIds())

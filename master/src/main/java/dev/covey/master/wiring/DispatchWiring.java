@@ -22,6 +22,7 @@ import dev.covey.master.platform.dispatch.DispatchFeatures;
 import dev.covey.master.vpn.ChainRefresher;
 import dev.covey.master.vpn.InboundAssignments;
 import dev.covey.master.vpn.ProbeCoordinator;
+import dev.covey.master.vpn.devices.AddressArbiter;
 import dev.covey.master.vpn.users.UserAssigner;
 import dev.covey.master.vpn.users.UserCatalog;
 import dev.covey.model.Kind;
@@ -59,6 +60,10 @@ public final class DispatchWiring {
                     new NodeCertificateSessions(context, issuer),
                     new MigrationWatcher(context),
                     new ProbeCoordinator(context),
+                    new AddressArbiter(
+                            context.now(),
+                            (user, node) ->
+                                    users.addressLimit(user, context.catalog().node(node))),
                     new FirewallAssigner(context),
                     new SubscriptionAssigner(context),
                     new ConfigRevisionSender(context),

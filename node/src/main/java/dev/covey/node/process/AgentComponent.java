@@ -29,6 +29,7 @@ import dev.covey.agent.platform.session.NodeRequestListener;
 import dev.covey.agent.platform.session.SessionStorage;
 import dev.covey.agent.platform.time.ClusterTimeEstimate;
 import dev.covey.agent.vpn.VpnReconciler;
+import dev.covey.agent.vpn.driver.AddressLimiter;
 import dev.covey.agent.vpn.driver.VpnDriver;
 import dev.covey.agent.vpn.log.DestinationResolver;
 import dev.covey.agent.vpn.meter.HeartbeatMetrics;
@@ -132,6 +133,7 @@ final class AgentComponent implements AutoCloseable {
         time.onStep(working::wake);
         leases.onChange(talking::wake, guests::wake);
         driver.onChange(working::wake);
+        driver.addressLimiter().ifPresent(limiter -> desired.onRefusedAddresses(limiter::refuse));
         report.onChange(talking::wake);
 
         working.start();
@@ -212,6 +214,9 @@ final class AgentComponent implements AutoCloseable {
                         .addAllInstances(guests.loads())
                         .addAllMembers(proxy.loads())
                         .addAllBalancers(proxy.rates())
+                        .addAllUserAddresses(driver.addressLimiter()
+                                .map(AddressLimiter::report)
+                                .orElse(List.of()))
                         .build(),
                 context.clock(),
                 context.ids());

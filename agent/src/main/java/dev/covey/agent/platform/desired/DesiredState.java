@@ -3,6 +3,7 @@ package dev.covey.agent.platform.desired;
 import dev.covey.model.Epoch;
 import dev.covey.wire.SetHash;
 import dev.covey.wire.v1.Item;
+import dev.covey.wire.v1.UserAddress;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
@@ -42,6 +44,7 @@ public final class DesiredState {
     private long sourceIncarnation;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private volatile LongConsumer configListener = _ -> {};
+    private volatile Consumer<List<UserAddress>> addressListener = _ -> {};
 
     /** Sets the listener for the revision of the configuration files, which are fetched separately. */
     public void onConfigRevision(LongConsumer listener) {
@@ -51,6 +54,16 @@ public final class DesiredState {
     /** Passes the revision from a heartbeat reply to the listener. */
     public void announceConfigRevision(long revision) {
         configListener.accept(revision);
+    }
+
+    /** Sets the listener for the addresses that are over their users' limits, which are never saved. */
+    public void onRefusedAddresses(Consumer<List<UserAddress>> listener) {
+        addressListener = listener;
+    }
+
+    /** Passes the addresses from a heartbeat reply to the listener. */
+    public void announceRefusedAddresses(List<UserAddress> refused) {
+        addressListener.accept(refused);
     }
 
     /** Registers a listener that runs after each change, on the thread that made it. */

@@ -7,8 +7,10 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Lists and closes this machine's TCP connections with {@code sock_diag(7)}. Closing requires CAP_NET_ADMIN and a
@@ -45,6 +47,12 @@ public final class SocketDiag {
     private static final int REQUEST = HEAD + 56;
     private static final int SOCKET_ID = HEAD + 4;
     private static final int COOKIE = SOCKET_ID + 40;
+    private static final int EXTENSIONS = HEAD + 2;
+    private static final int ATTRIBUTES = HEAD + 72;
+    private static final int ATTRIBUTE_HEAD = 4;
+    private static final short INET_DIAG_INFO = 2;
+    private static final int TCPI_LAST_DATA_RECV = ATTRIBUTE_HEAD + 52;
+    private static final int TCPI_LAST_ACK_RECV = ATTRIBUTE_HEAD + 56;
     private static final long NO_COOKIE = -1;
     private static final int EPERM = 1;
     private static final int ENOENT = 2;
@@ -80,25 +88,39 @@ public final class SocketDiag {
 
     /** Returns the established and half-closed connections on a local port. */
     public List<TcpFlow> listOnPort(int localPort) throws IOException {
+        return list(localPort, Optional.empty());
+    }
+
+    /** Like {@link #listOnPort}, but only those that have received a packet within some time. */
+    public List<TcpFlow> listActiveOnPort(int localPort, Duration within) throws IOException {
+        return list(localPort, Optional.of(within));
+    }
+
+    private static List<TcpFlow> list(int localPort, Optional<Duration> maxIdle) throws IOException {
         List<TcpFlow> found = new ArrayList<>();
-        collect(AF_INET, localPort, found);
-        collect(AF_INET6, localPort, found);
+        collect(AF_INET, localPort, maxIdle, found);
+        collect(AF_INET6, localPort, maxIdle, found);
         return found;
     }
 
-    private static void collect(byte family, int localPort, List<TcpFlow> found) throws IOException {
+    private static void collect(byte family, int localPort, Optional<Duration> maxIdle, List<TcpFlow> found)
+            throws IOException {
         ByteBuffer request = request(SOCK_DIAG_BY_FAMILY, REQUEST_AND_DUMP, family, LIVE_STATES);
         request.putShort(networkOrder(localPort));
+        if (maxIdle.isPresent()) {
+            request.put(EXTENSIONS, (byte) (1 << (INET_DIAG_INFO - 1)));
+        }
         try (NetlinkSocket netlink = new NetlinkSocket(NETLINK_SOCK_DIAG)) {
             netlink.send(request.rewind());
             boolean more = true;
             while (more) {
-                more = read(netlink.receive(), localPort, found);
+                more = read(netlink.receive(), localPort, maxIdle, found);
             }
         }
     }
 
-    private static boolean read(ByteBuffer datagram, int localPort, List<TcpFlow> found) throws IOException {
+    private static boolean read(ByteBuffer datagram, int localPort, Optional<Duration> maxIdle, List<TcpFlow> found)
+            throws IOException {
         for (int at = 0; at + HEAD <= datagram.limit(); ) {
             int length = datagram.getInt(at);
             short type = datagram.getShort(at + 4);
@@ -109,12 +131,28 @@ public final class SocketDiag {
                 throw new IOException("sock_diag: error " + error(datagram));
             }
             TcpFlow flow = flow(datagram, at);
-            if (flow.local().getPort() == localPort) {
+            if (flow.local().getPort() == localPort
+                    && (maxIdle.isEmpty()
+                            || idleMillis(datagram, at) <= maxIdle.get().toMillis())) {
                 found.add(flow);
             }
             at += (Math.max(length, HEAD) + 3) & ~3;
         }
         return true;
+    }
+
+    /** Reads a message's {@code struct tcp_info} (linux/tcp.h). A socket that its program has closed may have none. */
+    private static long idleMillis(ByteBuffer datagram, int message) {
+        int end = message + datagram.getInt(message);
+        for (int at = message + ATTRIBUTES; at + TCPI_LAST_ACK_RECV + Integer.BYTES <= end; ) {
+            if (datagram.getShort(at + 2) == INET_DIAG_INFO) {
+                return Math.min(
+                        Integer.toUnsignedLong(datagram.getInt(at + TCPI_LAST_DATA_RECV)),
+                        Integer.toUnsignedLong(datagram.getInt(at + TCPI_LAST_ACK_RECV)));
+            }
+            at += (Math.max(datagram.getShort(at), ATTRIBUTE_HEAD) + 3) & ~3;
+        }
+        return Long.MAX_VALUE;
     }
 
     private static TcpFlow flow(ByteBuffer datagram, int at) throws UnknownHostException {

@@ -334,6 +334,7 @@ public final class MasterSessionHandler {
         timeouts.follow(answer.getNodeTimeoutMillis());
         dependencies.time().synchronize(answer.getClusterMillis());
         dependencies.desired().announceConfigRevision(answer.getConfigRevision());
+        dependencies.desired().announceRefusedAddresses(answer.getRefusedAddressesList());
         Long sentAt = sent.get(answer.getSeq());
         sent.headMap(answer.getSeq(), true).clear();
         if (sentAt != null) {

@@ -78,6 +78,11 @@ public interface VpnDriver {
         return ConnectionReport.getDefaultInstance();
     }
 
+    /** Returns the limiter that the driver obeys; empty if it cannot see users' addresses. Any thread may call this. */
+    default Optional<AddressLimiter> addressLimiter() {
+        return Optional.empty();
+    }
+
     /** Returns warnings for the node's administrator. */
     List<String> warnings();
 

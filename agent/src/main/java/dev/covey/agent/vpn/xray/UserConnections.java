@@ -87,6 +87,11 @@ final class UserConnections {
                         e -> !living.contains(e.getKey()) && now - e.getValue().since() > YOUNG_NANOS);
     }
 
+    synchronized Set<Owner> owners(TcpFlow flow) {
+        Entry entry = flows.get(flow);
+        return entry == null ? Set.of() : Set.of(entry.owner());
+    }
+
     synchronized boolean isEmpty() {
         return flows.isEmpty();
     }

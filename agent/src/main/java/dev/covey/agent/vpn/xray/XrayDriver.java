@@ -2,6 +2,7 @@ package dev.covey.agent.vpn.xray;
 
 import dev.covey.agent.platform.host.TcpFlow;
 import dev.covey.agent.platform.process.ManagedDaemon;
+import dev.covey.agent.vpn.driver.AddressLimiter;
 import dev.covey.agent.vpn.driver.DriverException;
 import dev.covey.agent.vpn.driver.InboundConfig;
 import dev.covey.agent.vpn.driver.TrafficReading;
@@ -56,6 +57,7 @@ public final class XrayDriver implements VpnDriver {
     private final TaskRunner tasks;
     private final Clock clock;
     private final CoreSupervisor supervisor;
+    private final AddressEnforcer addresses;
     private final UserConnections connections = new UserConnections();
     private final ConnectionKiller killer = new ConnectionKiller();
     private final RemovedUserMonitor monitor = new RemovedUserMonitor();
@@ -86,6 +88,7 @@ public final class XrayDriver implements VpnDriver {
         this.tasks = tasks;
         this.clock = clock;
         this.supervisor = new CoreSupervisor(processes, home, tasks, clock);
+        this.addresses = new AddressEnforcer(new AddressLimiter(clock), connections, killer);
         this.timers = List.of(
                 tasks.whileNeeded(ConnectionLog.FLUSH_INTERVAL, log::flush),
                 tasks.whileNeeded(FILTER_CHECK, this::repairFilter),
@@ -183,6 +186,7 @@ public final class XrayDriver implements VpnDriver {
         if (!connections.opened(flow, owner, clock.nanos())) {
             killer.kill(flow);
         }
+        addresses.check(flow, owner);
     }
 
     @Override
@@ -335,6 +339,7 @@ public final class XrayDriver implements VpnDriver {
             lastCounters = reading.users();
             quietCore = quiet ? reading.core() : "";
             sweepConnections(handle, reading);
+            addresses.sweep(clock.nanos());
             restartIfStale(handle);
             return Optional.of(reading);
         } catch (DriverException e) {
@@ -361,6 +366,11 @@ public final class XrayDriver implements VpnDriver {
         alerts = List.of(new HostAlert(HostAlert.Cause.CORE_RESTARTED, text));
         var _ = tasks.after(ALERT_LIFETIME, () -> alerts = List.of());
         supervisor.kill(handle);
+    }
+
+    @Override
+    public Optional<AddressLimiter> addressLimiter() {
+        return Optional.of(addresses.limiter());
     }
 
     @Override

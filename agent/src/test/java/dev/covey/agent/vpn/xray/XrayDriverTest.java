@@ -3,16 +3,21 @@ package dev.covey.agent.vpn.xray;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.covey.agent.platform.host.SocketDiag;
+import dev.covey.agent.vpn.driver.AddressLimiter;
 import dev.covey.agent.vpn.driver.InboundConfig;
 import dev.covey.agent.vpn.driver.TrafficReading.Bytes;
 import dev.covey.agent.vpn.driver.VpnDriver;
 import dev.covey.model.HostPort;
 import dev.covey.wire.v1.EgressItem;
+import dev.covey.wire.v1.Item;
+import dev.covey.wire.v1.UserItem;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
 
@@ -207,6 +212,46 @@ final class XrayDriverTest extends XrayFixture {
             try (VpnClient client = each) {
                 assertThat(client.works(lab.echo().port())).isTrue();
             }
+        }
+    }
+
+    @Test
+    void anAddressOverTheLimitIsCutAndTheOthersGoOn() throws Exception {
+        InboundConfig inbound = inbound("a", RealCore.freePort());
+        AddressLimiter limiter = driver.addressLimiter().orElseThrow();
+        limiter.assign(
+                "user/1",
+                Optional.of(Item.newBuilder()
+                        .setUser(UserItem.newBuilder().setNumber(1).setAddressLimit(1))
+                        .build()));
+        driver.ensureRunning();
+        driver.open(inbound, Map.of(1L, ONE, 2L, TWO));
+        try (VpnClient first =
+                        VpnClient.xray(xray, directory, profile(inbound, ONE).from("127.0.0.2"));
+                VpnClient second =
+                        VpnClient.xray(xray, directory, profile(inbound, ONE).from("127.0.0.3"));
+                VpnClient neighbour =
+                        VpnClient.xray(xray, directory, profile(inbound, TWO).from("127.0.0.3"));
+                Socket kept = first.connect(lab.echo().port());
+                Socket other = neighbour.connect(lab.echo().port())) {
+            echo(kept, 10);
+            await().atMost(LONG).until(() -> !limiter.report().isEmpty());
+            try (Socket late = second.connect(lab.echo().port())) {
+                assertCut(late);
+            }
+            echo(other, 10);
+
+            SocketDiag sockets = new SocketDiag();
+            await("open connections become inactive")
+                    .atMost(LONG)
+                    .until(() -> sockets.listActiveOnPort(inbound.port(), Duration.ofMillis(200))
+                            .isEmpty());
+            echo(kept, 10);
+
+            limiter.refuse(limiter.report());
+            driver.read();
+            assertCut(kept);
+            echo(other, 10);
         }
     }
 }

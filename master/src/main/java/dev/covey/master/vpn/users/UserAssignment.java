@@ -14,6 +14,7 @@ import dev.covey.wire.v1.UserItem;
  * @param credential the secret that its credentials are derived from; empty if it cannot be opened
  * @param keyVersion changes with that secret
  * @param expiresAtMillis cluster time; 0 for never
+ * @param addressLimit 0 for none
  * @param allowed whether nodes are told of it
  * @param limit in weighted bytes of the counter, offset included; 0 for none
  * @param hash of its item
@@ -26,6 +27,7 @@ record UserAssignment(
         String credential,
         long keyVersion,
         long expiresAtMillis,
+        int addressLimit,
         boolean allowed,
         long limit,
         SetHash hash)
@@ -34,7 +36,13 @@ record UserAssignment(
         return "user/" + number;
     }
 
-    static Item item(long number, AccessGroupKey access, String nodeKey, long keyVersion, long expiresAtMillis) {
+    static Item item(
+            long number,
+            AccessGroupKey access,
+            String nodeKey,
+            long keyVersion,
+            long expiresAtMillis,
+            int addressLimit) {
         return Item.newBuilder()
                 .setKey(key(number))
                 .setUser(UserItem.newBuilder()
@@ -42,13 +50,15 @@ record UserAssignment(
                         .setNodeKey(nodeKey)
                         .setKeyVersion(keyVersion)
                         .addAllRoutes(access.routes())
-                        .setExpiresAtMillis(expiresAtMillis))
+                        .setExpiresAtMillis(expiresAtMillis)
+                        .setAddressLimit(addressLimit))
                 .build();
     }
 
     @Override
     public Item item(String node) {
-        return item(number, access, UserCredentials.nodeKey(credential, node), keyVersion, expiresAtMillis);
+        return item(
+                number, access, UserCredentials.nodeKey(credential, node), keyVersion, expiresAtMillis, addressLimit);
     }
 
     /** Returns whether the credential could be unsealed; otherwise the user cannot be assigned. */
@@ -58,7 +68,17 @@ record UserAssignment(
 
     UserAssignment allowed(boolean now) {
         return new UserAssignment(
-                id, specRevision, number, access, credential, keyVersion, expiresAtMillis, now, limit, hash);
+                id,
+                specRevision,
+                number,
+                access,
+                credential,
+                keyVersion,
+                expiresAtMillis,
+                addressLimit,
+                now,
+                limit,
+                hash);
     }
 
     /** Returns the user's contribution to a node's set hash; empty if not allowed there. */

@@ -92,6 +92,14 @@ public final class UserCatalog implements SharedAssignments {
         groups.clear();
     }
 
+    /** Returns a user's address limit; 0 if there is none, or if the user may not use that node. */
+    public int addressLimit(long number, NodeAssignments node) {
+        return account(number)
+                .filter(user -> user.access().reaches(node))
+                .map(UserAssignment::addressLimit)
+                .orElse(0);
+    }
+
     /** The user with a number. */
     Optional<UserAssignment> account(long number) {
         return Optional.ofNullable(accounts.get(number));
@@ -155,6 +163,7 @@ public final class UserCatalog implements SharedAssignments {
         }
         AccessGroupKey access = new AccessGroupKey(spec.settings().routes());
         long expires = spec.settings().expiresAt().map(Instant::toEpochMilli).orElse(0L);
+        int addressLimit = spec.settings().addressLimit().orElse(0);
         String credential = credential(user);
         long version = credential.isEmpty() ? 0 : UserCredentials.version(credential);
         return new UserAssignment(
@@ -165,9 +174,10 @@ public final class UserCatalog implements SharedAssignments {
                 credential,
                 version,
                 expires,
+                addressLimit,
                 allowed && !credential.isEmpty(),
                 limit(spec),
-                SetHash.of(UserAssignment.item(spec.number(), access, "", version, expires)));
+                SetHash.of(UserAssignment.item(spec.number(), access, "", version, expires, addressLimit)));
     }
 
     /** Returns the credential, or empty if unsealing fails. The user's traffic is still counted. */
