@@ -131,6 +131,13 @@ def simple_kinds():
         kind.delete("one")
 
 
+def panels():
+    kind = Kind("panel")
+    kind.create("Panel", "one", software="xui")
+    kind.update("Panel", "one")
+    kind.delete("one")
+
+
 def nodes():
     wait_for("the node", lambda: call("list_nodes").items[0].status.state == "Ready")
     node = call("list_nodes").items[0]
@@ -266,7 +273,7 @@ def every_kind_was_driven():
 def main():
     failed = False
     steps = [nodes, simple_kinds, inbounds, images, instances, volumes, pools, repositories, clouds, clusters, access]
-    for step in steps + [other_reads, every_kind_was_driven]:
+    for step in steps + [panels, other_reads, every_kind_was_driven]:
         try:
             step()
         except Exception:  # The other steps still tell something.

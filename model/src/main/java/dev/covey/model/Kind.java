@@ -15,6 +15,7 @@ public enum Kind {
     ROUTE("routes", RouteSpec.class, RouteStatus.class),
     USER("users", UserSpec.class, UserStatus.class),
     PLAN("plans", PlanSpec.class, NoStatus.class),
+    PANEL("panels", PanelSpec.class, NoStatus.class),
     IMAGE("images", ImageSpec.class, NoStatus.class),
     FLAVOR("flavors", FlavorSpec.class, NoStatus.class),
     INSTANCE("instances", InstanceSpec.class, InstanceStatus.class),

@@ -44,4 +44,9 @@ public record NodePorts(int https, int agents, int raft, int inbound) {
     public static int tunnels(NodePorts of) {
         return of.https() - 3 + TUNNELS_OFFSET;
     }
+
+    /** Returns the loopback port that serves old links while an inbound or the sites have theirs: base + 1. */
+    public static int oldLinks(NodePorts of) {
+        return of.https() - 2;
+    }
 }

@@ -8,6 +8,7 @@ public sealed interface ResourceSpec
                 InboundSpec,
                 RouteSpec,
                 UserSpec,
+                PanelSpec,
                 PlanSpec,
                 ImageSpec,
                 CloudSpec,

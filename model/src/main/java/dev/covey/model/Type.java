@@ -17,6 +17,7 @@ public record Type<S extends ResourceSpec, T extends ResourceStatus>(Kind kind, 
     public static final Type<UserSpec, UserStatus> USER = new Type<>(Kind.USER, UserSpec.class, UserStatus.class);
     public static final Type<PlanSpec, NoStatus> PLAN = new Type<>(Kind.PLAN, PlanSpec.class, NoStatus.class);
     public static final Type<ImageSpec, NoStatus> IMAGE = new Type<>(Kind.IMAGE, ImageSpec.class, NoStatus.class);
+    public static final Type<PanelSpec, NoStatus> PANEL = new Type<>(Kind.PANEL, PanelSpec.class, NoStatus.class);
     public static final Type<FlavorSpec, NoStatus> FLAVOR = new Type<>(Kind.FLAVOR, FlavorSpec.class, NoStatus.class);
     public static final Type<InstanceSpec, InstanceStatus> INSTANCE =
             new Type<>(Kind.INSTANCE, InstanceSpec.class, InstanceStatus.class);

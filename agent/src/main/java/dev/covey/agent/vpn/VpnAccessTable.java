@@ -74,7 +74,7 @@ final class VpnAccessTable {
         if (user == null || !inbound.admitsUsers() || !user.mayUse(inbound.route()) || user.expired(clusterMillis)) {
             return null;
         }
-        return user.credential(inbound.id());
+        return user.credential(inbound).orElse(null);
     }
 
     /** Credentials of all users who may come in through an inbound now, by number. */
@@ -89,7 +89,7 @@ final class VpnAccessTable {
         }
         for (AssignedUser user : users.values()) {
             if (user.mayUse(assignedInbound.route()) && !user.expired(clusterMillis)) {
-                admitted.put(user.number(), user.credential(assignedInbound.id()));
+                user.credential(assignedInbound).ifPresent(credential -> admitted.put(user.number(), credential));
             }
         }
         return admitted;
@@ -115,7 +115,9 @@ final class VpnAccessTable {
         if (before != null) {
             disarm(users.remove(before));
         }
-        if (item.filter(each -> !each.getUser().getNodeKey().isEmpty()).isEmpty()) {
+        if (item.filter(each -> each.getUser().hasImported()
+                        || !each.getUser().getNodeKey().isEmpty())
+                .isEmpty()) {
             return before == null ? OptionalLong.empty() : OptionalLong.of(before);
         }
         AssignedUser now = AssignedUser.of(item.get().getUser());

@@ -8,6 +8,7 @@ import dev.covey.master.platform.dispatch.AssignmentSource;
 import dev.covey.master.platform.dispatch.DispatchContext;
 import dev.covey.master.platform.dispatch.ObservedStatusRows;
 import dev.covey.master.platform.dispatch.PlacedItem;
+import dev.covey.master.vpn.OldLinkPlanner;
 import dev.covey.model.BalancerDrain.Phase;
 import dev.covey.model.ClientPolicy;
 import dev.covey.model.DomainSpec;
@@ -91,6 +92,7 @@ public record LoadBalancerAssignments(DispatchContext context) implements Assign
         }
         if (spec.sharesPorts()) {
             item.setSite(site(spec, domains, item.getOnlyTls()));
+            OldLinkPlanner.relay(resources, spec.node(), SharedPorts.TLS).ifPresent(item.getSiteBuilder()::setOldLinks);
         }
         spec.members()
                 .forEach(member -> item.addMembers(MemberItem.newBuilder()

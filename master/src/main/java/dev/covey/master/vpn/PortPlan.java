@@ -126,4 +126,9 @@ public final class PortPlan {
         }
         return free(port);
     }
+
+    /** Returns whether Covey uses a port for anything but old links, which give way to everything else. */
+    boolean isTaken(int port) {
+        return taken.containsKey(port);
+    }
 }

@@ -12,6 +12,7 @@ import dev.covey.master.platform.kinds.ResourceChange;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.ResourceSettings;
 import dev.covey.master.vpn.devices.UserDevices;
+import dev.covey.master.vpn.imported.ImportedView;
 import dev.covey.master.vpn.limits.UsageCounter;
 import dev.covey.model.KindDescription.Column;
 import dev.covey.model.KindDescription.Verb;
@@ -87,6 +88,9 @@ public final class UserKind {
                                 .detail(),
                         Column.of("After first use", "holdSeconds", ValueFormat.SECONDS)
                                 .detail(),
+                        Column.of("Imported from", "imported.panel").detail(),
+                        Column.of("Old link", "imported.link").detail(),
+                        Column.of("Imported secrets", "imported.secrets").detail(),
                         Column.of("Note", "note"));
     }
 
@@ -113,6 +117,7 @@ public final class UserKind {
             @OmittedIfEmpty Optional<String> planName,
             @OmittedIfEmpty Optional<String> ownerName,
             int online,
+            @OmittedIfEmpty Optional<ImportedView> imported,
             UserStatusView status) {
 
         /** Builds the view of a stored resource. */
@@ -134,6 +139,7 @@ public final class UserKind {
                     spec.settings().plan().map(id -> context.name(Type.PLAN, id)),
                     spec.settings().owner().map(id -> context.name(Type.ADMIN, id)),
                     context.onlineUsers().contains(spec.number()) ? 1 : 0,
+                    ImportedView.of(spec, context),
                     new UserStatusView(status.state(), status.since(), status.nextResetAt()));
         }
     }

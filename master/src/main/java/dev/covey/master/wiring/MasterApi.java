@@ -23,6 +23,7 @@ import dev.covey.master.cluster.compromise.CompromisePlanner;
 import dev.covey.master.cluster.deletion.ClusterDeletionEndpoints;
 import dev.covey.master.cluster.exposure.ConsoleAccess;
 import dev.covey.master.cluster.exposure.ConsoleGate;
+import dev.covey.master.cluster.exposure.LocalPanels;
 import dev.covey.master.cluster.exposure.SubscriptionListener;
 import dev.covey.master.cluster.files.ConfigEndpoints;
 import dev.covey.master.cluster.firewall.FirewallEndpoints;
@@ -106,8 +107,13 @@ import dev.covey.master.vpn.devices.DeviceRegistry;
 import dev.covey.master.vpn.history.TrafficCompactor;
 import dev.covey.master.vpn.history.TrafficEndpoints;
 import dev.covey.master.vpn.history.TrafficHistory;
+import dev.covey.master.vpn.imported.ImportedUserWrites;
+import dev.covey.master.vpn.imported.LinkUseRecorder;
+import dev.covey.master.vpn.imported.PanelKind;
 import dev.covey.master.vpn.subscription.AccountDetailsLoader;
 import dev.covey.master.vpn.connections.ConnectionLogEndpoints;
+import dev.covey.master.vpn.subscription.OldLinkListeners;
+import dev.covey.master.vpn.subscription.OldLinkTable;
 import dev.covey.master.vpn.subscription.SubscriptionEndpoint;
 import dev.covey.master.vpn.subscription.SubscriptionRequest;
 import dev.covey.master.vpn.subscription.SubscriptionResponse;
@@ -130,6 +136,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -147,23 +154,24 @@ public final class MasterApi implements AutoCloseable {
     private final EmbeddedHttpServer server;
     private final Optional<EmbeddedHttpServer> local;
     private final SubscriptionListener subscriptionPort;
+    private final OldLinkListeners oldLinkPorts;
     private final List<TaskRunner.Cancel> backgroundTasks;
 
     /** Starts a server whose subscription port has the same certificates as its HTTPS port. */
     public MasterApi(ApiDependencies dependencies, EmbeddedHttpServer.Listen listen, Optional<Path> socket) {
-        this(dependencies, listen, listen, socket);
+        this(dependencies, listen, _ -> listen, socket);
     }
 
     /**
      * Starts the server; fails if the address is in use.
      *
-     * @param forLinks how the subscription port listens, apart from its number, which is a setting
+     * @param forLinks how the ports that serve only links listen, apart from their numbers, which are settings
      * @param socket a Unix socket that serves the same API, with the same tokens, to this machine
      */
     public MasterApi(
             ApiDependencies dependencies,
             EmbeddedHttpServer.Listen listen,
-            EmbeddedHttpServer.Listen forLinks,
+            Function<OldLinkTable, EmbeddedHttpServer.Listen> forLinks,
             Optional<Path> socket) {
         Wiring wiring = new Wiring(dependencies);
         TaskRunner tasks = dependencies.machine().tasks();
@@ -172,7 +180,7 @@ public final class MasterApi implements AutoCloseable {
                 wiring.reader::local,
                 dependencies.self(),
                 dependencies.machine().time());
-        var links = new SubscriptionRoute(access::publishedPaths, wiring::subscription);
+        var links = new SubscriptionRoute(access::publishedPaths, new OldLinkTable(clock), wiring::subscription);
         handler = wiring.counted(new ConsoleGate(
                 access,
                 links,
@@ -181,16 +189,20 @@ public final class MasterApi implements AutoCloseable {
                 wiring.router()));
         var policy = new ListenerPolicy(access::trustedProxies, access::admits, true);
         server = EmbeddedHttpServer.start(listen.with(listen.port(), policy), handler, clock, tasks);
+        var terse = forLinks.apply(links.oldLinks()).with(0, ListenerPolicy.terse(access::trustedProxies));
+        var panels = new LocalPanels(
+                wiring.reader::local, dependencies.self(), dependencies.trust().seals()::open);
+        oldLinkPorts = new OldLinkListeners(panels, links, terse, clock, tasks);
         Function<HostPort, EmbeddedHttpServer> onlyLinks = at -> EmbeddedHttpServer.start(
-                forLinks.with(at.port(), ListenerPolicy.terse(access::trustedProxies)),
-                wiring.counted(links::onOwnPort),
-                clock,
-                tasks);
+                terse.with(at.port(), terse.policy()), wiring.counted(links::onOwnPort), clock, tasks);
         subscriptionPort = new SubscriptionListener(
                 wiring.reader::local, dependencies.self(), listen.host(), new ListenerSet(onlyLinks, clock));
         local = socket.flatMap(path -> listenLocally(path, handler, dependencies.machine()));
         backgroundTasks = List.of(
-                tasks.every(PORT_CHECK_INTERVAL, subscriptionPort::reconcile),
+                tasks.every(PORT_CHECK_INTERVAL, () -> {
+                    oldLinkPorts.reconcile();
+                    subscriptionPort.reconcile();
+                }),
                 wiring.mirror().start(tasks),
                 new TrafficCompactor(dependencies.state().store()).start(tasks),
                 wiring.linkedClusters.startPolling(tasks, wiring.commands),
@@ -231,7 +243,8 @@ public final class MasterApi implements AutoCloseable {
 
     /** Says what an operator must fix on this master. */
     public List<String> warnings() {
-        return subscriptionPort.warnings();
+        return Stream.concat(subscriptionPort.warnings().stream(), oldLinkPorts.warnings().stream())
+                .toList();
     }
 
     /** Closes the connections of removed nodes; see {@link EmbeddedHttpServer#disconnectNodes}. */
@@ -244,6 +257,7 @@ public final class MasterApi implements AutoCloseable {
         backgroundTasks.forEach(TaskRunner.Cancel::cancel);
         local.ifPresent(EmbeddedHttpServer::close);
         subscriptionPort.close();
+        oldLinkPorts.close();
         server.close();
     }
 
@@ -279,7 +293,8 @@ public final class MasterApi implements AutoCloseable {
                     state.store().leadership(),
                     new ResourceViews(linkedClusters.cache()),
                     () -> X509Fingerprint.of(
-                            dependencies.trust().authorities().get().current()));
+                            dependencies.trust().authorities().get().current()),
+                    machine.time());
             this.commands = new CommandRunner(state.store(), machine.time(), machine.ids(), cache);
             this.executor = new CommandExecutor(reader, live, commands);
             this.authenticator = new RequestAuthenticator(
@@ -499,17 +514,23 @@ public final class MasterApi implements AutoCloseable {
                     new InboundKind(trust.seals(), dependencies.outside().probe()).declare()));
             all.addAll(kinds.of(RouteKind.declare()));
             all.addAll(kinds.of(PlanKind.declare()));
-            all.addAll(kinds.of(UserKind.declare(trust.seals())));
             all.addAll(new ConnectionLogEndpoints(
                             executor,
                             dependencies.outside().broker(),
                             dependencies.machine().time())
                     .endpoints());
+
+            all.addAll(kinds.of(ImportedUserWrites.addTo(UserKind.declare(trust.seals()), trust.seals())));
+            all.addAll(kinds.of(new PanelKind(trust.seals()).declare()));
             all.addAll(new UserLinkEndpoints(executor, subscriptions).endpoints());
             all.addAll(new TrafficEndpoints(executor, history).endpoints());
             all.addAll(new DeviceEndpoints(executor).endpoints());
             all.add(devices.endpoint());
             all.addAll(new SubscriptionEndpoint(subscriptions).endpoints());
+            ApiDependencies.Machine machine = dependencies.machine();
+            var linkUses = new LinkUseRecorder(executor, forwarder, machine.tasks(), machine.ids());
+            subscriptions.onOldLink(linkUses::used);
+            all.add(linkUses.endpoint());
             var relay = new SubscriptionRelayEndpoints(reader, subscriptions);
             all.addAll(relay.endpoints());
             return all;

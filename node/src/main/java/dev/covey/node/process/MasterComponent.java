@@ -62,6 +62,7 @@ import dev.covey.node.contact.PendingAddresses;
 import dev.covey.node.directory.NodeFile;
 import dev.covey.node.upgrade.SignedReleases;
 import dev.covey.pki.Sha256Digests;
+import dev.covey.pki.identity.TlsCredentials;
 import dev.covey.pki.password.PasswordHasher;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.pki.tls.ExpectedPeer;
@@ -70,6 +71,7 @@ import dev.covey.pki.tls.MemberTrustManager;
 import dev.covey.pki.tls.NodeHttpsClient;
 import dev.covey.pki.tls.ReloadableCredentials;
 import dev.covey.pki.tls.ReloadingKeyManager;
+import dev.covey.pki.tls.ServerNameKeyManager;
 import dev.covey.pki.tls.ServerNames;
 import dev.covey.pki.tls.TlsContexts;
 import dev.covey.pki.tls.TrustEvents;
@@ -97,6 +99,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -184,7 +187,11 @@ final class MasterComponent implements MemberComponent {
         // Written before the API starts, because the previous token is no longer valid.
         new LocalAccess(context).write(token);
         Optional<Path> socket = Optional.of(context.directory().apiSocket());
-        api = stack.add(new MasterApi(apiPorts(token), listen(consoleAccess()::hidesFrom), listen(_ -> true), socket));
+        api = stack.add(new MasterApi(
+                apiPorts(token),
+                listen(consoleAccess()::hidesFrom, _ -> Optional.empty()),
+                oldLinks -> listen(_ -> true, oldLinks::certificate),
+                socket));
         context.tasks().every(RENEWAL_CHECK_INTERVAL, keyStore::renewOwn);
         context.tasks().every(RivalWatch.INTERVAL, new RivalWatch(context, store, time::now));
         context.tasks().every(ClusterTimeKeeper.INTERVAL, timeKeeper::step);
@@ -335,7 +342,8 @@ final class MasterComponent implements MemberComponent {
                 () -> new Resources(store().view(), cache), context.node().nodeId(), time::now);
     }
 
-    private EmbeddedHttpServer.Listen listen(Predicate<String> hiddenFrom) {
+    private EmbeddedHttpServer.Listen listen(
+            Predicate<String> hiddenFrom, Function<String, Optional<TlsCredentials>> byName) {
         var strangers = new ReloadingKeyManager.Strangers(open(), selfSigned.shown(), hiddenFrom);
         ReloadingKeyManager shown = ReloadingKeyManager.ofHttpsPort(server, keys.chosen()::everTrusted, strangers);
         MemberTrustManager trust = new MemberTrustManager(
@@ -348,7 +356,7 @@ final class MasterComponent implements MemberComponent {
                 context.node().listen(),
                 context.node().ports().https(),
                 Optional.of(TlsContexts.context(
-                        shown,
+                        new ServerNameKeyManager(shown, byName),
                         trust.namingAsIssuer(() -> selfSigned.shown().current().certificate()))),
                 HttpLimits.PUBLIC);
     }

@@ -4,6 +4,8 @@ import dev.covey.master.platform.server.EmbeddedHttpServer;
 import dev.covey.master.platform.server.HttpLimits;
 import dev.covey.master.platform.server.ListenerPolicy;
 import dev.covey.master.platform.server.ListenerSet;
+import dev.covey.master.vpn.subscription.OldLinkListeners;
+import dev.covey.master.vpn.subscription.OldLinkTable;
 import dev.covey.master.vpn.subscription.SubscriptionRoute;
 import dev.covey.master.vpn.subscription.relay.ProfileCache;
 import dev.covey.master.vpn.subscription.relay.SubscriptionRelay;
@@ -13,6 +15,7 @@ import dev.covey.model.HostPort;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.pki.tls.HttpsTrustManager;
 import dev.covey.pki.tls.ReloadingKeyManager;
+import dev.covey.pki.tls.ServerNameKeyManager;
 import dev.covey.pki.tls.TlsContexts;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.v1.SubscriptionsItem;
@@ -24,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -42,6 +46,7 @@ final class WorkerHttpsPort implements AutoCloseable {
     private final HttpsMasterChannel masters;
     private final boolean formerMaster;
     private final ListenerSet listeners;
+    private final OldLinkListeners oldLinks;
     private volatile List<CidrBlock> proxies = List.of();
     private volatile List<String> warnings = List.of();
 
@@ -52,14 +57,18 @@ final class WorkerHttpsPort implements AutoCloseable {
         this.masters = new HttpsMasterChannel(context, links);
         var relay = new SubscriptionRelay(masters, cache(context));
         var certificates = new WorkerCertificates(context, masters);
-        var subscriptions = new SubscriptionRoute(() -> agent.subscriptions().getPathsList(), relay::answer);
+        var subscriptions = new SubscriptionRoute(
+                () -> agent.subscriptions().getPathsList(), new OldLinkTable(context.clock()), relay::answer);
         var routes = new WorkerRoutes(
                 subscriptions, new WorkerHealthEndpoints(context, agent)::answer, new MasterReferral(masters));
         SSLContext tls = TlsContexts.context(
-                ReloadingKeyManager.ofHttpsPort(
-                        context.store().member(),
-                        context.store()::authorities,
-                        new ReloadingKeyManager.Strangers(certificates.shown(), certificates.shown(), _ -> false)),
+                new ServerNameKeyManager(
+                        ReloadingKeyManager.ofHttpsPort(
+                                context.store().member(),
+                                context.store()::authorities,
+                                new ReloadingKeyManager.Strangers(
+                                        certificates.shown(), certificates.shown(), _ -> false)),
+                        subscriptions.oldLinks()::certificate),
                 HttpsTrustManager.ofServers(context.store()::authorities, context.clock()));
         ListenerPolicy policy = ListenerPolicy.terse(() -> proxies);
         this.formerMaster = Files.exists(formerMasterFile(context));
@@ -71,6 +80,12 @@ final class WorkerHttpsPort implements AutoCloseable {
                         context.clock(),
                         context.tasks()),
                 context.clock());
+        this.oldLinks = new OldLinkListeners(
+                () -> agent.subscriptions().getPanelsList(),
+                subscriptions,
+                new EmbeddedHttpServer.Listen(context.node().listen(), 0, Optional.of(tls), HttpLimits.PUBLIC, policy),
+                context.clock(),
+                context.tasks());
         reconcile();
         context.tasks().every(CHECK_INTERVAL, this::reconcile);
         context.tasks().every(CHECK_INTERVAL, relay::dropInvalidCopies);
@@ -112,6 +127,7 @@ final class WorkerHttpsPort implements AutoCloseable {
         if (!named || !context.node().localEndpoint(port()).host().equals(LOOPBACK)) {
             wanted.add(new HostPort(LOOPBACK, port()));
         }
+        oldLinks.reconcile();
         listeners.reconcile(wanted);
         warnings = forUsers.stream()
                 .flatMap(address -> listeners.warning(address).stream())
@@ -120,7 +136,7 @@ final class WorkerHttpsPort implements AutoCloseable {
 
     /** Says which ports that links name are not open. */
     List<String> warnings() {
-        return warnings;
+        return Stream.concat(warnings.stream(), oldLinks.warnings().stream()).toList();
     }
 
     private void warn(List<String> warnings) {
@@ -130,6 +146,7 @@ final class WorkerHttpsPort implements AutoCloseable {
     @Override
     public void close() {
         listeners.close();
+        oldLinks.close();
         masters.close();
         context.tasks().close();
         warn(List.of());

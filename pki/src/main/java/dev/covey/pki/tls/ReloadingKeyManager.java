@@ -196,7 +196,7 @@ public final class ReloadingKeyManager extends X509ExtendedKeyManager {
         }
     }
 
-    private static List<String> serverNames(@Nullable SSLSession session) {
+    static List<String> serverNames(@Nullable SSLSession session) {
         List<SNIServerName> names =
                 session instanceof ExtendedSSLSession extended ? extended.getRequestedServerNames() : List.of();
         return names.stream()

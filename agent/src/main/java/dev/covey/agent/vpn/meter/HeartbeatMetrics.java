@@ -2,6 +2,7 @@ package dev.covey.agent.vpn.meter;
 
 import dev.covey.agent.platform.host.HostMetrics;
 import dev.covey.agent.vpn.driver.TrafficReading;
+import dev.covey.wire.AccountNumbers;
 import dev.covey.wire.v1.Metrics;
 import dev.covey.wire.v1.Online;
 import java.time.Duration;
@@ -55,7 +56,7 @@ public final class HeartbeatMetrics {
         double seconds = (now - beforeAt) / NANOS_PER_SECOND;
         reading.inbounds().forEach((id, load) -> {
             Map<Long, Long> users = lastSeen.computeIfAbsent(id, _ -> new HashMap<>());
-            load.users().forEach(user -> users.put(user, now));
+            load.users().forEach(user -> users.put(AccountNumbers.user(user), now));
             users.values().removeIf(seen -> now - seen > ONLINE_NANOS);
             Online.Builder online = Online.newBuilder()
                     .setInbound(id)

@@ -118,6 +118,9 @@ record NodeExposure(Resources resources, Resource<NodeSpec, NodeStatus> node) {
                         !resources.view().ids(Kind.USER).isEmpty(),
                         "Its VPN credentials work on no other server, but subscription links that apps sent to it do."
                                 + " Replace those with 'covey user revoke'."),
+                naming(
+                        "Imported secrets that it had also work on the other servers of their routes. End them with 'covey user retire-secrets', and replace the certificates of these panels: %s.",
+                        resources.stream(Type.PANEL)),
                 when(
                         new ConfigTree(resources.view()).revisionFor(node.id()) > 0,
                         "Change what is secret in the configuration files that it could read, and check"

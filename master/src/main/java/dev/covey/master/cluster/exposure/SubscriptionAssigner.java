@@ -3,6 +3,7 @@ package dev.covey.master.cluster.exposure;
 import dev.covey.master.platform.dispatch.DispatchContext;
 import dev.covey.master.platform.dispatch.DispatchFeature;
 import dev.covey.master.platform.dispatch.PlacedItem;
+import dev.covey.master.vpn.OldLinkPlanner;
 import dev.covey.master.vpn.PortPlan;
 import dev.covey.model.ExposureSettings;
 import dev.covey.model.Key;
@@ -13,6 +14,8 @@ import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.Item;
+import dev.covey.wire.v1.PanelItem;
+import dev.covey.wire.v1.PanelUrlItem;
 import dev.covey.wire.v1.SubscriptionsItem;
 import java.util.List;
 import java.util.Map;
@@ -28,18 +31,20 @@ public final class SubscriptionAssigner implements DispatchFeature {
     /** Begins the key of a node's item; the node's id follows. */
     public static final String PREFIX = "subscriptions/";
 
-    private static final List<String> INPUTS = Stream.of(Kind.CLUSTER, Kind.NODE, Kind.INBOUND, Kind.LOAD_BALANCER)
-            .map(Key::specPrefix)
-            .toList();
-
     private final DispatchContext context;
     private Map<String, SubscriptionsItem> assigned = Map.of();
     private boolean loaded;
     private boolean stale;
 
-    /** Creates the assigner. It adds no watch, because the kinds that it reads are watched for other reasons. */
+    /** Creates the assigner. */
     public SubscriptionAssigner(DispatchContext context) {
         this.context = context;
+    }
+
+    /** The other kinds that it reads are watched for other reasons. */
+    @Override
+    public List<String> watched() {
+        return List.of(Key.specPrefix(Kind.PANEL));
     }
 
     @Override
@@ -50,7 +55,7 @@ public final class SubscriptionAssigner implements DispatchFeature {
 
     @Override
     public void changed(Resources resources, List<String> rows) {
-        stale |= rows.stream().anyMatch(row -> INPUTS.stream().anyMatch(row::startsWith));
+        stale |= rows.stream().anyMatch(row -> OldLinkPlanner.INPUTS.stream().anyMatch(row::startsWith));
     }
 
     @Override
@@ -63,6 +68,7 @@ public final class SubscriptionAssigner implements DispatchFeature {
 
     private void assign(Resources resources, Map<String, SubscriptionsItem> known) {
         Map<String, SubscriptionsItem> items = plan(resources);
+        addPanels(resources, items);
         assigned.keySet().stream()
                 .filter(node -> !items.containsKey(node))
                 .forEach(node -> context.assignments().place(PREFIX + node, null));
@@ -75,7 +81,43 @@ public final class SubscriptionAssigner implements DispatchFeature {
                 context.assignments().place(item.getKey(), new PlacedItem(node, item));
             }
         });
+        if (!relayed(items).equals(relayed(known))) {
+            Stream.of(Kind.INBOUND, Kind.LOAD_BALANCER)
+                    .forEach(kind -> context.assignments().reloadAll(resources, kind));
+        }
         assigned = items;
+    }
+
+    /** Returns the old links that inbounds and sites pass on, each with its node. */
+    private static List<String> relayed(Map<String, SubscriptionsItem> items) {
+        return items.entrySet().stream()
+                .flatMap(item -> item.getValue().getPanelsList().stream()
+                        .flatMap(panel -> panel.getUrlsList().stream())
+                        .filter(url -> url.getListener() == PanelUrlItem.Listener.RELAYED)
+                        .map(url -> item.getKey() + " " + url.getUrl()))
+                .toList();
+    }
+
+    private void addPanels(Resources resources, Map<String, SubscriptionsItem> items) {
+        if (resources.view().ids(Kind.PANEL).isEmpty()) {
+            return;
+        }
+        for (Resource<NodeSpec, NodeStatus> node : resources.list(Type.NODE)) {
+            List<PanelItem> panels = new OldLinkPlanner(resources, node)
+                    .items(context.dependencies().unsealer());
+            if (!panels.isEmpty()) {
+                boolean onHttpsPort = panels.stream()
+                        .flatMap(panel -> panel.getUrlsList().stream())
+                        .anyMatch(url -> url.getListener() == PanelUrlItem.Listener.HTTPS);
+                items.merge(
+                        node.id(),
+                        SubscriptionsItem.newBuilder()
+                                .addAllPanels(panels)
+                                .setOnHttpsPort(onHttpsPort)
+                                .build(),
+                        (own, old) -> own.toBuilder().mergeFrom(old).build());
+            }
+        }
     }
 
     /** Returns the items by node id. */

@@ -4,6 +4,7 @@ import dev.covey.master.guests.groups.ObservedBalancer;
 import dev.covey.master.platform.dispatch.AgentSession;
 import dev.covey.master.platform.dispatch.DispatchContext;
 import dev.covey.master.platform.dispatch.DispatchFeature;
+import dev.covey.master.vpn.OldLinkPlanner;
 import dev.covey.model.ExposureSettings;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
@@ -123,7 +124,7 @@ public final class NodeAddresses implements DispatchFeature {
 
     /** Returns whether a change of this row can change the list. */
     private static boolean dependOn(String row) {
-        return Stream.of(Kind.NODE, Kind.INBOUND, Kind.LOAD_BALANCER, Kind.CLUSTER)
+        return Stream.of(Kind.NODE, Kind.INBOUND, Kind.LOAD_BALANCER, Kind.CLUSTER, Kind.PANEL)
                 .anyMatch(kind -> row.startsWith(Key.specPrefix(kind)));
     }
 
@@ -154,6 +155,7 @@ public final class NodeAddresses implements DispatchFeature {
         for (Resource<NodeSpec, NodeStatus> node : resources.list(Type.NODE)) {
             Set<Integer> open = ports(byNode, node.id());
             open.add(node.spec().ports().https());
+            open.addAll(new OldLinkPlanner(resources, node).publicPorts());
             if (exposure.needsSubscriptionPort(node.spec())) {
                 open.add(exposure.subscriptionPort());
             }

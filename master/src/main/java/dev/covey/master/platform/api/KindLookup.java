@@ -23,6 +23,7 @@ public final class KindLookup {
             case INBOUND -> Type.INBOUND;
             case ROUTE -> Type.ROUTE;
             case USER -> Type.USER;
+            case PANEL -> Type.PANEL;
             case PLAN -> Type.PLAN;
             case IMAGE -> Type.IMAGE;
             case FLAVOR -> Type.FLAVOR;

@@ -3,6 +3,7 @@ package dev.covey.master.platform.api;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.runtime.quorum.QuorumMembership;
 import dev.covey.runtime.store.StoreLeadership;
+import java.time.InstantSource;
 import java.util.function.Supplier;
 
 /**
@@ -11,10 +12,12 @@ import java.util.function.Supplier;
  * @param metrics live figures of the nodes
  * @param views builds the API view of any resource
  * @param caDigest SHA-256 of this cluster's authority, by which others know it when they link it
+ * @param time cluster time
  */
 public record LiveState(
         ClusterMetrics metrics,
         QuorumMembership quorum,
         StoreLeadership leadership,
         ViewContext.Factory views,
-        Supplier<String> caDigest) {}
+        Supplier<String> caDigest,
+        InstantSource time) {}

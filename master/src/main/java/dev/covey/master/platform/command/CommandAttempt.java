@@ -17,6 +17,9 @@ final class CommandAttempt {
 
     private static final int MAX_ATTEMPTS = 64;
 
+    /** The committed parts of a command that needs several transactions. They are no conflicts. */
+    private static final int MAX_PARTS = 4096;
+
     /** After this many conflicts a command is committed alone, so that it cannot make others fail. */
     private static final int MAX_SHARED_ATTEMPTS = 2;
 
@@ -30,6 +33,7 @@ final class CommandAttempt {
     private final long fingerprint;
     private long since = -1;
     private int attempts;
+    private int parts;
     private boolean confirmed;
     private boolean changesNothing;
 
@@ -94,6 +98,7 @@ final class CommandAttempt {
             case CommitOutcome.Done(long revision, boolean repeated)
             when plan.last() && !repeated ->
                 result.complete(new CommandResult(Optional.of(plan.subject()), revision, plan.secret(), false));
+            case CommitOutcome.Done _ when !plan.last() && parts < MAX_PARTS -> parts++;
             case CommitOutcome.Done _, CommitOutcome.Refused(StoreRefusal.Conflict _) -> {
                 if (++attempts >= MAX_ATTEMPTS) {
                     result.completeExceptionally(unavailable("concurrent changes kept conflicting"));

@@ -139,8 +139,15 @@ record JettyExchange(
 
     private RequestTarget target() {
         HttpURI uri = request.getHttpURI();
+        String path = Objects.requireNonNullElse(uri.getPath(), "");
+        // The API's paths are exact, but users' links may end in a slash.
+        boolean forUsers = path.length() > 2
+                && path.endsWith("/")
+                && LimitedConnector.clientOf(endPoint())
+                        .filter(client -> !client.policy().servesNodes())
+                        .isPresent();
         return RequestTarget.parse(
-                Objects.requireNonNullElse(uri.getPath(), ""), Objects.requireNonNullElse(uri.getQuery(), ""));
+                forUsers ? path.substring(0, path.length() - 1) : path, Objects.requireNonNullElse(uri.getQuery(), ""));
     }
 
     /** HTTP/2 splits cookies over several fields and renames Host (RFC 9113, 8.2.3 and 8.3.1). */

@@ -21,6 +21,7 @@ public final class ListenerSet implements AutoCloseable {
 
     private final Function<HostPort, EmbeddedHttpServer> start;
     private final Clock clock;
+    private final Duration retry;
     private final Map<HostPort, EmbeddedHttpServer> servers = new HashMap<>();
     private final Map<HostPort, Failure> failures = new HashMap<>();
     private boolean closed;
@@ -33,6 +34,12 @@ public final class ListenerSet implements AutoCloseable {
      * @param start starts the server for an address
      */
     public ListenerSet(Function<HostPort, EmbeddedHttpServer> start, Clock clock) {
+        this(start, clock, RETRY);
+    }
+
+    /** Creates an empty set that waits at least {@code retry} before it tries an address again. */
+    public ListenerSet(Function<HostPort, EmbeddedHttpServer> start, Clock clock, Duration retry) {
+        this.retry = retry;
         this.start = start;
         this.clock = clock;
     }
@@ -52,7 +59,7 @@ public final class ListenerSet implements AutoCloseable {
 
     private void open(HostPort address) {
         Failure last = failures.get(address);
-        if (last != null && clock.since(last.nanos()).compareTo(RETRY) < 0) {
+        if (last != null && clock.since(last.nanos()).compareTo(retry) < 0) {
             return;
         }
         try {

@@ -9,7 +9,6 @@ import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.vpn.devices.DeviceInfo;
 import java.util.List;
-import java.util.function.Function;
 
 /** Serves {@code GET /sub/{token}} to VPN client apps. The token is the only credential. */
 public final class SubscriptionEndpoint {
@@ -38,19 +37,21 @@ public final class SubscriptionEndpoint {
     }
 
     private ApiResponse answer(ApiCall call) {
-        return serve(call.request(), call.variable("token"), subscriptions::answer);
+        return write(subscriptions.answer(read(call.request(), call.variable("token"))));
     }
 
-    /** Translates an HTTP request for a token, and its answer back. */
-    static ApiResponse serve(
-            ApiRequest request, String token, Function<SubscriptionRequest, SubscriptionResponse> source) {
-        SubscriptionResponse response = source.apply(new SubscriptionRequest(
+    /** Translates an HTTP request for a token. */
+    static SubscriptionRequest read(ApiRequest request, String token) {
+        return new SubscriptionRequest(
                 token,
                 request.target().parameter(FORMAT.name()),
                 request.header("Accept"),
                 request.header("User-Agent"),
                 request.header("Host"),
-                DeviceInfo.of(request)));
+                DeviceInfo.of(request));
+    }
+
+    static ApiResponse write(SubscriptionResponse response) {
         return new ApiResponse(response.status(), response.headers(), new ApiResponse.Content.Bytes(response.body()));
     }
 }

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Builds subscription responses with the conventional headers that VPN apps read. {@code subscription-userinfo} always
@@ -43,6 +44,13 @@ final class SubscriptionHeaders {
     private static SubscriptionResponse file(
             SubscriptionProfile profile, SubscriptionFormat format, SubscriptionRequest request) {
         Map<String, String> headers = new LinkedHashMap<>();
+        Optional<PanelDocument> document = request.oldLink().flatMap(OldLink::document);
+        if (document.isPresent()) {
+            headers.put("Content-Type", "application/json");
+            headers.put("Subscription-Userinfo", usage(profile.account()));
+            addPrivacy(headers);
+            return new SubscriptionResponse(200, headers, document.get().write(profile));
+        }
         headers.put("Content-Type", format.mediaType());
         headers.put("Content-Disposition", attachment(profile.user() + format.extension()));
         headers.put("Subscription-Userinfo", usage(profile.account()));
@@ -50,7 +58,10 @@ final class SubscriptionHeaders {
         headers.put("Profile-Update-Interval", UPDATE_HOURS);
         headers.put("Profile-Web-Page-Url", profile.url());
         String query = request.format().map(_ -> "?format=" + format.word()).orElse("");
-        request.host().flatMap(profile.urls()::fallbackFor).ifPresent(url -> headers.put("Fallback-Url", url + query));
+        request.host()
+                .filter(_ -> profile.urls().stable())
+                .flatMap(profile.urls()::fallbackFor)
+                .ifPresent(url -> headers.put("Fallback-Url", url + query));
         if (!profile.supportUrl().isEmpty()) {
             headers.put("Support-Url", inHeader(profile.supportUrl()));
         }

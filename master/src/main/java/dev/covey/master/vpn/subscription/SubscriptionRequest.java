@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param userAgent the header
  * @param host the header
  * @param device from the headers that name it
+ * @param oldLink present if the token is an old link's
  */
 public record SubscriptionRequest(
         String token,
@@ -18,12 +19,28 @@ public record SubscriptionRequest(
         Optional<String> accept,
         Optional<String> userAgent,
         Optional<String> host,
-        Optional<DeviceInfo> device) {
+        Optional<DeviceInfo> device,
+        Optional<OldLink> oldLink) {
+
+    /** A request by one of Covey's own links. */
+    public SubscriptionRequest(
+            String token,
+            Optional<String> format,
+            Optional<String> accept,
+            Optional<String> userAgent,
+            Optional<String> host,
+            Optional<DeviceInfo> device) {
+        this(token, format, accept, userAgent, host, device, Optional.empty());
+    }
 
     /** A request without a Host header or a device. */
     public SubscriptionRequest(
             String token, Optional<String> format, Optional<String> accept, Optional<String> userAgent) {
         this(token, format, accept, userAgent, Optional.empty(), Optional.empty());
+    }
+
+    SubscriptionRequest byOldLink(OldLink link, Optional<String> itsFormat, Optional<String> itsUserAgent) {
+        return new SubscriptionRequest(token, itsFormat, accept, itsUserAgent, host, device, Optional.of(link));
     }
 
     /** Everything but the token. */

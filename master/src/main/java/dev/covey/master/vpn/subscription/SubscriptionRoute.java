@@ -7,32 +7,60 @@ import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.model.ProblemException;
 import dev.covey.model.SubscriptionUrl;
 import dev.covey.pki.token.BearerTokens;
+import dev.covey.wire.v1.PanelUrlItem;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Recognizes and answers subscription links on any node. Without a valid token a client gets only a status. Never
- * throws. Thread-safe.
+ * Recognizes and answers subscription links on any node, including the old links of imported panels. Without a valid
+ * token a client gets only a status. Never throws. Thread-safe.
  *
  * @param publishedPaths the paths of the cluster's subscription URLs
  */
 public record SubscriptionRoute(
-        Supplier<List<String>> publishedPaths, Function<SubscriptionRequest, SubscriptionResponse> source) {
+        Supplier<List<String>> publishedPaths,
+        OldLinkTable oldLinks,
+        Function<SubscriptionRequest, SubscriptionResponse> source) {
 
     private static final Logger LOG = LoggerFactory.getLogger(SubscriptionRoute.class);
 
     /** Answers on the node's usual HTTPS port, where earlier links stay valid; empty if the request is no link. */
     public Optional<ApiResponse> onHttpsPort(ApiRequest request) {
-        return answer(request, true);
+        // Where tokens are at the root, each of the node's own pages looks like one.
+        return oldLink(request, each -> each.listener() == PanelUrlItem.Listener.HTTPS)
+                .filter(response -> response.status() == 200)
+                .or(() -> answer(request, true));
     }
 
     /** Answers on the subscription port, where everything but a published link is a bare 404. */
     public ApiResponse onOwnPort(ApiRequest request) {
-        return answer(request, false).orElseGet(() -> ApiResponse.bare(404));
+        return answer(request, false)
+                .filter(response -> response.status() != 404)
+                .or(() -> oldLink(request, each -> each.listener() == PanelUrlItem.Listener.SUBSCRIPTIONS))
+                .orElseGet(() -> ApiResponse.bare(404));
+    }
+
+    /** Answers on a port that is open only for old links. */
+    ApiResponse onPanelPort(ApiRequest request, int port) {
+        return oldLink(request, each -> each.port() == port && each.listener() != PanelUrlItem.Listener.NONE)
+                .orElseGet(() -> ApiResponse.bare(404));
+    }
+
+    /** A token that two panels know at the same address opens neither account. */
+    private Optional<ApiResponse> oldLink(ApiRequest request, Predicate<OldLinkAddress> onListener) {
+        List<ApiResponse> found = oldLinks.read(request, onListener).stream()
+                .filter(_ -> request.method().safe())
+                .map(asked -> serve(request, asked))
+                .filter(response -> response.status() != 404)
+                .toList();
+        return found.stream()
+                .filter(response -> found.size() == 1 || response.status() != 200)
+                .findFirst();
     }
 
     private Optional<ApiResponse> answer(ApiRequest request, boolean withDefaultPath) {
@@ -43,12 +71,12 @@ public record SubscriptionRoute(
                 && BearerTokens.isSubscription(token)
                 && ((withDefaultPath && path.equals(SubscriptionUrl.DEFAULT_PATH))
                         || publishedPaths.get().contains(path));
-        return link ? Optional.of(serve(request, token)) : Optional.empty();
+        return link ? Optional.of(serve(request, SubscriptionEndpoint.read(request, token))) : Optional.empty();
     }
 
-    private ApiResponse serve(ApiRequest request, String token) {
+    private ApiResponse serve(ApiRequest request, SubscriptionRequest asked) {
         try {
-            ApiResponse response = SubscriptionEndpoint.serve(request, token, source);
+            ApiResponse response = SubscriptionEndpoint.write(source.apply(asked));
             ApiResponse sent = response.headers().isEmpty() ? response : SecurityHeaders.of(response);
             return request.method() == RequestMethod.HEAD ? sent.withoutBody() : sent;
         } catch (ProblemException e) {

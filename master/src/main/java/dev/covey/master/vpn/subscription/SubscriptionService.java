@@ -1,6 +1,7 @@
 package dev.covey.master.vpn.subscription;
 
 import dev.covey.master.platform.command.SecretUnsealer;
+import dev.covey.master.vpn.imported.OldToken;
 import dev.covey.master.vpn.limits.UsageCounter;
 import dev.covey.master.vpn.subscription.choice.InboundCandidate;
 import dev.covey.master.vpn.subscription.choice.InboundSelector;
@@ -23,12 +24,14 @@ import dev.covey.model.Resource;
 import dev.covey.model.UserSpec;
 import dev.covey.model.UserStatus;
 import dev.covey.model.VpnAccount;
+import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.StoreView;
 import dev.covey.wire.UserCredentials;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +44,7 @@ public final class SubscriptionService {
     private final Supplier<StoreView> views;
     private final SecretUnsealer unsealer;
     private final InstantSource time;
+    private volatile Consumer<Resource<UserSpec, UserStatus>> oldLinkUsed = _ -> {};
     private final RoutingSnapshotCache cache;
     private final AccountDetailsLoader details;
 
@@ -63,6 +67,11 @@ public final class SubscriptionService {
         this.details = details;
     }
 
+    /** Registers the listener that is told each user who comes by an old link. It must not block. */
+    public void onOldLink(Consumer<Resource<UserSpec, UserStatus>> listener) {
+        oldLinkUsed = listener;
+    }
+
     /** Answers GET; for HEAD the caller leaves out the body. */
     public SubscriptionResponse answer(SubscriptionRequest request) {
         try {
@@ -80,8 +89,7 @@ public final class SubscriptionService {
      * @throws ProblemException if the user's secrets cannot be opened, or a new device cannot be recorded
      */
     public Optional<SubscriptionProfile> find(StoreView view, String token, SubscriptionClient client) {
-        return TokenLookup.find(view, token)
-                .map(user -> details.addTo(profileOrLog(view, user, token), view, user, client));
+        return user(view, token).map(user -> details.addTo(profileOrLog(view, user, token), view, user, client));
     }
 
     private SubscriptionProfile profileOrLog(StoreView view, Resource<UserSpec, UserStatus> user, String token) {
@@ -110,8 +118,10 @@ public final class SubscriptionService {
 
     /** Writes a profile in the format that a request asks for. */
     public static SubscriptionResponse render(SubscriptionRequest request, SubscriptionProfile found) {
-        SubscriptionProfile profile = request.host()
-                .map(host -> found.withUrls(found.urls().requestedAt(host)))
+        SubscriptionProfile profile = request.oldLink()
+                .map(link -> link.shown(found.urls()))
+                .or(() -> request.host().map(found.urls()::requestedAt))
+                .map(found::withUrls)
                 .orElse(found);
         Optional<RequestedFormat> requested =
                 RequestedFormat.of(request.format(), request.accept(), request.userAgent());
@@ -134,10 +144,22 @@ public final class SubscriptionService {
         return new SubscriptionProfile(
                 snapshot.topology().title(),
                 snapshot.topology().supportUrl(),
-                urls(snapshot.topology().origins(), token),
+                urls(snapshot.topology().origins(), ownToken(user, token)),
                 user.name(),
                 account,
                 entries);
+    }
+
+    private Optional<Resource<UserSpec, UserStatus>> user(StoreView view, String token) {
+        var byOldLink = OldToken.parse(token).flatMap(old -> old.user(new Resources(view), unsealer, time.instant()));
+        byOldLink.ifPresent(oldLinkUsed);
+        return byOldLink.or(() -> TokenLookup.find(view, token));
+    }
+
+    private String ownToken(Resource<UserSpec, UserStatus> user, String given) {
+        return OldToken.parse(given).isEmpty()
+                ? given
+                : unsealer.open(user.key().specRow(), user.spec().subscription());
     }
 
     private static ProfileUrls urls(LinkOrigins origins, String token) {

@@ -3,10 +3,15 @@ package dev.covey.master.vpn.users;
 import dev.covey.master.cluster.membership.UsageMark;
 import dev.covey.master.platform.dispatch.AgentSession;
 import dev.covey.master.platform.dispatch.DispatchContext;
+import dev.covey.master.vpn.imported.ImportedUse;
 import dev.covey.model.EventSpec.Severity;
+import dev.covey.model.Type;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.wire.AccountNumbers;
 import dev.covey.wire.v1.FromMaster;
 import dev.covey.wire.v1.UsageBatch;
 import dev.covey.wire.v1.UsageSeen;
+import dev.covey.wire.v1.UserBytes;
 import java.time.LocalDate;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -28,10 +33,12 @@ final class UsageReportHandler {
     private final DispatchContext context;
     private final UsageLedger ledger;
     private final UsageCheck check;
+    private final UserCatalog users;
 
     UsageReportHandler(DispatchContext context, UserCatalog users, UsageCheck check) {
         this.context = context;
         this.check = check;
+        this.users = users;
         this.ledger = new UsageLedger(
                 context.term().epoch(),
                 context.dependencies().store(),
@@ -75,7 +82,7 @@ final class UsageReportHandler {
         String node = session.node();
         int coefficient =
                 context.member(node).map(n -> n.spec().coefficientMilli()).orElse(1000);
-        UsageBatch plausible = ledger.has(node, batch) ? batch : check.plausible(node, batch);
+        UsageBatch plausible = ledger.has(node, batch) ? batch : check.plausible(node, byUser(batch));
         switch (ledger.take(
                 node,
                 plausible,
@@ -92,6 +99,25 @@ final class UsageReportHandler {
                                 + " exited before its final reading."));
             case KNOWN_ALREADY -> acknowledge(session);
         }
+    }
+
+    /** Charges the traffic of imported secrets to their users, and records that those secrets are in use. */
+    private UsageBatch byUser(UsageBatch batch) {
+        UsageBatch.Builder charged = batch.toBuilder();
+        Resources resources = context.resources();
+        for (UserBytes.Builder bytes : charged.getBytesBuilderList()) {
+            if (AccountNumbers.isImported(bytes.getNumber())) {
+                bytes.setNumber(AccountNumbers.user(bytes.getNumber()));
+                users.account(bytes.getNumber())
+                        .flatMap(user -> resources.get(Type.USER, user.id()))
+                        .flatMap(user -> ImportedUse.SECRET.record(
+                                resources.view(),
+                                user.spec(),
+                                context.dependencies().time().now()))
+                        .ifPresent(context.reports()::write);
+            }
+        }
+        return charged.build();
     }
 
     /** Acknowledges committed usage, so that the agent can discard it. */

@@ -67,6 +67,7 @@ public final class UserAssigner implements DispatchFeature {
     }
 
     private void user(Resources resources, String id) {
+        List<ImportedAssignment> importedBefore = users.imported(id);
         UserCatalog.Changed<UserAssignment> changed = users.user(resources, id);
         UserAssignment before = changed.before();
         UserAssignment now = changed.now();
@@ -75,6 +76,10 @@ public final class UserAssigner implements DispatchFeature {
         }
         for (AgentSession session : context.sessions().open()) {
             NodeAssignments set = context.catalog().node(session.node());
+            // The feed keeps the first hash that it is told for a number, and sends nothing if that is still right.
+            importedBefore.forEach(old -> recordShareChange(session, old.number(), old.shareOf(set), SetHash.EMPTY));
+            users.imported(id)
+                    .forEach(next -> recordShareChange(session, next.number(), SetHash.EMPTY, next.shareOf(set)));
             if (before != null && (now == null || before.number() != now.number())) {
                 recordShareChange(session, before.number(), before.shareOf(set), SetHash.EMPTY);
             }

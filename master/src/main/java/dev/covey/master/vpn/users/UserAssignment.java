@@ -1,7 +1,5 @@
 package dev.covey.master.vpn.users;
 
-import dev.covey.master.platform.dispatch.NodeAssignments;
-import dev.covey.master.platform.dispatch.SharedAssignments;
 import dev.covey.wire.SetHash;
 import dev.covey.wire.UserCredentials;
 import dev.covey.wire.v1.Item;
@@ -31,7 +29,7 @@ record UserAssignment(
         boolean allowed,
         long limit,
         SetHash hash)
-        implements SharedAssignments.SharedItem {
+        implements AccountAssignment {
     static String key(long number) {
         return "user/" + number;
     }
@@ -79,12 +77,6 @@ record UserAssignment(
                 now,
                 limit,
                 hash);
-    }
-
-    /** Returns the user's contribution to a node's set hash; empty if not allowed there. */
-    @Override
-    public SetHash shareOf(NodeAssignments node) {
-        return allowed && access.reaches(node) ? hash : SetHash.EMPTY;
     }
 
     /** Omits the credential. */

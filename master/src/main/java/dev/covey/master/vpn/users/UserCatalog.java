@@ -4,6 +4,7 @@ import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.master.platform.dispatch.AssignmentFeed;
 import dev.covey.master.platform.dispatch.NodeAssignments;
 import dev.covey.master.platform.dispatch.SharedAssignments;
+import dev.covey.master.vpn.imported.ImportedSecret;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
@@ -14,6 +15,7 @@ import dev.covey.wire.SetHash;
 import dev.covey.wire.UserCredentials;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -37,7 +39,8 @@ public final class UserCatalog implements SharedAssignments {
     }
 
     private final SecretUnsealer unsealer;
-    private final NavigableMap<Long, UserAssignment> accounts = new TreeMap<>();
+    private final NavigableMap<Long, AccountAssignment> accounts = new TreeMap<>();
+    private final Map<String, List<ImportedAssignment>> imported = new HashMap<>();
     private final Map<String, Long> numbers = new HashMap<>();
     private final Map<AccessGroupKey, Group> groups = new HashMap<>();
 
@@ -78,7 +81,7 @@ public final class UserCatalog implements SharedAssignments {
 
     private void usersChanged(AssignmentFeed feed, Group group, boolean had) {
         for (long number : group.users) {
-            UserAssignment assignment = accounts.get(number);
+            AccountAssignment assignment = accounts.get(number);
             if (assignment != null) {
                 feed.sharedChanged(number, had ? assignment.hash() : SetHash.EMPTY);
             }
@@ -88,6 +91,7 @@ public final class UserCatalog implements SharedAssignments {
     /** Empties the catalog. */
     void clear() {
         accounts.clear();
+        imported.clear();
         numbers.clear();
         groups.clear();
     }
@@ -102,7 +106,12 @@ public final class UserCatalog implements SharedAssignments {
 
     /** The user with a number. */
     Optional<UserAssignment> account(long number) {
-        return Optional.ofNullable(accounts.get(number));
+        return accounts.get(number) instanceof UserAssignment user ? Optional.of(user) : Optional.empty();
+    }
+
+    /** The accounts of the imported secrets of the user with an id. */
+    List<ImportedAssignment> imported(String id) {
+        return imported.getOrDefault(id, List.of());
     }
 
     /**
@@ -112,9 +121,10 @@ public final class UserCatalog implements SharedAssignments {
      */
     Changed<UserAssignment> user(Resources resources, String id) {
         UserAssignment before = known(id);
-        UserAssignment now =
-                resources.get(Type.USER, id).map(u -> account(u, before)).orElse(null);
+        Optional<Resource<UserSpec, UserStatus>> user = resources.get(Type.USER, id);
+        UserAssignment now = user.map(u -> account(u, before)).orElse(null);
         replace(id, now);
+        replaceImported(id, now != null && now.allowed() ? importedAccounts(user.orElseThrow(), now) : List.of());
         return new Changed<>(before, now);
     }
 
@@ -123,7 +133,7 @@ public final class UserCatalog implements SharedAssignments {
 
     private @Nullable UserAssignment known(String id) {
         Long number = numbers.get(id);
-        return number == null ? null : accounts.get(number);
+        return number == null ? null : account(number).orElse(null);
     }
 
     private void replace(String id, @Nullable UserAssignment now) {
@@ -140,8 +150,38 @@ public final class UserCatalog implements SharedAssignments {
         }
     }
 
+    private void replaceImported(String id, List<ImportedAssignment> now) {
+        for (ImportedAssignment before : imported(id)) {
+            count(before);
+            accounts.remove(before.number());
+        }
+        for (ImportedAssignment account : now) {
+            count(account);
+            accounts.put(account.number(), account);
+        }
+        imported.compute(id, (_, _) -> now.isEmpty() ? null : now);
+    }
+
+    private List<ImportedAssignment> importedAccounts(Resource<UserSpec, UserStatus> user, UserAssignment own) {
+        try {
+            return user.spec()
+                    .imported()
+                    .map(from -> ImportedAssignment.of(
+                            own,
+                            ImportedSecret.of(user, unsealer),
+                            from.secrets().version()))
+                    .orElse(List.of());
+        } catch (ProblemException e) {
+            LOG.error(
+                    "the imported secrets of user {} are left out: {}",
+                    user.id(),
+                    e.problem().message());
+            return List.of();
+        }
+    }
+
     /** Toggles an allowed user's group membership; with XOR hashes, adding and removing are the same. */
-    private void count(UserAssignment assignment) {
+    private void count(AccountAssignment assignment) {
         if (!assignment.allowed()) {
             return;
         }
@@ -191,7 +231,7 @@ public final class UserCatalog implements SharedAssignments {
     }
 
     private static long limit(UserSpec spec) {
-        long room = Long.MAX_VALUE - spec.usedOffsetBytes();
+        long room = Long.MAX_VALUE - Math.max(0, spec.usedOffsetBytes());
         return spec.settings().dataLimitBytes() == 0
                 ? 0
                 : spec.usedOffsetBytes() + Math.min(room, spec.settings().dataLimitBytes());

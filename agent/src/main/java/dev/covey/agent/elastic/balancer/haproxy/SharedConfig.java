@@ -1,12 +1,15 @@
 package dev.covey.agent.elastic.balancer.haproxy;
 
 import dev.covey.agent.elastic.balancer.haproxy.HaproxyRuntimeApi.Server;
+import dev.covey.model.PanelUrl;
 import dev.covey.wire.v1.BalancerItem;
+import dev.covey.wire.v1.LinkRelayItem;
 import dev.covey.wire.v1.SiteItem;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.ToIntFunction;
 
 /**
@@ -69,7 +72,7 @@ final class SharedConfig {
                 tcp-request content set-var(txn.parent) %1$s,lower,field(2,.,0)
                 tcp-request content set-var(txn.route) str(*.),concat(,txn.parent),map(%2$s) \
             unless { var(txn.route) -m found }
-                use_backend %%[var(txn.route),field(%3$s,:)]\
+                use_backend %%[var(txn.route),field(%3$s,:)] if { var(txn.route) -m found }\
             """;
 
     private final HaproxyProcess process;
@@ -126,7 +129,7 @@ final class SharedConfig {
         lines.add("    default_backend " + fallback);
     }
 
-    /** Only a site that does not speak HTTP makes connections take a second hop inside the process. */
+    /** Only old links, or a site that does not speak HTTP, make connections take a second hop inside the process. */
     private void tlsPort() {
         int port = port(sites, SiteItem::getTlsPort);
         if (port == 0) {
@@ -135,7 +138,14 @@ final class SharedConfig {
         int relay = port(sites, SiteItem::getRelayPort);
         String address = relay == 0 ? HaproxyConfig.wildcardAddress(port) : "127.0.0.1:" + relay + " accept-proxy";
         List<String> limit = ClientRules.connectionLimit(sites, relay == 0 ? "connection" : "session");
-        if (sites.stream().allMatch(site -> site.getHttp() || site.getSite().getTlsPort() == 0)) {
+        Optional<LinkRelayItem> oldLinks = sites.stream()
+                .map(BalancerItem::getSite)
+                .filter(SiteItem::hasOldLinks)
+                .map(SiteItem::getOldLinks)
+                .findFirst();
+        if (oldLinks.isEmpty()
+                && sites.stream()
+                        .allMatch(site -> site.getHttp() || site.getSite().getTlsPort() == 0)) {
             https(address, limit);
             return;
         }
@@ -145,10 +155,19 @@ final class SharedConfig {
         lines.add("    tcp-request content reject unless { req.ssl_hello_type 1 }");
         lines.add(BY_SERVER_NAME.formatted("req.ssl_sni", file(SiteMaps.SERVER_NAMES), 1));
         lines.add("    default_backend " + TO_HTTPS);
+        oldLinks.ifPresent(this::passOn);
         https(hop(TO_HTTPS), List.of());
         String stream = hop(TO_STREAM);
         lines.addAll(List.of("frontend stream", "    mode tcp", "    bind " + stream + tls()));
         lines.add(BY_SERVER_NAME.formatted("ssl_fc_sni", file(SiteMaps.SERVER_NAMES), 2));
+    }
+
+    /** Ends the frontend: names of old links that no site has go to the node's own listener, still encrypted. */
+    private void passOn(LinkRelayItem links) {
+        links.getHostsList()
+                .forEach(host -> lines.add(
+                        "    use_backend old-links if { req.ssl_sni -i -m reg " + PanelUrl.hostPattern(host) + " }"));
+        lines.addAll(List.of("backend old-links", "    mode tcp", "    server node 127.0.0.1:" + links.getPort()));
     }
 
     private void https(String address, List<String> limit) {

@@ -1,5 +1,6 @@
 package dev.covey.master.cluster.firewall.rules;
 
+import dev.covey.master.vpn.OldLinkPlanner;
 import dev.covey.model.ExposureSettings;
 import dev.covey.model.HostLiterals;
 import dev.covey.model.InboundSpec;
@@ -123,6 +124,10 @@ final class AutomaticRules {
         }
         if (exposure.needsSubscriptionPort(spec)) {
             rules.add(tcp("Subscription port", List.of(exposure.subscriptionPort())));
+        }
+        List<Integer> oldLinks = new OldLinkPlanner(inventory.resources(), node).publicPorts();
+        if (!oldLinks.isEmpty()) {
+            rules.add(tcp("Old links of imported panels", oldLinks));
         }
         // A former master keeps renewing the certificate for its own name.
         if (inventory.resources().needOwnCluster().spec().acme().isPresent()

@@ -19,7 +19,11 @@ public record AccountSummary(State state, long upload, long download, long limit
     /** The account at a moment of cluster time. */
     public static AccountSummary of(UserSpec spec, UsageCounter counter, Instant now) {
         long used = counter.used(spec.usedOffsetBytes());
-        long upload = share(used, counter);
+        long upload = share(
+                used,
+                spec.imported()
+                        .map(from -> counter.plus(from.upBytes(), from.downBytes(), 0))
+                        .orElse(counter));
         return new AccountSummary(
                 state(spec, used, now),
                 upload,

@@ -37,6 +37,9 @@ public final class SubscriptionRelay {
     /** Answers GET; for HEAD the caller leaves out the body. */
     public SubscriptionResponse answer(SubscriptionRequest request) {
         String token = request.token();
+        if (request.oldLink().isPresent()) {
+            return answerOldLink(request);
+        }
         if (!BearerTokens.isSubscription(token)) {
             return SubscriptionResponse.notFound();
         }
@@ -57,6 +60,15 @@ public final class SubscriptionRelay {
             cache.remove(BearerTokens.hash(token));
         }
         return profile.map(found -> render(request, found.toProfile())).orElseGet(SubscriptionResponse::notFound);
+    }
+
+    /** Keeps no copy, because a panel's token can be too short to encrypt one with. */
+    private SubscriptionResponse answerOldLink(SubscriptionRequest request) {
+        return lookup(new LookupRequest(request.token(), Optional.of(SubscriptionClient.of(request))))
+                .map(reply -> reply.profile()
+                        .map(found -> SubscriptionService.render(request, found.toProfile()))
+                        .orElseGet(SubscriptionResponse::notFound))
+                .orElseGet(SubscriptionRelay::unavailable);
     }
 
     /**

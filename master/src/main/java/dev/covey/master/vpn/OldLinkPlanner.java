@@ -1,0 +1,144 @@
+package dev.covey.master.vpn;
+
+import dev.covey.master.platform.command.SecretUnsealer;
+import dev.covey.model.HostLiterals;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.NoStatus;
+import dev.covey.model.NodePorts;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.PanelSpec;
+import dev.covey.model.PanelUrl;
+import dev.covey.model.ProblemException;
+import dev.covey.model.Resource;
+import dev.covey.model.SharedPorts;
+import dev.covey.model.SiteAddress;
+import dev.covey.model.Type;
+import dev.covey.model.json.EnumNames;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.wire.v1.LinkRelayItem;
+import dev.covey.wire.v1.PanelItem;
+import dev.covey.wire.v1.PanelUrlItem.Listener;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Decides on which of a node's listeners each URL of the imported panels is answered. */
+public record OldLinkPlanner(Resources resources, Resource<NodeSpec, NodeStatus> node) {
+    /** The prefixes of the rows that a plan depends on. */
+    public static final List<String> INPUTS = Stream.of(
+                    Kind.PANEL, Kind.CLUSTER, Kind.NODE, Kind.INBOUND, Kind.LOAD_BALANCER)
+            .map(Key::specPrefix)
+            .toList();
+
+    private static final Logger LOG = LoggerFactory.getLogger(OldLinkPlanner.class);
+
+    /** Returns what the node needs to answer. It holds no signing secret, because only masters verify tokens. */
+    public List<PanelItem> items(SecretUnsealer unsealer) {
+        return panels().map(panel -> item(panel, unsealer)).toList();
+    }
+
+    /** Returns the ports at which apps reach the node's old links. */
+    public List<Integer> publicPorts() {
+        return urls().filter(url -> !url.isLoopback() && listener(url) != Listener.NONE)
+                .map(PanelUrl::port)
+                .distinct()
+                .toList();
+    }
+
+    /** Returns what the inbound or the sites on a port of a node must pass on, if anything. */
+    public static Optional<LinkRelayItem> relay(Resources resources, String node, int port) {
+        return resources.get(Type.NODE, node).flatMap(found -> new OldLinkPlanner(resources, found).relay(port));
+    }
+
+    private Optional<LinkRelayItem> relay(int port) {
+        return Optional.of(urls().filter(url -> url.port() == port && listener(url) == Listener.RELAYED)
+                        .map(PanelUrl::host)
+                        .distinct()
+                        .sorted()
+                        .toList())
+                .filter(hosts -> !hosts.isEmpty())
+                .map(hosts -> LinkRelayItem.newBuilder()
+                        .addAllHosts(hosts)
+                        .setPort(NodePorts.oldLinks(node.spec().ports()))
+                        .build());
+    }
+
+    private Stream<Resource<PanelSpec, NoStatus>> panels() {
+        return resources.list(Type.PANEL).stream()
+                .filter(panel -> panel.spec().answeredBy(node))
+                .sorted(Comparator.comparing(panel -> panel.meta().createdAt()));
+    }
+
+    private Stream<PanelUrl> urls() {
+        return panels().map(Resource::spec).filter(PanelSpec::enabled).flatMap(panel -> panel.addresses().stream());
+    }
+
+    private PanelItem item(Resource<PanelSpec, NoStatus> panel, SecretUnsealer unsealer) {
+        PanelSpec spec = panel.spec();
+        PanelItem.Builder item = PanelItem.newBuilder().setId(panel.id()).setSoftware(EnumNames.of(spec.software()));
+        for (String text : spec.enabled() ? spec.urls() : List.<String>of()) {
+            PanelUrl url = PanelUrl.parse(text);
+            Listener listener = listener(url);
+            item.addUrlsBuilder()
+                    .setUrl(text)
+                    .setListener(listener)
+                    .setPort(
+                            listener == Listener.RELAYED
+                                    ? NodePorts.oldLinks(node.spec().ports())
+                                    : url.port());
+        }
+        try {
+            spec.certificate()
+                    .ifPresent(held -> item.setKey(unsealer.open(panel.key().specRow(), held.key()))
+                            .setChain(held.chain()));
+        } catch (ProblemException e) {
+            LOG.error(
+                    "the certificate of panel {} is left out: {}",
+                    panel.id(),
+                    e.problem().message());
+        }
+        return item.build();
+    }
+
+    private Listener listener(PanelUrl url) {
+        PortPlan ports = new PortPlan(resources, node, "");
+        if (!ports.isTaken(url.port())) {
+            // The oldest panel decides whether a port speaks TLS.
+            return urls().filter(other -> other.port() == url.port())
+                                    .findFirst()
+                                    .orElse(url)
+                                    .tls()
+                            == url.tls()
+                    ? Listener.OWN
+                    : Listener.NONE;
+        }
+        if (!url.tls()) {
+            return Listener.NONE;
+        }
+        if (url.port() == node.spec().ports().https()) {
+            return Listener.HTTPS;
+        }
+        if (url.port() == ports.subscriptionPort().orElse(0)) {
+            return Listener.SUBSCRIPTIONS;
+        }
+        return canRelay(url) ? Listener.RELAYED : Listener.NONE;
+    }
+
+    /** Connections are told apart by their TLS server name, so nothing else on the port may have the URL's. */
+    private boolean canRelay(PanelUrl url) {
+        boolean sites = url.port() == SharedPorts.TLS
+                && resources.list(Type.LOAD_BALANCER).stream()
+                        .map(Resource::spec)
+                        .anyMatch(balancer -> balancer.node().equals(node.id())
+                                && balancer.site().ports().tls());
+        return sites
+                && !HostLiterals.isAddress(url.host())
+                && resources.list(Type.DOMAIN).stream()
+                        .noneMatch(domain -> SiteAddress.parse(domain.name()).covers(url.host()));
+    }
+}

@@ -1,0 +1,61 @@
+package dev.covey.master.vpn.imported;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.platform.api.ResourceHeader;
+import dev.covey.master.platform.api.ViewContext;
+import dev.covey.master.platform.http.OmittedIfEmpty;
+import dev.covey.model.PanelSpec;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Another VPN panel whose users were imported.
+ *
+ * @param enabled Whether nodes answer the old links.
+ * @param urls The addresses of the old links, without the token.
+ * @param nodes The names of the nodes that answer them.
+ * @param certificateExpiresAt From then on, or without a certificate, each node shows its own.
+ * @param users The number of imported users.
+ * @param links Those whose old links work.
+ * @param linksInUse Those of them who fetched one in the last seven days.
+ * @param secrets Those who have imported secrets.
+ * @param secretsInUse Those of them who had traffic with one in the last seven days.
+ */
+public record PanelView(
+        @JsonUnwrapped ResourceHeader header,
+        PanelSpec.Software software,
+        boolean enabled,
+        List<String> urls,
+        List<String> nodes,
+        @OmittedIfEmpty Optional<Instant> certificateExpiresAt,
+        int users,
+        long links,
+        long linksInUse,
+        long secrets,
+        long secretsInUse) {
+    /** Builds the view of a stored resource. It reads all users of the panel. */
+    public static PanelView of(Resource<?, ?> resource, PanelSpec spec, ViewContext context) {
+        List<ImportedView> users = PanelIndex.users(context.resources(), resource.id())
+                .flatMap(user -> ImportedView.of(user.spec(), context).stream())
+                .toList();
+        return new PanelView(
+                ResourceHeader.of(resource),
+                spec.software(),
+                spec.enabled(),
+                spec.urls(),
+                context.resources().list(Type.NODE).stream()
+                        .filter(spec::answeredBy)
+                        .map(Resource::name)
+                        .sorted()
+                        .toList(),
+                spec.certificate().map(PanelSpec.Certificate::expiresAt),
+                users.size(),
+                users.stream().filter(ImportedView::link).count(),
+                users.stream().filter(ImportedView::linkInUse).count(),
+                users.stream().filter(user -> user.secrets() > 0).count(),
+                users.stream().filter(ImportedView::secretInUse).count());
+    }
+}

@@ -1,0 +1,57 @@
+package dev.covey.model;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Another VPN panel whose users were imported, with what it takes to answer their old subscription links.
+ *
+ * @param enabled whether nodes answer the links
+ * @param urls see {@link PanelUrl}
+ * @param nodes ids of the nodes that answer; empty for the masters and the nodes that a URL names
+ * @param signingSecrets the sealed secrets with which the panel signed tokens, one a line
+ * @param indexKey the sealed key of the digests by which its users are found
+ */
+public record PanelSpec(
+        Software software,
+        boolean enabled,
+        List<String> urls,
+        List<String> nodes,
+        SealedSecret signingSecrets,
+        Optional<Certificate> certificate,
+        SealedSecret indexKey)
+        implements ResourceSpec {
+    /** The program that issued the links. It determines their tokens and suffixes. */
+    public enum Software {
+        MARZBAN,
+        PASARGUARD,
+        REMNAWAVE,
+        XUI
+    }
+
+    /** The certificate of the links' hosts and its key, in PEM. */
+    public record Certificate(String chain, SealedSecret key, Instant expiresAt) {}
+
+    public PanelSpec {
+        urls = urls.stream().distinct().toList();
+        FieldChecks.maxCount("urls", urls.size(), 32);
+        urls.forEach(PanelUrl::parse);
+        nodes = nodes.stream().distinct().toList();
+        FieldChecks.maxCount("nodes", nodes.size(), 64);
+    }
+
+    /** Parses the URLs. */
+    public List<PanelUrl> addresses() {
+        return urls.stream().map(PanelUrl::parse).toList();
+    }
+
+    /** Returns whether a node answers the links while they are enabled. */
+    public boolean answeredBy(Resource<NodeSpec, NodeStatus> node) {
+        return nodes.isEmpty()
+                ? node.spec().master()
+                        || addresses().stream()
+                                .anyMatch(url -> node.spec().hosts().stream().anyMatch(url::hasHost))
+                : nodes.contains(node.id());
+    }
+}
