@@ -67,10 +67,16 @@ export interface Admin {
   createdAt: string;
   labels: Record<string, string>;
   revision: number;
-  role: "admin" | "operator" | "support" | "viewer";
+  role: "admin" | "operator" | "support" | "viewer" | "reseller";
   mustChangePassword: boolean;
   totp: boolean;
   oidc: boolean;
+  maxUsers: number;
+  maxDataBytes: number;
+  owned?: {
+    users: number;
+    dataBytes: number;
+  };
 }
 
 export interface AdminList {
@@ -86,10 +92,16 @@ export interface AdminWithSecret {
   createdAt: string;
   labels: Record<string, string>;
   revision: number;
-  role: "admin" | "operator" | "support" | "viewer";
+  role: "admin" | "operator" | "support" | "viewer" | "reseller";
   mustChangePassword: boolean;
   totp: boolean;
   oidc: boolean;
+  maxUsers: number;
+  maxDataBytes: number;
+  owned?: {
+    users: number;
+    dataBytes: number;
+  };
   password?: string;
 }
 
@@ -431,8 +443,10 @@ export interface CopyInstanceRequest {
 
 export interface CreateAdminRequest {
   name: string;
-  role?: null | "admin" | "operator" | "support" | "viewer";
+  role?: null | "admin" | "operator" | "support" | "viewer" | "reseller";
   password?: string | null;
+  maxUsers?: number | null;
+  maxDataBytes?: number | null;
 }
 
 export interface CreateCloudRequest {
@@ -681,7 +695,7 @@ export interface CreateSnapshotRequest {
 
 export interface CreateTokenRequest {
   name: string;
-  role?: null | "admin" | "operator" | "support" | "viewer";
+  role?: null | "admin" | "operator" | "support" | "viewer" | "reseller";
   kinds?: string[] | null;
   verbs?: ("read" | "create" | "update" | "delete")[] | null;
   owner?: string | null;
@@ -1598,7 +1612,7 @@ export interface Oidc {
   groupsClaim?: string;
   roles: {
     group: string;
-    role: "admin" | "operator" | "support" | "viewer";
+    role: "admin" | "operator" | "support" | "viewer" | "reseller";
   }[];
   removed: string[];
 }
@@ -1801,6 +1815,16 @@ export interface RepositoryList {
   revision: number;
 }
 
+export interface Reseller {
+  maxUsers: number;
+  maxDataBytes: number;
+  owned: {
+    users: number;
+    dataBytes: number;
+  };
+  timeZone: string;
+}
+
 export interface RetryOperationRequest {
   server?: {
     host: string;
@@ -1886,12 +1910,13 @@ export interface SecretList {
 
 export interface Session {
   admin: string;
-  role: "admin" | "operator" | "support" | "viewer";
+  role: "admin" | "operator" | "support" | "viewer" | "reseller";
   csrf: string;
   mustChangePassword: boolean;
   totp: boolean;
   mustSetUpTotp: boolean;
   oidc: boolean;
+  reseller?: Reseller;
 }
 
 export interface SetAcmeServerRequest {
@@ -1938,7 +1963,7 @@ export interface SetOidcRequest {
   groupsClaim?: string | null;
   roles: {
     group: string;
-    role: "admin" | "operator" | "support" | "viewer";
+    role: "admin" | "operator" | "support" | "viewer" | "reseller";
   }[];
 }
 
@@ -1966,6 +1991,7 @@ export interface SetWebhookRequest {
   secret: string;
   severity?: null | "notice" | "warning" | "alarm";
   audit?: boolean | null;
+  users?: boolean | null;
 }
 
 export interface SimulateScalingRequest {
@@ -2107,7 +2133,7 @@ export interface Token {
   createdAt: string;
   labels: Record<string, string>;
   revision: number;
-  role: "admin" | "operator" | "support" | "viewer";
+  role: "admin" | "operator" | "support" | "viewer" | "reseller";
   kinds: string[];
   verbs: ("read" | "create" | "update" | "delete")[];
   owner: string;
@@ -2128,7 +2154,7 @@ export interface TokenWithSecret {
   createdAt: string;
   labels: Record<string, string>;
   revision: number;
-  role: "admin" | "operator" | "support" | "viewer";
+  role: "admin" | "operator" | "support" | "viewer" | "reseller";
   kinds: string[];
   verbs: ("read" | "create" | "update" | "delete")[];
   owner: string;
@@ -2185,7 +2211,9 @@ export interface Traffic {
 
 export interface UpdateAdminRequest {
   name?: string | null;
-  role?: null | "admin" | "operator" | "support" | "viewer";
+  role?: null | "admin" | "operator" | "support" | "viewer" | "reseller";
+  maxUsers?: number | null;
+  maxDataBytes?: number | null;
 }
 
 export interface UpdateBackupScheduleRequest {
@@ -2601,6 +2629,7 @@ export interface Webhook {
   host: string;
   severity: "notice" | "warning" | "alarm";
   audit: boolean;
+  users: boolean;
 }
 
 export interface WebhookAnswer {

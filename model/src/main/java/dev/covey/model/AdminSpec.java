@@ -10,13 +10,15 @@ import java.util.Optional;
  * @param mustChangePassword true until an assigned password has been changed
  * @param totp the second factor, if one is set up
  * @param oidc present if they log in through the OpenID provider, and then only in that way
+ * @param quota what they may hand out as a reseller, if that is limited
  */
 public record AdminSpec(
         AccessRole role,
         String passwordHash,
         boolean mustChangePassword,
         Optional<Totp> totp,
-        Optional<OidcIdentity> oidc)
+        Optional<OidcIdentity> oidc,
+        Optional<ResellerQuota> quota)
         implements ResourceSpec {
 
     /**
@@ -47,7 +49,7 @@ public record AdminSpec(
 
     /** Returns the account of a provider's user. */
     public static AdminSpec of(AccessRole role, OidcIdentity identity) {
-        return new AdminSpec(role, "", false, Optional.empty(), Optional.of(identity));
+        return new AdminSpec(role, "", false, Optional.empty(), Optional.of(identity), Optional.empty());
     }
 
     /** Returns whether they log in with a password and have no second factor. A provider asks for its own. */
@@ -57,17 +59,31 @@ public record AdminSpec(
 
     /** Returns a copy with another role. */
     public AdminSpec withRole(AccessRole other) {
-        return new AdminSpec(other, passwordHash, mustChangePassword, totp, oidc);
+        return new AdminSpec(other, passwordHash, mustChangePassword, totp, oidc, quota);
+    }
+
+    /**
+     * Returns a copy with the given parts of the quota changed.
+     *
+     * @throws ProblemException if that limits an account that is no reseller
+     */
+    public AdminSpec withQuota(Optional<Integer> maxUsers, Optional<Long> maxDataBytes) {
+        ResellerQuota was = quota.filter(_ -> role == AccessRole.RESELLER).orElse(ResellerQuota.NONE);
+        Optional<ResellerQuota> next = Optional.of(
+                        new ResellerQuota(maxUsers.orElse(was.maxUsers()), maxDataBytes.orElse(was.maxDataBytes())))
+                .filter(each -> !each.equals(ResellerQuota.NONE));
+        FieldChecks.require(next.isEmpty() || role == AccessRole.RESELLER, "role", "must be reseller for a quota.");
+        return new AdminSpec(role, passwordHash, mustChangePassword, totp, oidc, next);
     }
 
     /** Creates an account without a second factor. */
     public AdminSpec(AccessRole role, String passwordHash, boolean mustChangePassword) {
-        this(role, passwordHash, mustChangePassword, Optional.empty(), Optional.empty());
+        this(role, passwordHash, mustChangePassword, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /** Returns a copy with another second factor, or none. */
     public AdminSpec withTotp(Optional<Totp> other) {
-        return new AdminSpec(role, passwordHash, mustChangePassword, other, oidc);
+        return new AdminSpec(role, passwordHash, mustChangePassword, other, oidc, quota);
     }
 
     @Override

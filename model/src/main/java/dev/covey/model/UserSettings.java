@@ -161,6 +161,24 @@ public record UserSettings(
                 reset,
                 resetAnchor.or(() -> reset.map(_ -> start)),
                 holdSeconds,
+                Optional.empty(),
+                deviceLimit,
+                addressLimit);
+    }
+
+    /** Returns a copy that belongs to the administrator with this id. */
+    public UserSettings withOwner(String admin) {
+        return new UserSettings(
+                enabled,
+                dataLimitBytes,
+                expiresAt,
+                routes,
+                note,
+                plan,
+                Optional.of(admin),
+                reset,
+                resetAnchor,
+                holdSeconds,
                 holdUntil,
                 deviceLimit,
                 addressLimit);

@@ -41,6 +41,20 @@ public record UserStatus(
         /** May connect, which starts the account's time. */
         ON_HOLD;
 
+        /** Returns the state of a user who has used so many bytes, at a moment of cluster time. */
+        public static State of(UserSettings settings, long usedBytes, Instant now) {
+            if (!settings.enabled()) {
+                return DISABLED;
+            }
+            if (settings.expiresAt().filter(end -> !now.isBefore(end)).isPresent()) {
+                return EXPIRED;
+            }
+            if (settings.dataLimitBytes() > 0 && usedBytes >= settings.dataLimitBytes()) {
+                return LIMITED;
+            }
+            return settings.startsOnFirstUse() ? ON_HOLD : ACTIVE;
+        }
+
         /** Returns whether a user in this state may connect. */
         public boolean allowsAccess() {
             return this == ACTIVE || this == ON_HOLD;

@@ -1,6 +1,7 @@
 package dev.covey.model;
 
 import dev.covey.model.EventSpec.Severity;
+import java.util.Optional;
 
 /**
  * The webhook that receives the cluster's events.
@@ -9,8 +10,10 @@ import dev.covey.model.EventSpec.Severity;
  * @param target the URL and the signing secret, separated by a space; sealed
  * @param severity the minimum severity to send
  * @param audit whether it also receives the audit log
+ * @param users whether it also receives users' events; absent for false
  */
-public record WebhookSettings(String host, SealedSecret target, Severity severity, boolean audit) {
+public record WebhookSettings(
+        String host, SealedSecret target, Severity severity, boolean audit, Optional<Boolean> users) {
 
     public WebhookSettings {
         FieldChecks.host("url", host);

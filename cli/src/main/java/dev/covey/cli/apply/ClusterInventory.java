@@ -104,6 +104,9 @@ final class ClusterInventory {
 
     /** Returns a field of a resource as a manifest writes it, or nothing if the API does not return the field. */
     Optional<JsonNode> value(DeclaredKind kind, JsonNode view, String field) {
+        if (field.equals("owner") && view.has("ownerName")) {
+            return Optional.of(view.path("ownerName")); // Only the role admin may list administrators.
+        }
         return schema(kind)
                 .pointer(field)
                 .map(view::at)

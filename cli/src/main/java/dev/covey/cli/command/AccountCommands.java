@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 /** The {@code covey admin}, {@code token} and {@code audit} commands. */
 public final class AccountCommands {
 
-    private static final String ROLES = "Role: admin, operator, support or viewer.";
+    private static final String ROLES = "Role: admin, operator, support, viewer or reseller.";
 
     private AccountCommands() {}
 
@@ -31,6 +31,7 @@ public final class AccountCommands {
                     TableColumn.at("ROLE", "/role"),
                     TableColumn.at("TOTP", "/totp"),
                     TableColumn.at("OIDC", "/oidc"),
+                    TableColumn.at("USERS", "/owned/users"),
                     TableColumn.time("SINCE", "/createdAt"));
             options.output().list(options.client().list(ALL), table, "There are no administrators.");
         }
@@ -38,27 +39,34 @@ public final class AccountCommands {
         @Command(name = "create", description = "Creates an administrator and prints an initial password.")
         void create(
                 @Mixin GlobalOptions options,
+                @Mixin QuotaOptions quota,
                 @Parameters(paramLabel = "NAME", description = "Name of the new resource.") String name,
                 @Option(
                                 names = "--role",
                                 paramLabel = "ROLE",
                                 defaultValue = "admin",
-                                description = "Role: admin (default), operator, support or viewer.")
+                                description = "Role: admin (default), operator, support, viewer or reseller.")
                         String role) {
             var made = options.client()
-                    .post(ALL, ApiRequests.body("name", name, "role", role))
+                    .post(ALL, quota.addTo(ApiRequests.body("name", name, "role", role)))
                     .json();
             password(options, made, name);
         }
 
-        @Command(name = "update", description = "Changes an administrator's role, which also limits their tokens.")
+        @Command(name = "update", description = "Changes an administrator's role or quota.")
         void update(
                 @Mixin GlobalOptions options,
+                @Mixin QuotaOptions quota,
                 @Parameters(paramLabel = "ADMIN", description = "The administrator's name.") String name,
-                @Option(names = "--role", paramLabel = "ROLE", required = true, description = ROLES) String role) {
-            var admin =
-                    options.client().patch(ALL + "/" + ApiClient.encodeSegment(name), ApiRequests.body("role", role));
-            options.output().done(admin.json(), "Administrator '%s' has the role %s.".formatted(name, role));
+                @Option(names = "--role", paramLabel = "ROLE", description = ROLES) @Nullable String role) {
+            var admin = options.client()
+                    .patch(ALL + "/" + ApiClient.encodeSegment(name), quota.addTo(ApiRequests.body("role", role)));
+            options.output()
+                    .done(
+                            admin.json(),
+                            role == null
+                                    ? "Administrator '%s' is updated.".formatted(name)
+                                    : "Administrator '%s' has the role %s.".formatted(name, role));
         }
 
         @Command(name = "policy", description = "Shows or changes the rules for logging in.")

@@ -44,10 +44,14 @@ public final class WebhookCommands {
                             names = "--secret-stdin",
                             description = "Read the secret from standard input instead of generating" + " one.")
                     boolean secretFromInput,
-            @Option(names = "--audit", description = "Send the entries of the audit log too.") boolean audit) {
+            @Option(names = "--audit", description = "Send the entries of the audit log too.") boolean audit,
+            @Option(names = "--users", description = "Send users' events too, for a shop or a bot.") boolean users) {
         String secret = secretFromInput ? SecretReader.fromInput() : secret();
         JsonNode answer = options.client()
-                .put(WEBHOOK, ApiRequests.body("url", url, "secret", secret, "severity", severity, "audit", audit))
+                .put(
+                        WEBHOOK,
+                        ApiRequests.body(
+                                "url", url, "secret", secret, "severity", severity, "audit", audit, "users", users))
                 .json();
         String confirmation = "Webhook saved. Try it with 'covey webhook test'.";
         options.output()

@@ -36,8 +36,17 @@ public final class CellFormatter {
             case CAPACITY -> capacity(node);
             case CORES -> cores(node.asLong(0));
             case DATE -> time(node);
-            case PLAIN, SECONDS, MINUTES, FILE -> node.isObject() ? pairs(node) : text(node);
+            case SECONDS -> node.isNumber() ? duration(node.asLong()) : "";
+            case PLAIN, MINUTES, FILE -> node.isObject() ? pairs(node) : text(node);
         };
+    }
+
+    /** Formats seconds exactly, as an option takes them. */
+    private static String duration(long seconds) {
+        if (seconds % 3600 != 0) {
+            return seconds + "s";
+        }
+        return seconds % 86_400 == 0 ? seconds / 86_400 + "d" : seconds / 3600 + "h";
     }
 
     private static String pairs(JsonNode map) {

@@ -75,7 +75,8 @@ public final class ClusterEndpoints {
                                         TokenScope.ALL_KINDS,
                                         "Watches several resource kinds in one stream.",
                                         "text/event-stream")
-                                .with(KINDS),
+                                .with(KINDS)
+                                .forResellers(),
                         this::watch));
     }
 
@@ -112,6 +113,10 @@ public final class ClusterEndpoints {
         var watched = WatchStreams.kinds(kindNames);
         if (!call.caller().isAdmin()) {
             watched.removeIf(ACCOUNTS::contains);
+        }
+        if (call.caller().actor().isReseller()) {
+            watched.retainAll(List.of(Kind.USER, Kind.PLAN, Kind.ROUTE));
+            metrics = false;
         }
         return lists.watch(call, watched, metrics);
     }

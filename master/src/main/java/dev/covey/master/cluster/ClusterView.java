@@ -138,7 +138,12 @@ public record ClusterView(
                 settings.firewallPorts(),
                 spec.remote().map(RemoteCluster::caDigest).orElseGet(context::caDigest),
                 settings.mail().map(MailView::of),
-                settings.webhook().map(hook -> new WebhookView(hook.host(), hook.severity(), hook.audit())),
+                settings.webhook()
+                        .map(hook -> new WebhookView(
+                                hook.host(),
+                                hook.severity(),
+                                hook.audit(),
+                                hook.users().orElse(false))),
                 settings.address().map(address -> AddressView.of(address, view)),
                 settings.acme().map(acme -> AcmeView.of(acme, PublicOrderHistory.of(context.resources()))),
                 tombstone

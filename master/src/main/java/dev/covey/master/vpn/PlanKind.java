@@ -21,6 +21,7 @@ public final class PlanKind {
     /** Returns the declaration. */
     public static ResourceKind<PlanSpec, NoStatus> declare() {
         return ResourceKind.of(Type.PLAN, UserPlanView.class)
+                .openToResellers()
                 .settings(ResourceSettings.of(PlanSpec.class))
                 .afterCreation("Use it with: covey user create NAME --on-plan %s")
                 .delete("Deletes a plan that has no users.")

@@ -32,6 +32,7 @@ public final class RouteKind {
     /** Returns the declaration. */
     public static ResourceKind<RouteSpec, RouteStatus> declare() {
         return ResourceKind.of(Type.ROUTE, RouteView.class)
+                .openToResellers()
                 .settings(ResourceSettings.of(RouteSpec.class)
                         .check((_, change) -> CommandPreconditions.unlocked(change.resources())))
                 .delete("Deletes a route. Its inbounds are kept, without a route.", RouteKind::delete)

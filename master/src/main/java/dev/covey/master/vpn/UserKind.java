@@ -13,7 +13,10 @@ import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.ResourceSettings;
 import dev.covey.master.vpn.devices.UserDevices;
 import dev.covey.master.vpn.imported.ImportedView;
+import dev.covey.master.vpn.limits.PlanTerms;
 import dev.covey.master.vpn.limits.UsageCounter;
+import dev.covey.master.vpn.limits.UserOwnership;
+import dev.covey.model.Kind;
 import dev.covey.model.KindDescription.Column;
 import dev.covey.model.KindDescription.Verb;
 import dev.covey.model.Resource;
@@ -44,11 +47,20 @@ public final class UserKind {
         return ResourceKind.of(Type.USER, UserView.class)
                 .writtenBy(AccessLevel.SUPPORT)
                 .live()
+                .openToResellers()
+                .guardedBy(UserOwnership::guard)
+                .refersTo(Kind.PLAN, user -> user.settings().plan().orElse(""))
+                .refersTo(Kind.ADMIN, user -> user.settings().owner().orElse(""))
                 .settings(ResourceSettings.within(
-                        UserSettings.class,
-                        UserSpec::settings,
-                        UserSpec::withSettings,
-                        (settings, change) -> create(settings, change, seals)))
+                                UserSettings.class,
+                                UserSpec::settings,
+                                UserSpec::withSettings,
+                                (settings, change) -> create(
+                                        UserOwnership.ofNewUser(
+                                                settings, change.context().actor()),
+                                        change,
+                                        seals))
+                        .completing(PlanTerms::complete))
                 .afterCreation(LINK_HINT)
                 .delete("Deletes a user and closes their connections.", UserKind::delete)
                 .action(
@@ -123,8 +135,7 @@ public final class UserKind {
         /** Builds the view of a stored resource. */
         public static UserView of(Resource<?, ?> resource, UserSpec spec, ViewContext context) {
             UsageCounter counter = UsageCounter.of(context.resources().view(), spec.number());
-            var enabled = spec.settings().startsOnFirstUse() ? UserStatus.State.ON_HOLD : UserStatus.State.ACTIVE;
-            var initial = spec.settings().enabled() ? enabled : UserStatus.State.DISABLED;
+            var initial = UserStatus.State.of(spec.settings(), 0, Instant.MIN);
             UserStatus status = resource.status()
                     .map(UserStatus.class::cast)
                     .orElse(new UserStatus(initial, resource.meta().createdAt()));

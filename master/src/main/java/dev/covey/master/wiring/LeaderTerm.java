@@ -24,6 +24,7 @@ import dev.covey.master.cluster.notifications.NotificationController;
 import dev.covey.master.cluster.notifications.SyslogEffect;
 import dev.covey.master.cluster.notifications.SyslogSender;
 import dev.covey.master.cluster.notifications.WebhookEffect;
+import dev.covey.master.cluster.notifications.WebhookOutbox;
 import dev.covey.master.cluster.notifications.WebhookSender;
 import dev.covey.master.cluster.operations.OperationsController;
 import dev.covey.master.elastic.ElasticController;
@@ -232,6 +233,7 @@ final class LeaderTerm {
                 NotificationController.webhook(),
                 NotificationController.audit(),
                 NotificationController.syslog(),
+                new WebhookOutbox(),
                 new VirtualIpController(context.self()),
                 new DnsNameController(),
                 new PruningController(),

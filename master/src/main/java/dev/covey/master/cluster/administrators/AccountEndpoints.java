@@ -108,14 +108,17 @@ public record AccountEndpoints(
         AccessRole role = body.role().orElse(AccessRole.ADMIN);
         Optional<String> chosen = body.password();
         String password = chosen.orElseGet(() -> PasswordPolicy.generate(ids::secret));
-        CreateAdmin create = new CreateAdmin(name, role, logins.hash(password), chosen.isEmpty());
+        CreateAdmin create = new CreateAdmin(
+                name,
+                new AdminSpec(role, logins.hash(password), chosen.isEmpty())
+                        .withQuota(body.maxUsers(), body.maxDataBytes()));
         return chosen.isPresent() ? executor.create(call, create) : executor.create(call, create, "password", password);
     }
 
     private static CommandPlan updateAdmin(
             Resource<AdminSpec, NoStatus> old, UpdateAdminRequest body, ResourceChange change) {
         AdminSpec was = old.spec();
-        AdminSpec spec = was.withRole(body.role().orElse(was.role()));
+        AdminSpec spec = was.withRole(body.role().orElse(was.role())).withQuota(body.maxUsers(), body.maxDataBytes());
         if (spec.role() != was.role()) {
             AdminRules.requireLocal(old, "role");
         }
@@ -127,7 +130,8 @@ public record AccountEndpoints(
             AdminRules.notTheLast(change.builder(), change.context(), old);
         }
         change.builder().update(old, meta.next(), spec);
-        return change.plan("name " + meta.name() + ", role " + spec.role());
+        return change.plan("name " + meta.name() + ", role " + spec.role()
+                + (spec.quota().equals(was.quota()) ? "" : ", changed quota"));
     }
 
     private static CommandPlan deleteAdmin(Resource<AdminSpec, NoStatus> admin, ResourceChange change) {
@@ -169,8 +173,15 @@ public record AccountEndpoints(
      * @param name Its name: up to 128 printable characters.
      * @param role Default: admin.
      * @param password Default: a temporary one, which the response shows once.
+     * @param maxUsers How many users a reseller may have; 0 for any number.
+     * @param maxDataBytes The largest sum of the data limits of a reseller's users; 0 for any.
      */
-    record CreateAdminRequest(String name, Optional<AccessRole> role, Optional<String> password) {
+    record CreateAdminRequest(
+            String name,
+            Optional<AccessRole> role,
+            Optional<String> password,
+            Optional<Integer> maxUsers,
+            Optional<Long> maxDataBytes) {
 
         @Override
         public String toString() {
@@ -183,8 +194,14 @@ public record AccountEndpoints(
      *
      * @param name A new name.
      * @param role Also limits the tokens that they own.
+     * @param maxUsers How many users a reseller may have; 0 for any number.
+     * @param maxDataBytes The largest sum of the data limits of a reseller's users; 0 for any.
      */
-    record UpdateAdminRequest(Optional<String> name, Optional<AccessRole> role) {}
+    record UpdateAdminRequest(
+            Optional<String> name,
+            Optional<AccessRole> role,
+            Optional<Integer> maxUsers,
+            Optional<Long> maxDataBytes) {}
 
     /**
      * The request to create a token.

@@ -3,18 +3,13 @@ package dev.covey.master.cluster.administrators;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
-import dev.covey.model.AccessRole;
 import dev.covey.model.AdminSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.ResourceMeta;
 
-/**
- * Creates an administrator.
- *
- * @param mustChange true if the password was chosen for, not by, the administrator
- */
-public record CreateAdmin(String name, AccessRole role, String passwordHash, boolean mustChange) implements Command {
+/** Creates an administrator. */
+public record CreateAdmin(String name, AdminSpec spec) implements Command {
 
     @Override
     public Kind kind() {
@@ -30,9 +25,9 @@ public record CreateAdmin(String name, AccessRole role, String passwordHash, boo
     public CommandPlan plan(CommandContext context) {
         ResourceMeta meta = context.newMeta(name);
         return CommandPlan.of(
-                context.newTransaction().create(meta, new AdminSpec(role, passwordHash, mustChange)),
+                context.newTransaction().create(meta, spec),
                 new Key(Kind.ADMIN, meta.id()),
-                "name " + name + ", role " + role);
+                "name " + name + ", role " + spec.role());
     }
 
     /** Omits the hash. */

@@ -63,6 +63,7 @@ public record CreateToken(
 
     private String ownerId(CommandContext context) {
         if (owner.isEmpty()) {
+            FieldChecks.require(role != AccessRole.RESELLER, "owner", "is required for the role reseller.");
             return context.actor().owner();
         }
         Resource<AdminSpec, NoStatus> admin = context.resources().find(Type.ADMIN, owner.get());

@@ -3,6 +3,7 @@ package dev.covey.master.cluster.administrators;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.model.AccessRole;
 import dev.covey.model.AdminSpec;
+import dev.covey.model.FieldChecks;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
@@ -41,7 +42,15 @@ record OidcSettings(
      * @param group Exactly as the provider names it.
      * @param role Somebody in several groups gets the first of admin, operator, support and viewer.
      */
-    record GroupRole(String group, AccessRole role) {}
+    record GroupRole(String group, AccessRole role) {
+
+        GroupRole {
+            FieldChecks.require(
+                    role != AccessRole.RESELLER,
+                    "roles",
+                    "cannot include reseller. Create each reseller with a quota.");
+        }
+    }
 
     static Optional<OidcSettings> of(Resources resources) {
         return resources.view().get(ROW).map(row -> Json.read(row.value(), OidcSettings.class));

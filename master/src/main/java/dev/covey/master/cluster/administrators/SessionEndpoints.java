@@ -1,6 +1,7 @@
 package dev.covey.master.cluster.administrators;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
@@ -12,10 +13,13 @@ import dev.covey.master.platform.auth.SessionCookies;
 import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.vpn.limits.OwnedUsers;
 import dev.covey.model.AccessRole;
 import dev.covey.model.AdminSpec;
 import dev.covey.model.NoStatus;
+import dev.covey.model.ResellerQuota;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.pki.token.BearerTokens;
@@ -112,8 +116,15 @@ public final class SessionEndpoints {
                     shape(admin.get(), SessionCookies.value(call.request()).orElseThrow()));
         }
         ApiCaller caller = call.caller();
-        return ApiResponse.json(
-                new SessionView(caller.actor().name(), caller.actor().permission(), "", false, false, false, false));
+        return ApiResponse.json(new SessionView(
+                caller.actor().name(),
+                caller.actor().permission(),
+                "",
+                false,
+                false,
+                false,
+                false,
+                reseller(caller.actor())));
     }
 
     private ApiResponse logout(ApiCall call) {
@@ -159,8 +170,27 @@ public final class SessionEndpoints {
                 admin.spec().totp().isPresent(),
                 RequestAuthenticator.mustSetUpTotp(
                         admin.spec(), executor.reader().local()),
-                admin.spec().oidc().isPresent());
+                admin.spec().oidc().isPresent(),
+                reseller(CommandActor.of(admin)));
     }
+
+    private Optional<ResellerView> reseller(CommandActor actor) {
+        Resources resources = executor.reader().local();
+        return resources
+                .get(Type.ADMIN, actor.owner())
+                .filter(_ -> actor.isReseller())
+                .map(admin -> new ResellerView(
+                        admin.spec().quota().orElse(ResellerQuota.NONE),
+                        OwnedUsers.of(resources.view(), admin.id()),
+                        resources.timeZone().getId()));
+    }
+
+    /**
+     * What a reseller needs to know of their account and of the cluster, neither of which they can read.
+     *
+     * @param timeZone The cluster's time zone.
+     */
+    record ResellerView(@JsonUnwrapped ResellerQuota quota, OwnedUsers owned, String timeZone) {}
 
     /**
      * The request to create a session.
@@ -204,7 +234,8 @@ public final class SessionEndpoints {
             boolean mustChangePassword,
             boolean totp,
             boolean mustSetUpTotp,
-            boolean oidc) {
+            boolean oidc,
+            @OmittedIfEmpty Optional<ResellerView> reseller) {
 
         @Override
         public String toString() {

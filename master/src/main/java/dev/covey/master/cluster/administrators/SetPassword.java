@@ -44,7 +44,8 @@ public record SetPassword(String admin, String passwordHash, boolean mustChange,
                         passwordHash,
                         mustChange,
                         old.spec().totp().filter(_ -> !mustChange),
-                        Optional.empty()));
+                        Optional.empty(),
+                        old.spec().quota()));
         AdminRules.endSessions(builder, context, old.id(), keep.orElse(""));
         return CommandPlan.of(builder, old.key(), "name " + old.name());
     }

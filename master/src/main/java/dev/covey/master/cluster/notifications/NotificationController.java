@@ -37,6 +37,9 @@ public final class NotificationController implements Controller {
     /** Read limit, larger than the number of retained events. */
     private static final int MAX_EVENTS = 4_000;
 
+    /** The events of the log that {@link WebhookOutbox} sends too. */
+    private static final Set<String> OUTBOX_REASONS = Set.of("user_limited", "user_expired");
+
     private final NotificationChannel channel;
     private final String source;
     private final String row;
@@ -116,6 +119,8 @@ public final class NotificationController implements Controller {
     private List<Resource<EventSpec, NoStatus>> undelivered(
             NotificationCursor cursor, Severity minSeverity, ReconcileContext context) {
         Resources resources = context.untrackedResources();
+        boolean leavesUsersToOutbox = channel.equals(NotificationChannel.WEBHOOK)
+                && WebhookOutbox.isEnabled(resources.needOwnCluster().spec());
         return context.untrackedView().list(source, cursor.delivered(), MAX_EVENTS).stream()
                 .filter(event -> !cursor.isSending() || event.key().compareTo(cursor.sending()) <= 0)
                 .flatMap(event -> channel.read(resources, event.id()).stream())
@@ -124,6 +129,8 @@ public final class NotificationController implements Controller {
                         || rowOf(event).equals(cursor.sending()))
                 // Sending a channel its own failures would be a feedback loop.
                 .filter(event -> !event.spec().reason().equals(channel.failure().reason()))
+                .filter(event -> !leavesUsersToOutbox
+                        || !OUTBOX_REASONS.contains(event.spec().reason()))
                 .limit(channel.pacing().maxEvents())
                 .toList();
     }
@@ -157,7 +164,7 @@ public final class NotificationController implements Controller {
                 return advance(cursor, channel.pacing().minInterval(), context, "a message was delivered");
             }
             if (update instanceof EffectUpdate.Failed(var _, var problem)) {
-                return failed(cursor, problem.message(), context);
+                return failed(channel, row, cursor, problem.message(), context);
             }
         }
         if (batch.isEmpty()) {
@@ -179,7 +186,12 @@ public final class NotificationController implements Controller {
     }
 
     /** Records a failure. Consecutive failures emit one event. */
-    private ReconcilePlan failed(NotificationCursor cursor, String cause, ReconcileContext context) {
+    static ReconcilePlan failed(
+            NotificationChannel channel,
+            String row,
+            NotificationCursor cursor,
+            String cause,
+            ReconcileContext context) {
         List<Duration> delays = channel.pacing().retryDelays();
         Duration delay = delays.get(Math.min(cursor.failures(), delays.size() - 1));
         TransactionBuilder builder = context.newTransaction();

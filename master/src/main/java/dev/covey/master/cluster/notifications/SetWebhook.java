@@ -24,6 +24,7 @@ import java.util.OptionalLong;
  * @param target absent to remove it
  * @param severity the minimum severity to send
  * @param audit whether to send the audit log too
+ * @param users whether to send users' events too
  */
 public record SetWebhook(
         String cluster,
@@ -31,6 +32,7 @@ public record SetWebhook(
         Optional<WebhookTarget> target,
         Severity severity,
         boolean audit,
+        boolean users,
         StoreSealer seals)
         implements Command {
 
@@ -48,8 +50,8 @@ public record SetWebhook(
     public CommandPlan plan(CommandContext context) {
         Resource<OwnClusterSpec, ClusterStatus> old = context.resources().require(Type.OWN_CLUSTER, cluster);
         CommandPreconditions.revision(old, revision);
-        Optional<WebhookSettings> webhook = target.map(
-                t -> new WebhookSettings(t.host(), seals.seal(old.key().specRow(), t.sealable()), severity, audit));
+        Optional<WebhookSettings> webhook = target.map(t -> new WebhookSettings(
+                t.host(), seals.seal(old.key().specRow(), t.sealable()), severity, audit, Optional.of(users)));
         TransactionBuilder builder = context.newTransaction();
         if (!webhook.equals(old.spec().webhook())) {
             builder.update(old, old.spec().withWebhook(webhook));

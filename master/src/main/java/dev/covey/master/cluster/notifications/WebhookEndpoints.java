@@ -61,7 +61,7 @@ public final class WebhookEndpoints {
                         WEBHOOK,
                         AccessLevel.ADMIN,
                         EndpointDoc.noContent(TAG, "Removes the webhook.").conditional(),
-                        call -> executor.finish(call, change(call, Optional.empty(), Severity.ALARM, false))),
+                        call -> executor.finish(call, change(call, Optional.empty(), Severity.ALARM, false, false))),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
                         WEBHOOK + ":test",
@@ -76,11 +76,18 @@ public final class WebhookEndpoints {
         WebhookTarget target = WebhookTarget.of(body.url(), body.secret());
         Severity severity = body.severity().orElse(Severity.WARNING);
         return executor.change(
-                call, change(call, Optional.of(target), severity, body.audit().orElse(false)));
+                call,
+                change(
+                        call,
+                        Optional.of(target),
+                        severity,
+                        body.audit().orElse(false),
+                        body.users().orElse(false)));
     }
 
-    private SetWebhook change(ApiCall call, Optional<WebhookTarget> target, Severity severity, boolean audit) {
-        return new SetWebhook(self().id(), call.ifMatch(), target, severity, audit, seals);
+    private SetWebhook change(
+            ApiCall call, Optional<WebhookTarget> target, Severity severity, boolean audit, boolean users) {
+        return new SetWebhook(self().id(), call.ifMatch(), target, severity, audit, users, seals);
     }
 
     private Resource<OwnClusterSpec, ClusterStatus> self() {
@@ -107,8 +114,10 @@ public final class WebhookEndpoints {
      * @param secret What messages are signed with: whsec_ and 24-64 bytes in base64.
      * @param severity Minimum severity to send; warning if it is left out.
      * @param audit Whether to send the entries of the audit log too.
+     * @param users Whether to send users' events too: first connected, near the limit, limited, expiring and expired.
      */
-    record SetWebhookRequest(String url, String secret, Optional<Severity> severity, Optional<Boolean> audit) {
+    record SetWebhookRequest(
+            String url, String secret, Optional<Severity> severity, Optional<Boolean> audit, Optional<Boolean> users) {
         @Override
         public String toString() {
             return "SetWebhookRequest[redacted]";

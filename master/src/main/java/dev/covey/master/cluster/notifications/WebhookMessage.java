@@ -6,6 +6,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.json.EnumNames;
 import dev.covey.model.json.Json;
 import java.time.Instant;
+import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -13,8 +14,24 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param id stays the same when it is sent again, so that a receiver can tell
  * @param at cluster time
+ * @param user the VPN user that it is about, as they were then
  */
-public record WebhookMessage(String id, Instant at, EventSpec event) {
+public record WebhookMessage(String id, Instant at, EventSpec event, Optional<Account> user) {
+
+    /** What a shop or a bot needs to know about a user. */
+    public record Account(
+            String id,
+            String name,
+            long usedBytes,
+            long dataLimitBytes,
+            Optional<Instant> expiresAt,
+            Optional<String> planName,
+            Optional<String> ownerName) {}
+
+    /** Creates a message that is about no user. */
+    public WebhookMessage(String id, Instant at, EventSpec event) {
+        this(id, at, event, Optional.empty());
+    }
 
     /** Creates the message for an event. */
     public static WebhookMessage of(Resource<EventSpec, NoStatus> event) {
@@ -35,6 +52,7 @@ public record WebhookMessage(String id, Instant at, EventSpec event) {
                 .put("cluster", cluster)
                 .put("severity", EnumNames.of(event.severity()))
                 .put("subject", event.subject());
+        user.ifPresent(account -> body.withObjectProperty("data").set("user", Json.tree(account)));
         return body;
     }
 }

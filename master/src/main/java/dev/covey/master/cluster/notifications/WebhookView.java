@@ -7,5 +7,6 @@ import dev.covey.model.EventSpec;
  *
  * @param host The receiver's host; the rest of the URL is not shown.
  * @param audit Whether it also receives the audit log.
+ * @param users Whether it also receives users' events.
  */
-public record WebhookView(String host, EventSpec.Severity severity, boolean audit) {}
+public record WebhookView(String host, EventSpec.Severity severity, boolean audit, boolean users) {}

@@ -52,8 +52,12 @@ public final class TimeEndpoints {
                         PATH,
                         AccessLevel.VIEWER,
                         EndpointDoc.reads(TAG, "Compares cluster time with the active master's clock.", TimeView.class)
-                                .inAnyScope(),
-                        call -> ApiResponse.json(view(executor.reading(call).resources()))),
+                                .inAnyScope()
+                                .forResellers(),
+                        call -> ApiResponse.json(
+                                call.caller().actor().isReseller()
+                                        ? timeOnly()
+                                        : view(executor.reading(call).resources()))),
                 ApiEndpoint.writes(
                         RequestMethod.POST,
                         PATH + ":set",
@@ -64,6 +68,12 @@ public final class TimeEndpoints {
                                 SetTimeRequest.class,
                                 TimeView.class),
                         this::set));
+    }
+
+    /** A reseller needs the time for durations, and learns nothing about masters or other users. */
+    private TimeView timeOnly() {
+        Instant now = time.now();
+        return new TimeView(now, now, "", false, Optional.empty(), 0, 0);
     }
 
     private TimeView view(Resources resources) {

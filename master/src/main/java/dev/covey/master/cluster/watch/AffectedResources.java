@@ -122,9 +122,9 @@ final class AffectedResources {
         }
     }
 
-    /** Inbounds show the names of their node and route, users those of their routes. */
+    /** Inbounds show the names of their node and route, users those of their routes and plan. */
     private void addNaming(Set<Key> keys, Key key, RowChange change, Resources resources) {
-        boolean named = key.kind() == Kind.NODE || key.kind() == Kind.ROUTE;
+        boolean named = key.kind() == Kind.NODE || key.kind() == Kind.ROUTE || key.kind() == Kind.PLAN;
         if (!named
                 || !change.key().startsWith("r/")
                 || name(key.kind(), change.row()).equals(name(key.kind(), change.previous()))) {
@@ -137,7 +137,8 @@ final class AffectedResources {
         }
         if (wanted.contains(Kind.USER)) {
             resources.stream(Type.USER)
-                    .filter(u -> u.spec().settings().routes().contains(key.id()))
+                    .filter(u -> u.spec().settings().routes().contains(key.id())
+                            || u.spec().settings().plan().equals(Optional.of(key.id())))
                     .forEach(u -> keys.add(u.key()));
         }
     }

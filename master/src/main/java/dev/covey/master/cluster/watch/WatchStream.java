@@ -16,9 +16,11 @@ import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
+import dev.covey.model.json.RowCodec;
 import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.QuorumView;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.Store;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;
@@ -28,7 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import tools.jackson.databind.node.ObjectNode;
+import java.util.stream.Collectors;
 
 /** Sends resource changes to one watch client as server-sent events, on the request's thread. */
 final class WatchStream {
@@ -143,16 +145,28 @@ final class WatchStream {
     private void changed(RowChangeQueue.ChangeBatch batch, AffectedResources affected) throws IOException {
         Resources current = reader.local();
         ViewContext views = new ViewContext(current, live);
+        Map<String, List<RowChange>> rows = batch.rows().stream().collect(Collectors.groupingBy(RowChange::key));
         for (Key key : affected.by(batch.rows(), current)) {
-            Optional<? extends Resource<?, ?>> resource = KindLookup.one(current, key);
-            if (resource.isEmpty()) {
-                ObjectNode gone = Json.object().put("id", key.id());
-                sse.send(name(key.kind(), "delete"), batch.revision(), gone);
-            } else if (options.scope().test(resource.get())) {
+            Optional<? extends Resource<?, ?>> resource =
+                    KindLookup.one(current, key).filter(options.scope());
+            if (resource.isPresent()) {
                 sse.send(name(key.kind(), "put"), batch.revision(), views.of(resource.get()));
+            } else if (wasInScope(key.kind(), rows.getOrDefault(key.specRow(), List.of()))) {
+                sse.send(
+                        name(key.kind(), "delete"),
+                        batch.revision(),
+                        Json.object().put("id", key.id()));
             }
         }
         sse.flush();
+    }
+
+    /** A client learns nothing about a resource that it could never see, not even its id. */
+    private boolean wasInScope(Kind kind, List<RowChange> changes) {
+        return changes.stream()
+                .flatMap(change -> change.previous().stream())
+                .anyMatch(row ->
+                        options.scope().test(RowCodec.read(kind, row.value(), row.modRevision(), Optional.empty())));
     }
 
     /** Sends metrics once a second, and periodic keep-alives and bookmarks. */

@@ -10,9 +10,9 @@ public enum AccessLevel {
     NEARBY,
     /** Any authenticated caller, even one who must change their password or set up a second factor. */
     OWN,
-    /** Every role, and nodes of this cluster that show their certificate. */
+    /** Every role but reseller, and nodes of this cluster that show their certificate. */
     MEMBER,
-    /** Every role. */
+    /** Every role; resellers only where {@link ApiEndpoint#admitsResellers} holds. */
     VIEWER,
     /** The roles support and admin. */
     SUPPORT,

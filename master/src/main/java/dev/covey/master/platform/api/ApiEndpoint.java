@@ -1,14 +1,19 @@
 package dev.covey.master.platform.api;
 
 import dev.covey.master.platform.http.ApiRequest;
+import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.master.platform.http.HttpRoute;
 import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.model.AccessRole;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.TokenScope;
+import dev.covey.model.Type;
 import dev.covey.model.json.EnumNames;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
 
 /** One API operation: its route, required access, forwarding policy, documentation and handler. */
@@ -26,6 +31,37 @@ public record ApiEndpoint(
     /** Returns all query parameters that it takes. */
     public List<QueryParameter> parameters() {
         return (offersPlan() ? doc.with(QueryParameter.PLAN) : doc).parameters();
+    }
+
+    /** Returns a copy that resellers may call, unless it needs more than the role support. */
+    public ApiEndpoint forResellers() {
+        return new ApiEndpoint(route, access, reach, doc.forResellers(), handler);
+    }
+
+    /** Returns whether resellers may call it. They are refused unless an endpoint is known to be safe. */
+    public boolean admitsResellers() {
+        return access == AccessLevel.OWN
+                || (AccessRole.SUPPORT.includes(access.role())
+                        && (doc.has(EndpointDoc.Trait.FOR_RESELLERS) || isBelowUser()));
+    }
+
+    /** Calls the handler. Below a user, a reseller's call is bound to the id of a user whom they own. */
+    ApiResponse handle(ApiCall call, StoreReader reader) {
+        if (!isBelowUser() || !call.caller().actor().isReseller()) {
+            return handler.handle(call);
+        }
+        Map<String, String> variables = new HashMap<>(call.variables());
+        variables.put(
+                "user",
+                call.caller()
+                        .actor()
+                        .find(reader.reading(call.request()).resources(), Type.USER, call.variable("user"))
+                        .id());
+        return handler.handle(new ApiCall(call.request(), variables, call.authenticatedCaller(), call.requestId()));
+    }
+
+    private boolean isBelowUser() {
+        return route.template().startsWith(SELF + "/users/{user}/");
     }
 
     /** Refuses a request that a token's scope does not cover. The tag of an endpoint is its kind. */

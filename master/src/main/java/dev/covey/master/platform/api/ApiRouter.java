@@ -96,7 +96,7 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
             return delegates.pages().apply(request);
         }
         ApiEndpoint endpoint = match.get().value();
-        ApiCall call = call(request, match.get().variables(), endpoint.access());
+        ApiCall call = call(request, match.get().variables(), endpoint.access(), endpoint.admitsResellers());
         call.authenticatedCaller().ifPresent(caller -> endpoint.checkScope(request, caller.scope()));
         endpoint.checkDeclared(call);
         return whileAuthorized(
@@ -107,7 +107,7 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
     /** The linked cluster checks the caller's role again, and may have endpoints that this one lacks. */
     private ApiResponse toLinkedCluster(
             ApiRequest request, List<String> segments, Resource<ClusterSpec, ClusterStatus> cluster) {
-        ApiCall call = call(request, Map.of(), AccessLevel.VIEWER);
+        ApiCall call = call(request, Map.of(), AccessLevel.VIEWER, false);
         ApiCaller caller = call.caller();
         if (!caller.scope().equals(TokenScope.ALL)
                 || !(caller.isAdmin() || request.method().safe())) {
@@ -141,12 +141,12 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
         return caller.actor().permission();
     }
 
-    private ApiCall call(ApiRequest request, Map<String, String> variables, AccessLevel access) {
+    private ApiCall call(ApiRequest request, Map<String, String> variables, AccessLevel access, boolean resellers) {
         boolean anonymous = !RequestAuthenticator.hasCredentials(request)
                 && request.peer().chain().isEmpty();
         Optional<ApiCaller> caller = anonymous
-                ? authorize(request, access)
-                : reader.confirmingDenial(() -> authorize(request, access), _ -> false);
+                ? authorize(request, access, resellers)
+                : reader.confirmingDenial(() -> authorize(request, access, resellers), _ -> false);
         if (access != AccessLevel.PUBLIC && access != AccessLevel.NEARBY) {
             reader.requireLoaded();
         }
@@ -156,10 +156,10 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
     /** Only an up-to-date master may say that something does not exist. */
     private ApiResponse handle(ApiEndpoint endpoint, ApiCall call) {
         if (endpoint.reach() != ForwardingPolicy.ACTIVE) {
-            return reader.confirmingDenial(() -> endpoint.handler().handle(call), response -> response.status() == 404);
+            return reader.confirmingDenial(() -> endpoint.handle(call, reader), response -> response.status() == 404);
         }
         try {
-            return endpoint.handler().handle(call);
+            return endpoint.handle(call, reader);
         } catch (DryRunEnd end) {
             return ApiResponse.json(end.plan());
         } catch (ProblemException e) {
@@ -194,7 +194,7 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
                 Duration.ofSeconds(1)));
     }
 
-    private Optional<ApiCaller> authorize(ApiRequest request, AccessLevel access) {
+    private Optional<ApiCaller> authorize(ApiRequest request, AccessLevel access, boolean resellers) {
         boolean near = access == AccessLevel.NEARBY && request.peer().isLocal();
         boolean member = access == AccessLevel.MEMBER
                 && ForwardedHeaders.node(request, reader.local()).isPresent();
@@ -204,7 +204,9 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
         ApiCaller caller = authenticator.caller(request, reader.local()).orElseThrow(ApiRouter::unknown);
         request.markAuthenticated();
         caller.session().filter(_ -> access != AccessLevel.OWN).ifPresent(ApiRouter::requireSetUp);
-        caller.actor().require(access.role());
+        if (!(resellers && caller.actor().isReseller())) {
+            caller.actor().require(access.role());
+        }
         return Optional.of(caller);
     }
 

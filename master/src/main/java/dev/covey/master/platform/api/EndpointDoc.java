@@ -34,6 +34,8 @@ public record EndpointDoc(
         MAY_START_OPERATION,
         /** Clients need it beside other requests, so every token's scope covers it. */
         ANY_SCOPE,
+        /** Resellers may call it, because it shows and changes only what the caller sees. */
+        FOR_RESELLERS,
         /** Only nodes call it, so it is not in the public document. */
         FOR_NODES
     }
@@ -89,6 +91,11 @@ public record EndpointDoc(
     /** Returns a copy with {@link Trait#ANY_SCOPE}. */
     public EndpointDoc inAnyScope() {
         return with(Trait.ANY_SCOPE);
+    }
+
+    /** Returns a copy with {@link Trait#FOR_RESELLERS}. */
+    public EndpointDoc forResellers() {
+        return with(Trait.FOR_RESELLERS);
     }
 
     /** Returns whether it has a trait. */

@@ -12,7 +12,7 @@ public interface EventStreamSource {
     /**
      * The content of a stream.
      *
-     * @param scope the resources to send; deletions are sent for all
+     * @param scope the resources to send; one that leaves the scope is sent as deleted
      * @param metrics whether to send the nodes' metrics every second
      * @param prefixed whether event names start with their kind, as in {@code nodes.put}
      * @param after the last revision that a resuming client has seen

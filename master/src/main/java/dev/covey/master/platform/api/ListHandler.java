@@ -50,7 +50,7 @@ public final class ListHandler {
         }
         ReadResult result = executor.reading(call);
         ViewContext views = new ViewContext(result, executor.live());
-        ListPage page = ListPage.of(views, kind, scope, call);
+        ListPage page = ListPage.of(views, kind, scope.and(call.caller().actor()::sees), call);
         // This cluster comes before the others.
         List<Record> items = page.resources().stream()
                 .sorted(Comparator.comparing(each -> !(each.spec() instanceof OwnClusterSpec)
@@ -83,7 +83,8 @@ public final class ListHandler {
         if (call.request().method() == RequestMethod.HEAD) {
             return ApiResponse.of(200, SseWriter.TYPE, new byte[0]); // the stream would never close
         }
-        return streams.open(new EventStreamSource.Options(kinds, scope, metrics, prefixed, after(call)));
+        return streams.open(new EventStreamSource.Options(
+                kinds, scope.and(call.caller().actor()::sees), metrics, prefixed, after(call)));
     }
 
     private static OptionalLong after(ApiCall call) {

@@ -35,7 +35,10 @@ public final class OnBehalfHeaders {
     static CommandActor of(ApiRequest request, CommandActor actor) {
         AccessRole role = request.header(ROLE)
                 .map(word -> EnumNames.parse(ROLE, word, AccessRole.class))
-                .map(actor.permission()::limitedTo)
+                .map(wanted -> actor.permission()
+                        .limitedTo(wanted)
+                        .orElseThrow(() -> HttpErrors.malformed(
+                                "malformed_header", "Header " + ROLE + " names a role that the token does not have.")))
                 .orElse(actor.permission());
         String name = request.header(WHO)
                 .map(who -> actor.name() + " for " + decoded(who))

@@ -108,13 +108,13 @@ public final class RequestAuthenticator {
                                 new ApiCaller(actor, Optional.empty(), t.spec().scope(), false)));
     }
 
-    /** Returns the token's role as far as its owner has it now; empty if the owner is deleted. */
+    /** Returns the token's role as far as its owner has it now; empty if they are deleted or lack it. */
     private static Optional<AccessRole> roleOf(TokenSpec token, Resources resources) {
         return token.owner().isEmpty()
                 ? Optional.of(token.role())
                 : resources
                         .get(Type.ADMIN, token.owner())
-                        .map(owner -> token.role().limitedTo(owner.spec().role()));
+                        .flatMap(owner -> token.role().limitedTo(owner.spec().role()));
     }
 
     /** Returns whether an administrator lacks a second factor that the cluster requires. */

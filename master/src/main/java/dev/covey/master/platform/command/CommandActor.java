@@ -4,11 +4,18 @@ import dev.covey.model.AccessRole;
 import dev.covey.model.AdminSpec;
 import dev.covey.model.AuditSpec;
 import dev.covey.model.FieldChecks;
+import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
+import dev.covey.model.ResourceSpec;
+import dev.covey.model.ResourceStatus;
+import dev.covey.model.Type;
+import dev.covey.model.UserSpec;
 import dev.covey.model.json.EnumNames;
+import dev.covey.runtime.resource.Resources;
+import java.util.Optional;
 
 /**
  * The identity and role under which a command runs and is audited.
@@ -30,6 +37,31 @@ public record CommandActor(String name, AccessRole permission, String owner) {
     /** Returns the actor for an administrator's session. */
     public static CommandActor of(Resource<AdminSpec, NoStatus> admin) {
         return new CommandActor("admin:" + admin.name(), admin.spec().role(), admin.id());
+    }
+
+    /** Returns whether it is confined to its own VPN users. */
+    public boolean isReseller() {
+        return permission == AccessRole.RESELLER;
+    }
+
+    /** Returns whether a resource exists for it. A reseller sees their users, and the plans and routes to give them. */
+    public boolean sees(Resource<?, ?> resource) {
+        if (!isReseller()) {
+            return true;
+        }
+        return resource.spec() instanceof UserSpec user
+                ? user.settings().owner().equals(Optional.of(owner))
+                : resource.kind() == Kind.PLAN || resource.kind() == Kind.ROUTE;
+    }
+
+    /** Returns the resource with this id or name. One that it does not see is refused as a missing one is. */
+    public <S extends ResourceSpec, T extends ResourceStatus> Resource<S, T> find(
+            Resources resources, Type<S, T> type, String idOrName) {
+        Resource<S, T> found = resources.find(type, idOrName);
+        if (!sees(found)) {
+            throw new ProblemException(new Problem.NotFound(type.kind(), idOrName));
+        }
+        return found;
     }
 
     /** Throws a forbidden problem unless its role includes this one. */

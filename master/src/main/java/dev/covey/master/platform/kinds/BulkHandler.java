@@ -147,8 +147,9 @@ final class BulkHandler {
             filter.check(kind.view());
             ViewContext views = new ViewContext(context.resources(), executor.live());
             List<BulkRequest.Item> items = context.resources().stream(kind.type())
-                    .filter(resource ->
-                            kind.includes(resource) && filter.matches(views.of(resource), views.resources()))
+                    .filter(resource -> kind.includes(resource)
+                            && context.actor().sees(resource)
+                            && filter.matches(views.of(resource), views.resources()))
                     .limit(BulkRequest.MAX_ITEMS + 1L)
                     .map(resource ->
                             new BulkRequest.Item(resource.name(), Optional.of(resource.revision()), Optional.empty()))

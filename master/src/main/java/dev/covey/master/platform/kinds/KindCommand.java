@@ -29,7 +29,7 @@ public record KindCommand(Kind kind, String verb, String action, Function<Comman
         return revision.isEmpty()
                 ? command
                 : like(command, context -> {
-                    Resource<?, ?> resource = context.resources().find(type, target);
+                    Resource<?, ?> resource = context.actor().find(context.resources(), type, target);
                     CommandPreconditions.revision(resource, revision);
                     CommandPlan plan = command.plan(context);
                     plan.builder().expect(resource.key().specRow(), resource.revision());

@@ -84,6 +84,9 @@ public final class KindEndpoints {
                     BulkHandler.doc(kind),
                     call -> bulk.handle(forCall.apply(call), call)));
         }
+        if (kind.isOpenToResellers()) {
+            endpoints.replaceAll(ApiEndpoint::forResellers);
+        }
         endpoints.addAll(List.of(more));
         return endpoints;
     }
@@ -119,6 +122,7 @@ public final class KindEndpoints {
 
     private ApiResponse get(ResourceKind<?, ?> kind, ApiCall call) {
         ReadResult result = executor.reading(call);
+        var _ = call.caller().actor().find(result.resources(), kind.type(), kind.target(call));
         return executor.show(result, kind.find(result.resources(), kind.target(call)));
     }
 

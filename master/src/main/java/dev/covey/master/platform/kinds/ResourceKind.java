@@ -8,6 +8,7 @@ import dev.covey.master.platform.api.PlanView;
 import dev.covey.master.platform.api.QueryParameter;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
@@ -58,6 +59,8 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
     private AccessLevel writers = AccessLevel.ADMIN;
     private Predicate<S> scope = _ -> true;
     private boolean live;
+    private boolean openToResellers;
+    private Optional<WriteGuard> guard = Optional.empty();
     private String summary = "";
     private List<Column> columns = List.of();
     private Optional<Class<? extends Record>> settings = Optional.empty();
@@ -68,6 +71,14 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
     public interface Edit<S extends ResourceSpec, T extends ResourceStatus> {
         /** Adds the write to the change and returns its plan. */
         CommandPlan plan(Resource<S, T> resource, ResourceChange change);
+    }
+
+    /** Plans a write in place of its command, in order to check it or add to it. */
+    @FunctionalInterface
+    public interface WriteGuard {
+
+        /** Returns the command's plan, or refuses it. */
+        CommandPlan plan(Command command, WriteRequest request, CommandContext context);
     }
 
     private record Reference<S extends ResourceSpec, T extends ResourceStatus>(
@@ -106,6 +117,18 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
     /** Lets another role than admin make its writes. */
     public ResourceKind<S, T> writtenBy(AccessLevel level) {
         writers = level;
+        return this;
+    }
+
+    /** Lets resellers read what they see of it. If support writes it, so do they, and a guard must confine them. */
+    public ResourceKind<S, T> openToResellers() {
+        openToResellers = true;
+        return this;
+    }
+
+    /** Passes all of its writes through a guard. */
+    public ResourceKind<S, T> guardedBy(WriteGuard rule) {
+        guard = Optional.of(rule);
         return this;
     }
 
@@ -282,8 +305,15 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
         int status = verb.name().equals(KindWrite.CREATE) ? 201 : deletes ? 204 : 200;
         var response = deletes ? EndpointDoc.Payload.NONE : EndpointDoc.Payload.of(view);
         var doc = new EndpointDoc(type.kind().plural(), verb.summary(), request, status, response).with(flags);
-        writes.put(verb.name(), new KindWrite(verb, doc, write -> checked(deletes, write, command.apply(write))));
+        writes.put(
+                verb.name(),
+                new KindWrite(verb, doc, write -> guarded(write, checked(deletes, write, command.apply(write)))));
         return this;
+    }
+
+    private Command guarded(WriteRequest write, Command command) {
+        return guard.map(rule -> KindCommand.like(command, context -> rule.plan(command, write, context)))
+                .orElse(command);
     }
 
     private Command checked(boolean deletes, WriteRequest write, Command command) {
@@ -303,7 +333,7 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
     }
 
     Stream<String> namesReferringTo(Key target, Resources resources) {
-        return resources.list(type).stream()
+        return resources.stream(type)
                 .filter(resource -> references(resource, resources).contains(target))
                 .map(Resource::name);
     }
@@ -367,6 +397,10 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
 
     Class<? extends Record> view() {
         return view;
+    }
+
+    boolean isOpenToResellers() {
+        return openToResellers;
     }
 
     boolean isLive() {

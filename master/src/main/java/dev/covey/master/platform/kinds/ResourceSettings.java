@@ -18,6 +18,7 @@ import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import java.lang.reflect.RecordComponent;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,8 +50,16 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
     private final BiFunction<V, ResourceChange, S> create;
     private BiConsumer<V, ResourceChange> check = (_, _) -> {};
     private final Map<String, BiFunction<ObjectNode, Resources, Object>> computed = new HashMap<>();
-    private BiFunction<S, ResourceChange, S> complete = (spec, _) -> spec;
+    private Completion<S> complete = (spec, _, _) -> spec;
     private Consumer<WriteRequest> precheck = _ -> {};
+
+    /** A step before a specification is stored. */
+    @FunctionalInterface
+    public interface Completion<S> {
+
+        /** Returns the specification to store, given the names of the request's fields. */
+        S apply(S spec, Collection<String> given, ResourceChange change);
+    }
 
     /** The fields of a request that every kind has. */
     private record Metadata(Optional<String> name, Map<String, Optional<String>> labels) {}
@@ -106,8 +115,13 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
      * Adds a step before a new or updated specification is stored, such as sealing {@link Setting#writeOnly} fields.
      */
     public ResourceSettings<S, V> completing(BiFunction<S, ResourceChange, S> step) {
-        BiFunction<S, ResourceChange, S> earlier = complete;
-        complete = (spec, change) -> step.apply(earlier.apply(spec, change), change);
+        return completing((spec, _, change) -> step.apply(spec, change));
+    }
+
+    /** Like {@link #completing(BiFunction)}, for a step that depends on which fields the request names. */
+    public ResourceSettings<S, V> completing(Completion<S> step) {
+        Completion<S> earlier = complete;
+        complete = (spec, given, change) -> step.apply(earlier.apply(spec, given, change), given, change);
         return this;
     }
 
@@ -129,7 +143,7 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
                 new LabelPatch(given.labels()).of(context.newMeta(given.name().orElseThrow()));
         ResourceChange change = ResourceChange.of(new Key(kind, meta.id()), context);
         check.accept(settings, change);
-        change.builder().create(meta, complete.apply(create.apply(settings, change), change));
+        change.builder().create(meta, complete.apply(create.apply(settings, change), body.propertyNames(), change));
         JsonNode fields = Json.tree(settings);
         expectTargets(body, fields, change);
         return change.plan("name " + meta.name() + fixedTargets(fields, context.resources()));
@@ -146,7 +160,8 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
         ResourceMeta kept = patch.path("labels").isNull() ? old.meta().labelled(Map.of()) : old.meta();
         ResourceMeta meta =
                 new LabelPatch(given.labels()).of(kept.named(given.name().orElse(old.name())));
-        S next = complete.apply(after.equals(before) ? old.spec() : replace.apply(old.spec(), after), change);
+        S next = complete.apply(
+                after.equals(before) ? old.spec() : replace.apply(old.spec(), after), patch.propertyNames(), change);
         if (!next.equals(old.spec()) || !meta.equals(old.meta())) {
             change.builder().update(old, meta.next(), next);
         }

@@ -50,7 +50,7 @@ public record UsageCounter(long up, long down, long weighted) {
     }
 
     /** The change that writes it. */
-    public RowMutation put(long number) {
+    public RowMutation.Put put(long number) {
         return new RowMutation.Put(row(number), Json.bytes(this));
     }
 

@@ -1,14 +1,15 @@
 package dev.covey.master.vpn.limits;
 
-import dev.covey.model.EventSpec;
-import dev.covey.model.EventSpec.Severity;
+import dev.covey.master.cluster.notifications.WebhookMessage;
+import dev.covey.master.cluster.notifications.WebhookOutbox;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
+import dev.covey.model.UserSettings;
 import dev.covey.model.UserSpec;
 import dev.covey.model.UserStatus;
-import dev.covey.model.UserStatus.State;
 import dev.covey.model.json.EnumNames;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
@@ -25,12 +26,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Enforces users' data limits and expiry dates by writing their status. Its keys are user ids. */
+/** Writes each user's {@link UserTransition} in one transaction with its events. Its keys are user ids. */
 public final class UserLimitController implements Controller {
-    private static final String USER = Key.specPrefix(Kind.USER);
 
-    /** Maps counter numbers to ids of users with a limit. Only used to trigger reconciliation. */
-    private final Map<Long, String> limited = new ConcurrentHashMap<>();
+    private static final String USER = Key.specPrefix(Kind.USER);
+    private static final String PLAN = Key.specPrefix(Kind.PLAN);
+    private static final String CLUSTER = Key.specPrefix(Kind.CLUSTER);
+
+    /** Maps counter numbers to ids of users whom traffic can change. Only used to trigger reconciliation. */
+    private final Map<Long, String> metered = new ConcurrentHashMap<>();
+
+    /** The id of this cluster, which saves listing all clusters for each user. */
+    private String clusterId = "";
 
     @Override
     public String name() {
@@ -39,12 +46,16 @@ public final class UserLimitController implements Controller {
 
     @Override
     public Set<String> inputs() {
-        return Set.of(USER, UsageCounter.PREFIX);
+        return Set.of(USER, UsageCounter.PREFIX, PLAN, CLUSTER);
     }
 
     @Override
     public Set<ControllerOutput> outputs() {
-        return Set.of(ControllerOutput.status(Kind.USER));
+        return Set.of(
+                ControllerOutput.status(Kind.USER),
+                ControllerOutput.rows(USER),
+                ControllerOutput.rows(OwnedUsers.PREFIX),
+                WebhookOutbox.ADDITIONS);
     }
 
     @Override
@@ -54,8 +65,11 @@ public final class UserLimitController implements Controller {
 
     @Override
     public Collection<String> touched(RowChange change, Resources resources) {
+        if (change.key().startsWith(PLAN) || change.key().startsWith(CLUSTER)) {
+            return change.key().startsWith(PLAN) || change.id().equals(clusterId) ? List.of(EVERY_KEY) : List.of();
+        }
         return UsageCounter.number(change.key())
-                .map(number -> Optional.ofNullable(limited.get(number)).stream().toList())
+                .map(number -> Optional.ofNullable(metered.get(number)).stream().toList())
                 .orElseGet(() -> List.of(change.id()));
     }
 
@@ -63,66 +77,76 @@ public final class UserLimitController implements Controller {
     public ReconcilePlan reconcile(String key, ReconcileContext context) {
         Optional<Resource<UserSpec, UserStatus>> user = context.resources().get(Type.USER, key);
         if (user.isEmpty()) {
-            limited.values().remove(key);
+            metered.values().remove(key);
         }
         return user.map(u -> plan(u, context)).orElse(ReconcilePlan.NOTHING);
     }
 
     private ReconcilePlan plan(Resource<UserSpec, UserStatus> user, ReconcileContext context) {
-        UserSpec spec = user.spec();
-        if (spec.settings().dataLimitBytes() > 0) {
-            limited.put(spec.number(), user.id());
+        long number = user.spec().number();
+        OwnClusterSpec cluster = cluster(context.untrackedResources());
+        UserTransition next = UserTransition.of(
+                user,
+                PlanTerms.follow(user.spec(), context.resources()),
+                UsageCounter.of(context.view(), number),
+                context.time().atZone(cluster.zone()),
+                WebhookOutbox.isEnabled(cluster));
+        if (next.spec().settings().dataLimitBytes() > 0
+                || next.status().unusedAtBytes().isPresent()) {
+            metered.put(number, user.id());
         } else {
-            limited.remove(spec.number());
+            metered.remove(number);
         }
-        State now = evaluate(spec, context);
-        ReconcilePlan plan = UserStatus.stateOf(user) == now ? ReconcilePlan.NOTHING : write(user, now, context);
-        return spec.settings()
-                .expiresAt()
-                .filter(at -> context.time().isBefore(at))
+        boolean same = next.spec().equals(user.spec()) && next.status().equals(UserTransition.statusOf(user));
+        ReconcilePlan plan = same ? ReconcilePlan.NOTHING : write(user, next, context);
+        return next.nextChange(context.time())
                 .map(at -> plan.withRequeueAfter(Duration.between(context.time(), at)))
                 .orElse(plan);
     }
 
-    private static State evaluate(UserSpec spec, ReconcileContext context) {
-        if (!spec.settings().enabled()) {
-            return State.DISABLED;
-        }
-        if (spec.settings()
-                .expiresAt()
-                .filter(at -> !context.time().isBefore(at))
-                .isPresent()) {
-            return State.EXPIRED;
-        }
-        boolean over = spec.settings().dataLimitBytes() > 0
-                && UsageCounter.of(context.view(), spec.number()).used(spec.usedOffsetBytes())
-                        >= spec.settings().dataLimitBytes();
-        return over ? State.LIMITED : State.ACTIVE;
+    private OwnClusterSpec cluster(Resources resources) {
+        var cluster = resources.get(Type.OWN_CLUSTER, clusterId).or(resources::ownCluster);
+        clusterId = cluster.map(Resource::id).orElse("");
+        return cluster.map(Resource::spec).orElseGet(() -> OwnClusterSpec.initial(""));
     }
 
-    private static ReconcilePlan write(Resource<UserSpec, UserStatus> user, State now, ReconcileContext context) {
+    private static ReconcilePlan write(
+            Resource<UserSpec, UserStatus> user, UserTransition next, ReconcileContext context) {
         TransactionBuilder builder = context.newTransaction();
-        builder.status(user.key(), new UserStatus(now, context.time()));
-        String subject = user.key().toString();
-        switch (now) {
-            case LIMITED ->
-                context.event(
-                        builder,
-                        new EventSpec(
-                                Severity.NOTICE,
-                                "user_limited",
-                                subject,
-                                "User '%s' has used up the data limit.".formatted(user.name())));
-            case EXPIRED ->
-                context.event(
-                        builder,
-                        new EventSpec(
-                                Severity.NOTICE,
-                                "user_expired",
-                                subject,
-                                "User '%s' has expired.".formatted(user.name())));
-            case ACTIVE, ON_HOLD, DISABLED -> {}
+        if (!next.spec().equals(user.spec())) {
+            builder.update(user, next.spec());
+            OwnedUsers.index(builder, Optional.of(user.spec()), Optional.of(next.spec()));
         }
-        return ReconcilePlan.of(builder, user.name() + " is " + EnumNames.of(now));
+        builder.status(user.key(), next.status());
+        UserStatus.State state = next.status().state();
+        if (state != UserStatus.stateOf(user)) {
+            switch (state) {
+                case LIMITED -> context.event(builder, UserEvent.LIMITED.about(user));
+                case EXPIRED -> context.event(builder, UserEvent.EXPIRED.about(user));
+                case ACTIVE, ON_HOLD, DISABLED -> {}
+            }
+        }
+        for (int i = 0; i < next.events().size(); i++) {
+            WebhookOutbox.add(
+                    builder,
+                    new WebhookMessage(
+                            context.id(user.id()) + "-" + i,
+                            context.time(),
+                            next.events().get(i).about(user),
+                            Optional.of(describe(user, next.spec(), context.untrackedResources()))));
+        }
+        return ReconcilePlan.of(builder, user.name() + " is " + EnumNames.of(state));
+    }
+
+    private static WebhookMessage.Account describe(Resource<?, ?> user, UserSpec spec, Resources resources) {
+        UserSettings settings = spec.settings();
+        return new WebhookMessage.Account(
+                user.id(),
+                user.name(),
+                UsageCounter.of(resources.view(), spec.number()).used(spec.usedOffsetBytes()),
+                settings.dataLimitBytes(),
+                settings.expiresAt(),
+                settings.plan().flatMap(id -> resources.get(Type.PLAN, id)).map(Resource::name),
+                settings.owner().flatMap(id -> resources.get(Type.ADMIN, id)).map(Resource::name));
     }
 }

@@ -19,7 +19,8 @@ class AuditWebhookTest {
     private final EngineFixture bench = new EngineFixture(NotificationController.audit());
 
     private void setUp(boolean audit) {
-        var settings = new WebhookSettings("example.org", new SealedSecret("x"), Severity.ALARM, audit);
+        var settings =
+                new WebhookSettings("example.org", new SealedSecret("x"), Severity.ALARM, audit, Optional.empty());
         bench.seed.change(Type.OWN_CLUSTER, "c", spec -> spec.withWebhook(Optional.of(settings)));
         bench.settle();
     }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class WebhookControllerTest {
     private static final WebhookSettings SETTINGS =
-            new WebhookSettings("example.org", new SealedSecret("x"), Severity.WARNING, false);
+            new WebhookSettings("example.org", new SealedSecret("x"), Severity.WARNING, false, Optional.empty());
 
     private final EngineFixture bench = new EngineFixture(NotificationController.webhook());
     private int events;

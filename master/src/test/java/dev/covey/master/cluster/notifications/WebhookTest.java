@@ -5,14 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.covey.master.vpn.limits.UsageCounter;
+import dev.covey.master.vpn.limits.UserLimitController;
 import dev.covey.master.wiring.ApiFixture;
 import dev.covey.master.wiring.TestApiClient;
 import dev.covey.model.json.Json;
+import dev.covey.runtime.control.EngineFixture;
+import dev.covey.runtime.resource.ResourceSeeder;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Base64;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import javax.crypto.Mac;
@@ -125,5 +133,31 @@ final class WebhookTest {
             assertThat(refused.text()).contains("HTTP status " + status).doesNotContain("hidden");
         }
         assertThat(taken).as("no redirect is followed").hasSize(3);
+    }
+
+    @Test
+    void aUsersEventsReachTheReceiverOnceWithTheirAccount() throws Exception {
+        var bench = new EngineFixture(new UserLimitController(), new WebhookOutbox(), NotificationController.webhook());
+        root.put(WEBHOOK, settings().replace("}", ",\"users\":true,\"severity\":\"notice\"}"));
+        var cluster = new Resources(fixture.store.view()).needOwnCluster();
+        bench.seed.create("c", cluster.spec()).create("ben", ResourceSeeder.userSpec(1, 10, Optional.empty()));
+        bench.settle().seed.commit(new TransactionBuilder(bench.store.view()).put(new UsageCounter(0, 12, 12).put(1)));
+        var sender = new WebhookSender((_, secret) -> ResourceSeeder.open(secret), fixture.time);
+
+        for (int i = 0; i < bench.pass(Duration.ofSeconds(5)).started.size(); i++) {
+            var started = bench.started.get(i);
+            started.end().complete(sender.send(cluster, ((WebhookEffect) started.effect()).message()));
+        }
+
+        assertThat(taken)
+                .allSatisfy(message -> {
+                    assertThat(message.signature())
+                            .isEqualTo(WebhookTarget.of("https://example.org", SECRET)
+                                    .sign(message.id(), Long.parseLong(message.time()), Json.utf8(message.body())));
+                    assertThat(message.body()).contains("\"name\":\"ben\",\"usedBytes\":12,\"dataLimitBytes\":10");
+                })
+                .extracting(message ->
+                        Json.readTree(Json.utf8(message.body())).path("type").asString())
+                .containsExactly("user_first_connected", "user_limited");
     }
 }

@@ -69,7 +69,7 @@ public final class SubscriptionPage {
                 "Expires",
                 account.expiresAt()
                         .map(end -> AmountFormatter.day(end) + " (UTC)")
-                        .orElse("never"));
+                        .orElse(account.state() == State.ON_HOLD ? "set at the first use" : "never"));
         page.append("</dl>\n");
     }
 

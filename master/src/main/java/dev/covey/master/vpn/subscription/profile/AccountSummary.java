@@ -25,7 +25,7 @@ public record AccountSummary(State state, long upload, long download, long limit
                         .map(from -> counter.plus(from.upBytes(), from.downBytes(), 0))
                         .orElse(counter));
         return new AccountSummary(
-                state(spec, used, now),
+                State.of(spec.settings(), used, now),
                 upload,
                 used - upload,
                 spec.settings().dataLimitBytes(),
@@ -36,18 +36,6 @@ public record AccountSummary(State state, long upload, long download, long limit
     private static long share(long used, UsageCounter counter) {
         double both = (double) counter.up() + counter.down();
         return both <= 0 ? 0 : Math.clamp(Math.round(used * (counter.up() / both)), 0, used);
-    }
-
-    private static State state(UserSpec spec, long used, Instant now) {
-        if (!spec.settings().enabled()) {
-            return State.DISABLED;
-        }
-        if (spec.settings().expiresAt().filter(end -> !now.isBefore(end)).isPresent()) {
-            return State.EXPIRED;
-        }
-        return spec.settings().dataLimitBytes() > 0 && used >= spec.settings().dataLimitBytes()
-                ? State.LIMITED
-                : State.ACTIVE;
     }
 
     /** Bytes that count against the limit. */

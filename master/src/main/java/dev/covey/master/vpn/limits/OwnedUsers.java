@@ -1,0 +1,56 @@
+package dev.covey.master.vpn.limits;
+
+import dev.covey.model.UserSpec;
+import dev.covey.model.json.Json;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What an administrator's users amount to. It is read from an index, so that a quota is checked without decoding all
+ * users: the row {@code x/owned/ADMIN/NUMBER} holds a user's data limit.
+ *
+ * @param users How many users they own.
+ * @param dataBytes The sum of those users' data limits.
+ */
+public record OwnedUsers(int users, long dataBytes) {
+
+    static final String PREFIX = "x/owned/";
+
+    /** Adds up the users of the administrator with this id. The sum stops at the largest long. */
+    public static OwnedUsers of(StoreView view, String admin) {
+        List<StoreRow> rows = view.list(prefix(admin));
+        return new OwnedUsers(
+                rows.size(),
+                rows.stream()
+                        .mapToLong(row -> Long.parseLong(new String(row.value(), StandardCharsets.UTF_8)))
+                        .reduce(0, (sum, limit) -> sum + Math.min(limit, Long.MAX_VALUE - sum)));
+    }
+
+    static String prefix(String admin) {
+        return PREFIX + admin + "/";
+    }
+
+    /** Adds to a transaction what the creation, change or deletion of a user does to the index. */
+    static void index(TransactionBuilder builder, Optional<UserSpec> before, Optional<UserSpec> after) {
+        Optional<String> oldRow = before.flatMap(OwnedUsers::row);
+        Optional<String> newRow = after.flatMap(OwnedUsers::row);
+        if (!oldRow.equals(newRow)) {
+            oldRow.ifPresent(builder::delete);
+        }
+        if (!oldRow.equals(newRow) || limit(before) != limit(after)) {
+            newRow.ifPresent(row -> builder.put(row, Json.utf8(Long.toString(limit(after)))));
+        }
+    }
+
+    static long limit(Optional<UserSpec> user) {
+        return user.map(spec -> spec.settings().dataLimitBytes()).orElse(0L);
+    }
+
+    private static Optional<String> row(UserSpec user) {
+        return user.settings().owner().map(admin -> prefix(admin) + user.number());
+    }
+}

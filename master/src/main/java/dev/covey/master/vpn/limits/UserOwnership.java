@@ -1,0 +1,125 @@
+package dev.covey.master.vpn.limits;
+
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandActor;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.kinds.WriteRequest;
+import dev.covey.model.AdminSpec;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.NoStatus;
+import dev.covey.model.PlanSpec;
+import dev.covey.model.ProblemException;
+import dev.covey.model.ResellerQuota;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.model.UserSettings;
+import dev.covey.model.UserSpec;
+import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.PendingChanges;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+
+/** Confines a reseller's writes to their own users and their quota. It checks what a write does, whatever its verb. */
+public final class UserOwnership {
+
+    private UserOwnership() {}
+
+    /** Returns the settings of a new user, who belongs to the reseller who creates them. */
+    public static UserSettings ofNewUser(UserSettings settings, CommandActor actor) {
+        return actor.isReseller() ? settings.withOwner(actor.owner()) : settings;
+    }
+
+    /** Plans a write to one user together with the index of {@link OwnedUsers}, or refuses it. */
+    public static CommandPlan guard(Command command, WriteRequest request, CommandContext context) {
+        boolean reseller = context.actor().isReseller();
+        if (reseller) {
+            checkRequest(request, context);
+        }
+        CommandPlan plan = command.plan(context);
+        String id = plan.subject().id();
+        PendingChanges pending = new PendingChanges(context.resources().view());
+        pending.add(List.of(), plan.builder().changes());
+        Optional<UserSpec> before = context.resources().get(Type.USER, id).map(Resource::spec);
+        Optional<UserSpec> after =
+                context.resources().at(pending).get(Type.USER, id).map(Resource::spec);
+        if (reseller && after.isPresent()) {
+            checkQuota(before, after.get(), plan.builder(), context);
+        }
+        OwnedUsers.index(plan.builder(), before, after);
+        return plan;
+    }
+
+    private static void checkRequest(WriteRequest request, CommandContext context) {
+        if (!request.target().isEmpty()) {
+            var _ = context.actor().find(context.resources(), Type.USER, request.target());
+        }
+        var account = account(context);
+        JsonNode owner = request.json().path("owner");
+        FieldChecks.require(
+                owner.isMissingNode() || List.of(account.id(), account.name()).contains(owner.asString("")),
+                "owner",
+                "cannot be changed by a reseller.");
+    }
+
+    /** A reseller who is over a lowered quota can still make every change that takes no more of it. */
+    private static void checkQuota(
+            Optional<UserSpec> before, UserSpec after, TransactionBuilder builder, CommandContext context) {
+        var account = account(context);
+        ResellerQuota quota = account.spec().quota().orElse(ResellerQuota.NONE);
+        long moreBytes = after.settings().dataLimitBytes() - OwnedUsers.limit(before);
+        if (quota.maxDataBytes() > 0) {
+            checkLimitHolds(before, after);
+        }
+        if (quota.equals(ResellerQuota.NONE) || (before.isPresent() && moreBytes <= 0)) {
+            return;
+        }
+        builder.expectUnchanged(OwnedUsers.prefix(account.id()));
+        OwnedUsers owned = OwnedUsers.of(context.resources().view(), account.id());
+        if (before.isEmpty() && quota.maxUsers() > 0 && owned.users() >= quota.maxUsers()) {
+            throw exceeded("You have %d of the %d users that your quota allows. Delete one, or ask an administrator."
+                    .formatted(owned.users(), quota.maxUsers()));
+        }
+        long leftBytes = Math.max(0, quota.maxDataBytes() - owned.dataBytes());
+        if (quota.maxDataBytes() > 0 && moreBytes > leftBytes) {
+            throw exceeded(String.format(
+                    Locale.ROOT,
+                    "Your data quota has only %.1f GB left. Lower a limit, or ask an administrator.",
+                    leftBytes / 1e9));
+        }
+    }
+
+    /** Refuses the ways in which a user would get more data than their limit counts for. */
+    private static void checkLimitHolds(Optional<UserSpec> before, UserSpec after) {
+        UserSettings now = after.settings();
+        Optional<UserSettings> was = before.map(UserSpec::settings);
+        FieldChecks.require(
+                now.dataLimitBytes() > 0 || (before.isPresent() && OwnedUsers.limit(before) == 0),
+                "dataLimitBytes",
+                "is required, because you have a data quota.");
+        FieldChecks.require(
+                now.reset().isEmpty()
+                        || now.reset().equals(was.flatMap(UserSettings::reset))
+                        || now.reset().equals(after.planTerms().flatMap(PlanSpec::reset)),
+                "reset",
+                "can only come from a plan, because you have a data quota.");
+        FieldChecks.require(
+                now.resetAnchor().equals(was.flatMap(UserSettings::resetAnchor)),
+                "resetAnchor",
+                "cannot be set, because you have a data quota.");
+        if (before.isPresent() && after.usedOffsetBytes() > before.get().usedOffsetBytes()) {
+            throw exceeded("You cannot reset usage, because you have a data quota. Raise the user's limit instead.");
+        }
+    }
+
+    private static Resource<AdminSpec, NoStatus> account(CommandContext context) {
+        return context.resources().require(Type.ADMIN, context.actor().owner());
+    }
+
+    private static ProblemException exceeded(String message) {
+        return CommandPreconditions.conflict("reseller_quota", message);
+    }
+}

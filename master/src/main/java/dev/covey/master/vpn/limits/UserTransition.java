@@ -1,0 +1,127 @@
+package dev.covey.master.vpn.limits;
+
+import dev.covey.model.ResetSchedule;
+import dev.covey.model.Resource;
+import dev.covey.model.UserSettings;
+import dev.covey.model.UserSpec;
+import dev.covey.model.UserStatus;
+import dev.covey.model.UserStatus.State;
+import java.time.Instant;
+import java.time.ZonedDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What time, traffic and their plan make of a user. It depends only on stored rows, so a new active master catches up
+ * on what was due in between, and repeats nothing.
+ *
+ * @param events what the webhook is told; none unless it wants users' events
+ */
+record UserTransition(UserSpec spec, UserStatus status, List<UserEvent> events) {
+
+    /** Returns the stored status, or the one that needs no row. */
+    static UserStatus statusOf(Resource<UserSpec, UserStatus> user) {
+        return user.status()
+                .orElseGet(() -> new UserStatus(State.ACTIVE, user.meta().createdAt()));
+    }
+
+    /**
+     * Computes the transition.
+     *
+     * @param spec the user's specification with the current terms of their plan
+     * @param now cluster time in the cluster's time zone
+     * @param announces whether the webhook wants users' events
+     */
+    static UserTransition of(
+            Resource<UserSpec, UserStatus> user,
+            UserSpec spec,
+            UsageCounter counter,
+            ZonedDateTime now,
+            boolean announces) {
+        Instant time = now.toInstant();
+        UserStatus was = statusOf(user);
+        long traffic = counter.up() + counter.down();
+        boolean firstUse = was.unusedAtBytes().filter(bytes -> traffic > bytes).isPresent();
+        UserSettings settings = afterHold(spec.settings(), firstUse, time);
+
+        // The reset of a user who cannot connect anyway waits until they can.
+        Optional<Instant> due = was.nextResetAt()
+                .filter(at -> !time.isBefore(at) && settings.reset().isPresent());
+        boolean resets = due.isPresent() && State.of(settings, 0, time).allowsAccess();
+        long offset = resets ? counter.weighted() : spec.usedOffsetBytes();
+        Instant anchor = settings.resetAnchor().orElse(user.meta().createdAt());
+        long used = counter.used(offset);
+
+        State state = State.of(settings, used, time);
+        boolean awaitsUse = settings.startsOnFirstUse() || (announces && traffic == 0 && used == 0);
+        long limit = settings.dataLimitBytes();
+        UserStatus status = new UserStatus(
+                state,
+                state == was.state() ? was.since() : time,
+                due.filter(_ -> !resets)
+                        .or(() -> settings.reset()
+                                .map(text -> ResetSchedule.parse(text).next(now, anchor))),
+                Optional.of(traffic).filter(_ -> awaitsUse),
+                settings.expiresAt()
+                        .filter(at -> announces
+                                && settings.enabled()
+                                && time.isBefore(at)
+                                && !time.isBefore(at.minus(UserEvent.EXPIRY_NOTICE))),
+                Optional.of(limit).filter(_ -> announces && limit > 0 && used >= limit - limit / 5));
+        return new UserTransition(
+                spec.withSettings(settings).withUsageOffset(offset),
+                status,
+                announces ? events(user, status, firstUse, traffic) : List.of());
+    }
+
+    /** Returns when time alone changes the user again. */
+    Optional<Instant> nextChange(Instant now) {
+        UserSettings settings = spec.settings();
+        return Stream.of(
+                        status.nextResetAt(),
+                        settings.holdUntil(),
+                        settings.expiresAt(),
+                        settings.expiresAt().map(at -> at.minus(UserEvent.EXPIRY_NOTICE)))
+                .flatMap(Optional::stream)
+                .filter(now::isBefore)
+                .min(Comparator.naturalOrder());
+    }
+
+    private static UserSettings afterHold(UserSettings settings, boolean firstUse, Instant now) {
+        boolean overdue = settings.enabled()
+                && settings.holdUntil().filter(at -> !now.isBefore(at)).isPresent();
+        return settings.startsOnFirstUse() && (firstUse || overdue)
+                ? settings.startedAt(now.truncatedTo(ChronoUnit.SECONDS))
+                : settings;
+    }
+
+    /** A user who is created expired or with used traffic, as by an import, is no news. */
+    private static List<UserEvent> events(
+            Resource<UserSpec, UserStatus> user, UserStatus now, boolean firstUse, long traffic) {
+        UserStatus was = statusOf(user);
+        boolean changed = now.state() != was.state();
+        boolean createdExpired = user.meta().generation() == 1
+                && user.spec()
+                        .settings()
+                        .expiresAt()
+                        .filter(user.meta().createdAt()::isAfter)
+                        .isPresent();
+        return Stream.of(UserEvent.values())
+                .filter(event -> switch (event) {
+                    case FIRST_CONNECTED -> firstUse;
+                    case NEAR_LIMIT ->
+                        traffic > 0 && now.state().allowsAccess() && isNew(was.announcedLimit(), now.announcedLimit());
+                    case LIMITED -> traffic > 0 && changed && now.state() == State.LIMITED;
+                    case EXPIRING -> isNew(was.announcedExpiry(), now.announcedExpiry());
+                    case EXPIRED -> !createdExpired && changed && now.state() == State.EXPIRED;
+                })
+                .toList();
+    }
+
+    private static boolean isNew(Optional<?> was, Optional<?> now) {
+        return now.isPresent() && !now.equals(was);
+    }
+}

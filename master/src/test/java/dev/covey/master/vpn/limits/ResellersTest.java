@@ -1,0 +1,213 @@
+package dev.covey.master.vpn.limits;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.covey.master.elastic.ElasticFixture;
+import dev.covey.master.platform.api.AccessLevel;
+import dev.covey.master.platform.api.ApiEndpoint;
+import dev.covey.master.wiring.ApiFixture;
+import dev.covey.master.wiring.EventReader;
+import dev.covey.master.wiring.MasterApi;
+import dev.covey.master.wiring.TestApiClient;
+import dev.covey.model.AccessRole;
+import dev.covey.model.AdminSpec;
+import dev.covey.model.ElasticClusterSpec;
+import dev.covey.model.InstanceClass;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.LaunchSettings;
+import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.runtime.resource.ResourceSeeder;
+import dev.covey.runtime.resource.TransactionBuilder;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
+
+/** A hostile reseller, rita, beside another one, rob. */
+@Timeout(120)
+final class ResellersTest {
+
+    private static final String SELF = "/v1/clusters/self";
+    private static final String USERS = SELF + "/users";
+
+    private final ApiFixture fixture = new ApiFixture();
+    private final TestApiClient nobody = fixture.start();
+    private final TestApiClient root = nobody.root();
+    private final TestApiClient rita = reseller("rita");
+    private final TestApiClient rob = reseller("rob");
+
+    @AfterEach
+    void stop() {
+        fixture.close();
+    }
+
+    private static String json(String fields) {
+        return "{" + fields.replace("'", "\"") + "}";
+    }
+
+    private TestApiClient reseller(String name) {
+        new ResourceSeeder(fixture.store).create(name, new AdminSpec(AccessRole.RESELLER, "", false));
+        return token(name, "reseller");
+    }
+
+    private TestApiClient token(String owner, String role) {
+        var made = root.post("/v1/tokens", json("'name':'%s-%s','owner':'%1$s','role':'%2$s'".formatted(owner, role)));
+        return nobody.with(
+                "Authorization", "Bearer " + made.json().path("token").asString());
+    }
+
+    private static List<String> each(TestApiClient.Answer list, String field) {
+        return list.json().findValuesAsString(field);
+    }
+
+    @Test
+    void everyEndpointIsRefusedUnlessItIsListedHere() {
+        String open = "GET ~/(watch|time|(plans|routes)(/x)?)|.* ~/users(:bulk|/x.*)?|.* /v1/session.*";
+        new ResourceSeeder(fixture.store)
+                .create(
+                        "x",
+                        new ElasticClusterSpec(ElasticFixture.specOf(new WorkerInstanceSpec(
+                                "image",
+                                "flavor",
+                                true,
+                                List.of(),
+                                Map.of(),
+                                List.of(),
+                                new InstanceSpec.Placement("", "", "", ""),
+                                InstanceClass.REPLICA,
+                                LaunchSettings.NONE))));
+        for (ApiEndpoint endpoint : MasterApi.endpoints(fixture.dependencies())) {
+            String method = endpoint.route().method().name();
+            String path = endpoint.route().template().replaceAll("\\{\\w+}", "x");
+            if (endpoint.access() != AccessLevel.PUBLIC
+                    && endpoint.access() != AccessLevel.NEARBY
+                    && !(method + " " + path.replace(SELF, "~")).matches(open)) {
+                assertThat(rita.send(method, path, Optional.empty()).code())
+                        .as("%s %s", method, path)
+                        .isEqualTo("insufficient_role");
+            }
+        }
+    }
+
+    @Test
+    void onEveryEndpointAnotherResellersUserLooksLikeAMissingOne() {
+        List<String> missing = answersAbout("theirs");
+        assertThat(rob.post(USERS, json("'name':'theirs'")).status()).isEqualTo(201);
+
+        assertThat(answersAbout("theirs")).hasSizeGreaterThan(20).isEqualTo(missing);
+        assertThat(rob.get(USERS + "/theirs/link").status()).isEqualTo(200);
+    }
+
+    private List<String> answersAbout(String user) {
+        return MasterApi.endpoints(fixture.dependencies()).stream()
+                .map(ApiEndpoint::route)
+                .filter(route -> route.template().startsWith(USERS + "/{"))
+                .flatMap(route -> {
+                    String method = route.method().name();
+                    String path = route.template().replaceAll("\\{\\w+}", user);
+                    return Stream.of(
+                            rita.send(method, path, Optional.empty()),
+                            rita.send(method, path + "?plan=true", Optional.empty()),
+                            rita.with("If-Match", "1").send(method, path, Optional.empty()));
+                })
+                .map(TestApiClient.Answer::text)
+                .toList();
+    }
+
+    @Test
+    void listsAndBulkRequestsHoldOnlyTheirUsers() {
+        root.post(USERS, json("'name':'nobodys'"));
+        rob.post(USERS, json("'name':'theirs'"));
+        rita.post(USERS, json("'name':'mine'"));
+
+        assertThat(each(rita.get(USERS + "?sort=-usedBytes"), "name")).containsExactly("mine");
+        assertThat(rita.patch(USERS + "/mine", json("'owner':null")).text()).contains("cannot be changed");
+        assertThat(rita.post(USERS, json("'name':'gift','owner':'rob'")).text()).contains("cannot be changed");
+        assertThat(root.delete("/v1/admins/rita").code()).isEqualTo("in_use");
+        assertThat(each(rita.post(USERS + ":bulk", json("'action':'delete','filter':'enabled=true'")), "name"))
+                .containsExactly("mine");
+        rita.post(USERS + ":bulk", json("'action':'delete','items':[{'name':'theirs'},{'name':'nobodys'}]"));
+        assertThat(each(root.get(USERS), "name")).containsExactly("nobodys", "theirs");
+    }
+
+    @Test
+    void aStreamSaysNothingAboutOthersAndDropsAUserWhoIsTakenAway() throws IOException {
+        rob.post(USERS, json("'name':'theirs'"));
+        try (EventReader events = rita.events(SELF + "/watch?kinds=users,events,nodes,clusters,audit,metrics")) {
+            assertThat(events.next().name()).isEqualTo("synced");
+            rob.patch(USERS + "/theirs", json("'note':'secret'"));
+            rob.delete(USERS + "/theirs");
+            JsonNode id = rita.post(USERS, json("'name':'mine'")).json().path("id");
+            assertThat(events.next().data().path("id")).isEqualTo(id);
+
+            root.patch(USERS + "/mine", json("'owner':'rob'"));
+            assertThat(events.next().name()).isEqualTo("users.delete");
+        }
+        assertThat(OwnedUsers.of(fixture.store.view(), "rita").users()).isZero();
+        assertThat(OwnedUsers.of(fixture.store.view(), "rob").users()).isOne();
+    }
+
+    @Test
+    void neitherAHeaderNorAnOlderTokenMakesThemAViewer() {
+        assertThat(rita.with("Covey-Role", "viewer").get(USERS).status()).isEqualTo(400);
+        assertThat(rita.with("Covey-Role", "admin").get(SELF).status()).isEqualTo(403);
+        TestApiClient older = token("victor", "viewer");
+        root.patch("/v1/admins/victor", json("'role':'reseller'"));
+        assertThat(older.get(USERS).status()).isEqualTo(401);
+    }
+
+    @Test
+    void theQuotaOfUsersHoldsInBulkAndInParallel() {
+        root.patch("/v1/admins/rita", json("'maxUsers':2"));
+        rita.post(USERS + ":bulk", json("'action':'create','items':[{'name':'a'},{'name':'b'},{'name':'c'}]"));
+        assertThat(each(root.get(USERS), "name")).containsExactly("a", "b");
+
+        rita.delete(USERS + "/a");
+        assertThat(IntStream.range(0, 8)
+                        .boxed()
+                        .gather(Gatherers.mapConcurrent(
+                                8,
+                                n -> rita.post(USERS, json("'name':'u" + n + "'"))
+                                        .status())))
+                .containsOnly(201, 409)
+                .containsOnlyOnce(201);
+    }
+
+    @Test
+    void theQuotaOfDataCannotBeAvoidedByResetsOrPlans() {
+        root.patch("/v1/admins/rita", json("'maxDataBytes':100"));
+        root.post(SELF + "/plans", json("'name':'small','dataLimitBytes':60,'reset':'monthly'"));
+        root.post(SELF + "/plans", json("'name':'flat'"));
+        assertThat(rita.post(USERS, json("'name':'a','plan':'small'")).status()).isEqualTo(201);
+        new ResourceSeeder(fixture.store)
+                .commit(new TransactionBuilder(fixture.store.view()).put(new UsageCounter(0, 9, 9).put(1)));
+
+        assertThat(List.of(
+                        rita.post(USERS, json("'name':'b','plan':'small'")),
+                        rita.post(USERS, json("'name':'b'")),
+                        rita.post(USERS + "/a:reset", "")))
+                .allMatch(answer -> answer.text().contains("data quota"));
+        for (String change : List.of(
+                "'dataLimitBytes':101",
+                "'dataLimitBytes':" + Long.MAX_VALUE,
+                "'plan':'flat'",
+                "'reset':'daily'",
+                "'resetAnchor':'2031-01-01T00:00:00Z'")) {
+            assertThat(rita.patch(USERS + "/a", json(change)).text()).as(change).contains("data quota");
+        }
+        root.patch("/v1/admins/rita", json("'maxDataBytes':10"));
+        rita.patch(USERS + "/a", json("'dataLimitBytes':50"));
+        assertThat(rita.get("/v1/session")
+                        .json()
+                        .at("/reseller/owned/dataBytes")
+                        .asLong())
+                .isEqualTo(50);
+    }
+}
