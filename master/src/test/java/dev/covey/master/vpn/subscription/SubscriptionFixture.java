@@ -147,7 +147,7 @@ public final class SubscriptionFixture {
 
     /** What was counted of a user. */
     public SubscriptionFixture counted(long number, long up, long down, long weighted) {
-        RowMutation.Put put = (RowMutation.Put) new UsageCounter(up, down, weighted).put(number);
+        RowMutation.Put put = new UsageCounter(up, down, weighted).put(number);
         seed.commit(new TransactionBuilder(store.view()).put(put.key(), put.value()));
         return this;
     }
