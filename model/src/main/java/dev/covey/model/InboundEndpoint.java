@@ -86,11 +86,6 @@ public record InboundEndpoint(
         return way.keyBytes() > 0 ? publicKey + ":" + account.secret() : account.secret();
     }
 
-    /** The application protocols that a client offers in TLS. An upgrade needs HTTP/1.1. */
-    public List<String> alpn() {
-        return way.transport().upgrades() ? List.of("http/1.1") : List.of("h2", "http/1.1");
-    }
-
     /** The host as it stands in a URL: IPv6 addresses in brackets (RFC 3986, 3.2.2). */
     public static String inUrl(String host) {
         return host.indexOf(':') < 0 ? host : "[" + host + "]";

@@ -263,6 +263,14 @@ public record InboundSettings(
                 : given;
     }
 
+    /** Whether one handshake serves both inbounds, so that they need the same key or certificate. */
+    public boolean sharesHandshake(InboundSettings other) {
+        return node.equals(other.node)
+                && port == other.port
+                && security == other.security
+                && Set.copyOf(acceptedNames()).equals(Set.copyOf(other.acceptedNames()));
+    }
+
     /** Returns a copy with other values, by the names of their fields. */
     public InboundSettings with(Map<String, ?> changes) {
         ObjectNode fields = Json.tree(this);

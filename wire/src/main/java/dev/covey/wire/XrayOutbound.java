@@ -36,7 +36,7 @@ public final class XrayOutbound {
                         .put("shortId", to.shortId());
             case TLS -> {
                 ObjectNode tls = handshake(stream, "tlsSettings", to);
-                to.alpn().forEach(tls.putArray("alpn")::add);
+                to.way().transport().alpn().forEach(tls.putArray("alpn")::add);
                 pin(to).ifPresent(hash -> tls.put("pinnedPeerCertSha256", hash));
             }
             case NONE -> {}

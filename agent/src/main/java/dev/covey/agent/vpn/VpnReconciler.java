@@ -6,6 +6,7 @@ import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.agent.platform.time.ClusterTimeEstimate;
 import dev.covey.agent.vpn.driver.DriverException;
 import dev.covey.agent.vpn.driver.InboundConfig;
+import dev.covey.agent.vpn.driver.PortLayout;
 import dev.covey.agent.vpn.driver.VpnDriver;
 import dev.covey.runtime.task.StepLoop;
 import dev.covey.wire.v1.Item;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -46,6 +48,7 @@ public final class VpnReconciler implements StepLoop.Step {
     private final OpenInbounds inbounds;
     private final Set<Long> dirtyUsers = new HashSet<>();
     private final Map<String, InboundFailure> failures = new HashMap<>();
+    private final Map<String, InboundConfig> placed = new TreeMap<>();
     private String core = "";
     private boolean dirtyInbounds = true;
     private boolean needsRefresh;
@@ -184,10 +187,13 @@ public final class VpnReconciler implements StepLoop.Step {
             Set<String> servable = new HashSet<>(table.inbounds().keySet());
             servable.removeAll(refused.keySet());
             inbounds.keepOnly(servable);
-            driver.route(table.inbounds().values().stream()
-                    .flatMap(assignedInbound -> assignedInbound.inbound().stream())
-                    .filter(inbound -> servable.contains(inbound.id()))
-                    .toList());
+            placed.clear();
+            PortLayout.arrange(table.inbounds().values().stream()
+                            .flatMap(assignedInbound -> assignedInbound.inbound().stream())
+                            .filter(inbound -> servable.contains(inbound.id()))
+                            .toList())
+                    .forEach(inbound -> placed.put(inbound.id(), inbound));
+            driver.route(List.copyOf(placed.values()));
         }
         for (Map.Entry<String, AssignedInbound> entry : table.inbounds().entrySet()) {
             String key = INBOUND + entry.getKey();
@@ -234,7 +240,7 @@ public final class VpnReconciler implements StepLoop.Step {
 
     private void converge(AssignedInbound assignedInbound, boolean fullSync, long clusterMillis)
             throws DriverException {
-        InboundConfig inbound = assignedInbound.inbound().orElseThrow();
+        InboundConfig inbound = Objects.requireNonNull(placed.get(assignedInbound.id()));
         if (!inbounds.isOpen(inbound.id(), inbound.fingerprint())) {
             inbounds.open(inbound, table.admitted(assignedInbound, clusterMillis));
         } else if (fullSync) {

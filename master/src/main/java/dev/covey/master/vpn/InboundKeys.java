@@ -50,8 +50,7 @@ record InboundKeys(StoreSealer seals) {
                 .map(old -> old.spec().settings());
         var joined = siblings(spec, change).stream()
                 .findFirst()
-                .filter(_ -> before.filter(was -> PortSharingCheck.shareHandshake(was, given))
-                        .isEmpty());
+                .filter(_ -> before.filter(was -> was.sharesHandshake(given)).isEmpty());
         if (joined.isPresent()) {
             spec = copy(joined.get().spec(), joined.get().key(), spec, change.key());
         }
@@ -82,8 +81,7 @@ record InboundKeys(StoreSealer seals) {
 
     private static List<Resource<InboundSpec, InboundStatus>> siblings(InboundSpec spec, ResourceChange change) {
         return PortSharingCheck.neighbors(spec.settings(), change.key().id(), change.resources()).stream()
-                .filter(other -> PortSharingCheck.shareHandshake(
-                        spec.settings(), other.spec().settings()))
+                .filter(other -> spec.settings().sharesHandshake(other.spec().settings()))
                 .toList();
     }
 
@@ -92,7 +90,8 @@ record InboundKeys(StoreSealer seals) {
         var certificate =
                 source.certificate().map(held -> new DomainSpec.Certificate(held.chain(), reseal.apply(held.key())));
         return source.tls()
-                .map(tls -> target.withTls(new InboundTls(tls.acme(), certificate, tls.selfSigned(), "")))
+                .map(tls ->
+                        target.withTls(new InboundTls(tls.acme(), certificate, tls.selfSigned(), tls.issuedBy(), "")))
                 .orElseGet(() ->
                         target.withKeys(reseal.apply(source.privateKey()), source.publicKey(), source.shortIds()));
     }
@@ -113,8 +112,9 @@ record InboundKeys(StoreSealer seals) {
             return uploaded(spec, given, change);
         }
         Optional<InboundTls> usable = spec.tls()
-                .filter(_ ->
-                        leaf(spec).filter(held -> HostNames.cover(held, name)).isPresent());
+                .filter(_ -> InboundCertificates.leaf(spec)
+                        .filter(held -> HostNames.cover(held, name))
+                        .isPresent());
         boolean ordered = spec.tls().flatMap(InboundTls::acme).isPresent();
         if (!otherIssuer && !ordered && usable.isPresent()) {
             return usable.get();
@@ -140,6 +140,7 @@ record InboundKeys(StoreSealer seals) {
                         .or(() -> Optional.of(acme(given, change))),
                 usable.flatMap(InboundTls::certificate),
                 usable.filter(InboundTls::selfSigned).isPresent(),
+                usable.map(InboundTls::issuedBy).orElse(""),
                 spec.tls().map(InboundTls::challenge).orElse(""));
     }
 
@@ -183,15 +184,7 @@ record InboundKeys(StoreSealer seals) {
                 Optional.empty(),
                 Optional.of(new DomainSpec.Certificate(PemCodec.text(chain), seals.seal(inbound.specRow(), key))),
                 leaf.getIssuerX500Principal().equals(leaf.getSubjectX500Principal()),
+                "",
                 "");
-    }
-
-    static Optional<X509Certificate> leaf(InboundSpec spec) {
-        return spec.certificate()
-                .map(held -> PemCodec.certificates(held.chain()).getFirst());
-    }
-
-    static Optional<Instant> expiry(InboundSpec spec) {
-        return leaf(spec).map(held -> held.getNotAfter().toInstant());
     }
 }

@@ -85,7 +85,8 @@ public final class InboundStatusController implements Controller {
                 node,
                 ObservedInbound.of(context.view(), inbound.id()),
                 ProbeVerdict.of(context.view(), inbound.id()));
-        InboundStatus now = entry.state() == State.ACTIVE ? ofChain(inbound, entry, context) : entry;
+        InboundStatus reported = entry.state() == State.ACTIVE ? ofChain(inbound, entry, context) : entry;
+        InboundStatus now = InboundCertificates.apply(reported, inbound.spec(), context.time());
         TransactionBuilder builder = context.newTransaction();
         builder.status(inbound.key(), now);
         boolean changed = inbound.status().filter(s -> s.state() == now.state()).isEmpty();
@@ -94,7 +95,10 @@ public final class InboundStatusController implements Controller {
         }
         probeEvent(inbound, now).ifPresent(event -> context.event(builder, event));
         String why = now.why().isEmpty() ? "" : ": " + now.why();
-        return ReconcilePlan.of(builder, inbound.name() + " is " + EnumNames.of(now.state()) + why);
+        ReconcilePlan plan = ReconcilePlan.of(builder, inbound.name() + " is " + EnumNames.of(now.state()) + why);
+        return InboundCertificates.nextChange(inbound.spec(), context.time())
+                .map(plan::withRequeueAfter)
+                .orElse(plan);
     }
 
     /** Returns the status that names the first hop that is broken, or else the first that is not ready. */

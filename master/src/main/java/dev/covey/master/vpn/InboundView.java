@@ -52,7 +52,7 @@ public record InboundView(
                 spec.hops().stream().map(InboundHop::port).toList(),
                 spec.settings().way().title(),
                 spec.settings().way().legacy(),
-                InboundKeys.expiry(spec),
+                InboundCertificates.expiry(spec),
                 spec.settings().security() == WayIn.Security.REALITY ? spec.publicKey() : "",
                 spec.shortIds(),
                 new Health(status.state(), status.why(), status.observedGeneration(), status.reason()),

@@ -16,7 +16,6 @@ import dev.covey.runtime.resource.Resources;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Checks that a worker can tell apart the inbounds on one port: by server name, then by their first bytes. */
@@ -36,13 +35,6 @@ final class PortSharingCheck {
                         && each.spec().port() == own.port()
                         && !each.id().equals(id))
                 .toList();
-    }
-
-    /** Whether one handshake serves both inbounds of a worker, so that they need the same key or certificate. */
-    static boolean shareHandshake(InboundSettings one, InboundSettings other) {
-        return one.port() == other.port()
-                && one.security() == other.security()
-                && Set.copyOf(one.acceptedNames()).equals(Set.copyOf(other.acceptedNames()));
     }
 
     /** Refuses settings that collide with another inbound, and returns whether there are others on the port. */
@@ -81,12 +73,12 @@ final class PortSharingCheck {
 
     /** Returns why two inbounds cannot share their port. */
     static Optional<String> obstacle(InboundSettings one, InboundSettings other) {
-        if (one.way().usesUdpPort()
-                || other.way().usesUdpPort()
+        if (needsOwnPort(one)
+                || needsOwnPort(other)
                 || one.acceptedNames().isEmpty() != other.acceptedNames().isEmpty()) {
-            return Optional.of("Shadowsocks shares no port, and a way without TLS only with others of its kind.");
+            return Optional.of("Without TLS or Reality, only WebSocket paths can share a port.");
         }
-        if (!shareHandshake(one, other)) {
+        if (!one.sharesHandshake(other)) {
             return Optional.of("To share it, they need different DNS names, or the same names and security.")
                     .filter(_ -> !Collections.disjoint(one.acceptedNames(), other.acceptedNames())
                             || (takesAnyName(one) && takesAnyName(other)));
@@ -100,6 +92,10 @@ final class PortSharingCheck {
         }
         return Optional.of("To share it under one name, they need the same masquerade site.")
                 .filter(_ -> !site(one).equals(site(other)));
+    }
+
+    private static boolean needsOwnPort(InboundSettings inbound) {
+        return inbound.security() == WayIn.Security.NONE && !inbound.transport().upgrades();
     }
 
     private static boolean takesAnyName(InboundSettings inbound) {

@@ -47,6 +47,7 @@ import dev.covey.master.platform.metrics.NodeLiveness;
 import dev.covey.master.platform.metrics.NodeMetrics;
 import dev.covey.master.platform.operations.OperationEffect;
 import dev.covey.master.platform.operations.OperationScheduler;
+import dev.covey.master.vpn.InboundCertificateOrders;
 import dev.covey.master.vpn.InboundStatusController;
 import dev.covey.master.vpn.RoutesController;
 import dev.covey.master.vpn.limits.UserLimitController;
@@ -228,6 +229,7 @@ final class LeaderTerm {
                 new CertificatesController(),
                 new OperationScheduler(new PublicCertificateOrders()),
                 new OperationScheduler(new DomainCertificateOrders()),
+                new OperationScheduler(new InboundCertificateOrders()),
                 new StandInController(),
                 NotificationController.mail(),
                 NotificationController.webhook(),

@@ -1,5 +1,6 @@
 package dev.covey.node.process;
 
+import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.master.cluster.certificates.AcmeAccount;
 import dev.covey.master.platform.api.StoreReader;
 import dev.covey.master.platform.http.ApiRequest;
@@ -7,21 +8,20 @@ import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.server.EmbeddedHttpServer;
 import dev.covey.master.platform.server.HttpLimits;
 import dev.covey.master.platform.server.ListenerPolicy;
-import dev.covey.model.Resource;
-import dev.covey.model.Type;
 import dev.covey.node.preflight.PreflightChecks;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves ACME HTTP-01 challenges on port 80 (RFC 8555, 8.3). It is open as long as the cluster's certificate comes from
- * one, and has nothing else. Safe from any thread.
+ * Serves ACME HTTP-01 challenges on port 80 (RFC 8555, 8.3). It is open only while there is an account to answer for,
+ * and has nothing else. Safe from any thread.
  */
 final class AcmeChallengeListener implements AutoCloseable {
 
@@ -35,21 +35,39 @@ final class AcmeChallengeListener implements AutoCloseable {
             new HttpLimits(64, 8 * 1024, 8, Duration.ofSeconds(10), Duration.ofSeconds(10), Duration.ofSeconds(10));
 
     private final NodeContext context;
-    private final StoreReader reader;
+    private final Supplier<Optional<String>> thumbprint;
     private @Nullable EmbeddedHttpServer server;
     private boolean failing;
 
-    AcmeChallengeListener(NodeContext context, StoreReader reader) {
+    private AcmeChallengeListener(NodeContext context, Supplier<Optional<String>> thumbprint) {
         this.context = context;
-        this.reader = reader;
+        this.thumbprint = thumbprint;
     }
 
-    /** Opens or closes the port to match the cluster's ACME settings. */
+    /** Answers as long as the masters' certificate comes from an ACME service. */
+    static AcmeChallengeListener ofMaster(NodeContext context, StoreReader reader) {
+        return new AcmeChallengeListener(
+                context,
+                () -> reader.local()
+                        .ownCluster()
+                        .flatMap(cluster -> cluster.spec().acme())
+                        .flatMap(_ -> AcmeAccount.of(reader.local().view()))
+                        .map(AcmeAccount::thumbprint));
+    }
+
+    /** Answers while the certificate of one of this worker's inbounds is being ordered. */
+    static AcmeChallengeListener ofWorker(NodeContext context, DesiredState desired) {
+        return new AcmeChallengeListener(
+                context,
+                () -> desired.withPrefix("inbound/").items().values().stream()
+                        .map(item -> item.getInbound().getAcmeAccount())
+                        .filter(account -> !account.isEmpty())
+                        .findAny());
+    }
+
+    /** Opens or closes the port. */
     synchronized void reconcile() {
-        boolean wanted = reader.local().list(Type.OWN_CLUSTER).stream()
-                .map(Resource::spec)
-                .anyMatch(cluster -> cluster.acme().isPresent());
-        if (!wanted) {
+        if (thumbprint.get().isEmpty()) {
             close();
         } else if (server == null) {
             open();
@@ -62,14 +80,14 @@ final class AcmeChallengeListener implements AutoCloseable {
             server = EmbeddedHttpServer.start(
                     new EmbeddedHttpServer.Listen(
                             listen, HTTP, Optional.empty(), BOUNDS, ListenerPolicy.terse(List::of)),
-                    request -> answer(request, thumbprint()),
+                    request -> answer(request, thumbprint.get()),
                     context.clock(),
                     context.tasks());
             failing = false;
         } else if (!failing) {
             failing = true;
-            LOG.error("Cannot open port 80 for the ACME challenge: it is in use or this user may not open it. Stop"
-                    + " the program that uses it.");
+            LOG.warn("Cannot open port 80 for the ACME challenge: it is in use or this user may not open it. Stop"
+                    + " the program that uses it, unless that is Covey.");
         }
     }
 
@@ -83,10 +101,6 @@ final class AcmeChallengeListener implements AutoCloseable {
                 .filter(_ -> asked)
                 .map(account -> text(200, segments.getLast() + "." + account))
                 .orElseGet(() -> ApiResponse.bare(404));
-    }
-
-    private Optional<String> thumbprint() {
-        return AcmeAccount.of(reader.local().view()).map(AcmeAccount::thumbprint);
     }
 
     private static ApiResponse text(int status, String text) {

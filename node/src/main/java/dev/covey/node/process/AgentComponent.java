@@ -53,6 +53,7 @@ import dev.covey.wire.v1.NodeRequest;
 import dev.covey.wire.v1.SubscriptionsItem;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -194,7 +195,12 @@ final class AgentComponent implements AutoCloseable {
         HostPrograms programs = new HostPrograms(System.getenv().getOrDefault("PATH", ""));
         FloatingAddressDriver floating =
                 new FloatingAddressDriver(context.directory().agent().resolve("floating"), System.getenv());
+        AcmeChallengeListener challenges = stack.add(AcmeChallengeListener.ofWorker(context, desired));
         List<StepLoop> others = List.of(
+                loop("challenges", _ -> {
+                    challenges.reconcile();
+                    return Duration.ofHours(1);
+                }),
                 loop("balancers", new LoadBalancerReconciler(desired, proxy, Optional.of(floating), report)),
                 loop("firewall", firewall),
                 loop("member-ports", new MemberPortGuard(node, desired, programs, report)),

@@ -45,6 +45,7 @@ import dev.covey.master.platform.operations.JobRegistry;
 import dev.covey.master.platform.operations.OperationJob;
 import dev.covey.master.platform.server.EmbeddedHttpServer;
 import dev.covey.master.platform.server.HttpLimits;
+import dev.covey.master.vpn.InboundCertificateJob;
 import dev.covey.master.vpn.TlsProbe;
 import dev.covey.master.wiring.ApiDependencies;
 import dev.covey.master.wiring.ControlPlane;
@@ -168,7 +169,7 @@ final class MasterComponent implements MemberComponent {
         issued = new IssuedCertificate(store, keys, server);
         selfSigned = new SelfSignedCertificate(context);
         StoreReader reader = new StoreReader(store, cache, context.clock());
-        answers = stack.add(new AcmeChallengeListener(context, reader));
+        answers = stack.add(AcmeChallengeListener.ofMaster(context, reader));
         context.images().claim();
         metrics = new ClusterMetrics();
         provisioning = new ProvisioningComponent(
@@ -241,6 +242,7 @@ final class MasterComponent implements MemberComponent {
                                 new SuccessorCaFactory(keys::authority, keys, time::now, context.ids()::secret)),
                         new AcmeOrderJob(
                                 AcmeSettings.OPERATION, new JobCommandRunner(commands()), keys, context.clock()),
+                        new InboundCertificateJob(new JobCommandRunner(commands()), keys, context.clock()),
                         new AcmeOrderJob(DomainSpec.OPERATION, new JobCommandRunner(commands()), keys, context.clock()),
                         new SnapshotJob(receiver, TaskRunner::pause),
                         new ImagePullJob(receiver, keys.secrets().unsealer()),

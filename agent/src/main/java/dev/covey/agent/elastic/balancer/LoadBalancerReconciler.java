@@ -55,7 +55,7 @@ public final class LoadBalancerReconciler implements StepLoop.Step {
         Map<String, BalancerItem> wanted = new TreeMap<>();
         DesiredState.Section section = desired.withPrefix(PREFIX);
         for (Item item : section.items().values()) {
-            wanted.put(item.getBalancer().getId(), item.getBalancer());
+            wanted.put(item.getBalancer().getId(), withChallenges(item.getBalancer()));
         }
         // The state on disk may be lost or behind, so only a master can stop a load balancer.
         if (section.incarnation() != 0) {
@@ -71,6 +71,20 @@ public final class LoadBalancerReconciler implements StepLoop.Step {
         floating.ifPresent(addresses -> addresses.claim(wanted.values(), statuses, PREFIX));
         report.items(PREFIX, statuses);
         return wanted.isEmpty() ? IDLE : POLL_INTERVAL;
+    }
+
+    /** The sites hold port 80, so they also answer the ACME challenges of this worker's inbounds. */
+    private BalancerItem withChallenges(BalancerItem balancer) {
+        if (balancer.getSite().getHttpPort() == 0) {
+            return balancer;
+        }
+        BalancerItem.Builder site = balancer.toBuilder();
+        desired.withPrefix("inbound/").items().values().stream()
+                .map(Item::getInbound)
+                .filter(inbound -> !inbound.getAcmeAccount().isEmpty())
+                .forEach(inbound -> inbound.getServerNamesList()
+                        .forEach(name -> site.getSiteBuilder().putInboundChallenges(name, inbound.getAcmeAccount())));
+        return site.build();
     }
 
     private ItemStatus serve(BalancerItem balancer) {

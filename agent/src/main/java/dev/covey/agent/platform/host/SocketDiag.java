@@ -74,6 +74,14 @@ public final class SocketDiag {
         }
     }
 
+    /** Returns whether exactly this connection exists. */
+    public boolean exists(TcpFlow flow) throws IOException {
+        try (NetlinkSocket netlink = new NetlinkSocket(NETLINK_SOCK_DIAG)) {
+            ByteBuffer found = ask(netlink, SOCK_DIAG_BY_FAMILY, REQUEST_ONE, flow, NO_COOKIE);
+            return !isError(found) && flow.equals(flow(found, 0));
+        }
+    }
+
     private static ByteBuffer ask(NetlinkSocket netlink, short type, short flags, TcpFlow flow, long cookie)
             throws IOException {
         ByteBuffer request = request(type, flags, familyOf(flow), ALL_STATES);

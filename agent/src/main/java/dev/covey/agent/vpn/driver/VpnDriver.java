@@ -53,7 +53,7 @@ public interface VpnDriver {
     /** Sets where the users of each inbound may connect. Call it with all inbounds, before opening them. */
     default void route(Collection<InboundConfig> inbounds) throws DriverException {}
 
-    /** Opens or replaces an inbound. Existing connections stay open. */
+    /** Opens or replaces an inbound. Existing connections stay open, except those of XHTTP and gRPC. */
     void open(InboundConfig inbound, Map<Long, String> users) throws DriverException;
 
     /** Closes an inbound and its connections. */

@@ -2,7 +2,9 @@ package dev.covey.agent.vpn.probe;
 
 import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.agent.platform.session.ProbeRunner;
+import dev.covey.model.InboundEndpoint;
 import dev.covey.model.ProblemException;
+import dev.covey.model.WayIn;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.net.SocketDirectory;
@@ -21,6 +23,7 @@ import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
+import java.nio.channels.UnsupportedAddressTypeException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -131,11 +134,23 @@ public final class InboundProber implements ProbeRunner, AutoCloseable {
     }
 
     private ProbeOutcome check(ProbeTarget target) {
-        if (MasqueradeCheck.answersThrough(
-                ProbeClientConfig.host(target), target.getPort(), target.getMasqueradeHost(), ids)) {
+        InboundEndpoint to = ProbeClientConfig.endpoint(target);
+        if (to.way().security() == WayIn.Security.NONE
+                ? acceptsConnections(to)
+                : MasqueradeCheck.answersThrough(to.host(), to.port(), to.serverName(), ids)) {
             return ProbeOutcome.PASSED;
         }
         return hasRoute(target) ? ProbeOutcome.FAILED : ProbeOutcome.NOT_PROBED;
+    }
+
+    /** Without TLS, an inbound says nothing to a stranger. */
+    private static boolean acceptsConnections(InboundEndpoint to) {
+        try (SocketChannel channel =
+                SocketChannel.open(new InetSocketAddress(InetAddress.getByName(to.host()), to.port()))) {
+            return channel.isConnected();
+        } catch (IOException | UnsupportedAddressTypeException e) {
+            return false;
+        }
     }
 
     private Map<String, ProbeOutcome> probeAll(List<ProbeTarget> targets) throws IOException {
@@ -161,6 +176,7 @@ public final class InboundProber implements ProbeRunner, AutoCloseable {
         Map<ProbeTarget, Future<Boolean>> sites = new HashMap<>();
         probes.forEach((target, probe) -> {
             if (target.getOwn()
+                    && !target.getMasqueradeHost().isEmpty()
                     && result(probe, start + SITE_CHECK_AFTER.toNanos(), ProbeOutcome.FAILED) == ProbeOutcome.FAILED) {
                 sites.put(target, attempt(() -> MasqueradeCheck.answers(target)));
             }

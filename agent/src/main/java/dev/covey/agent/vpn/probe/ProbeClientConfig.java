@@ -1,6 +1,9 @@
 package dev.covey.agent.vpn.probe;
 
+import dev.covey.model.InboundEndpoint;
 import dev.covey.model.json.Json;
+import dev.covey.wire.EndpointItems;
+import dev.covey.wire.XrayOutbound;
 import dev.covey.wire.v1.ProbeTarget;
 import java.util.List;
 import tools.jackson.databind.node.ArrayNode;
@@ -28,14 +31,13 @@ final class ProbeClientConfig {
         ArrayNode rules = config.putObject("routing").putArray("rules");
         for (int i = 0; i < targets.size(); i++) {
             String tag = "target-" + i;
+            // A plain tunnel would hand on the network "unix", which Shadowsocks takes for UDP.
             inbounds.addObject()
                     .put("tag", tag)
                     .put("listen", "/proc/self/cwd/" + socket(i) + ",0600")
-                    .put("protocol", "dokodemo-door")
+                    .put("protocol", "http")
                     .putObject("settings")
-                    .put("address", "probe.invalid")
-                    .put("port", 80)
-                    .put("network", "unix");
+                    .put("allowTransparent", true);
             outbound(outbounds.addObject().put("tag", tag), targets.get(i));
             rules.addObject().put("outboundTag", tag).putArray("inboundTag").add(tag);
         }
@@ -44,24 +46,18 @@ final class ProbeClientConfig {
 
     /** Matches what subscriptions give to users. */
     private static void outbound(ObjectNode outbound, ProbeTarget target) {
-        outbound.put("protocol", "vless")
-                .putObject("settings")
-                .putArray("vnext")
-                .addObject()
-                .put("address", host(target))
-                .put("port", target.getPort())
-                .putArray("users")
-                .addObject()
-                .put("id", target.getCredential())
-                .put("encryption", "none")
-                .put("flow", "xtls-rprx-vision");
-        outbound.putObject("streamSettings")
-                .put("network", "raw")
-                .put("security", "reality")
-                .putObject("realitySettings")
-                .put("serverName", target.getMasqueradeHost())
-                .put("fingerprint", "chrome")
-                .put("publicKey", target.getPublicKey())
-                .put("shortId", target.getShortId());
+        InboundEndpoint endpoint = endpoint(target);
+        outbound.setAll(XrayOutbound.of(endpoint, endpoint.way().account(target.getCredential())));
+    }
+
+    static InboundEndpoint endpoint(ProbeTarget target) {
+        return target.hasEndpoint()
+                ? EndpointItems.endpoint(target.getEndpoint()).at(host(target))
+                : new InboundEndpoint(
+                        host(target),
+                        target.getPort(),
+                        target.getMasqueradeHost(),
+                        target.getPublicKey(),
+                        target.getShortId());
     }
 }

@@ -1,10 +1,8 @@
 package dev.covey.agent.vpn.xray;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import dev.covey.agent.vpn.driver.DriverException;
-import dev.covey.agent.vpn.xray.v1.Account;
 import dev.covey.agent.vpn.xray.v1.AddInboundRequest;
 import dev.covey.agent.vpn.xray.v1.AddOutboundRequest;
 import dev.covey.agent.vpn.xray.v1.AddRuleRequest;
@@ -29,7 +27,6 @@ import dev.covey.agent.vpn.xray.v1.Stat;
 import dev.covey.agent.vpn.xray.v1.StatsServiceGrpc;
 import dev.covey.agent.vpn.xray.v1.TypedMessage;
 import dev.covey.agent.vpn.xray.v1.User;
-import dev.covey.agent.vpn.xray.v1.VlessInbound;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
@@ -52,7 +49,6 @@ import java.util.concurrent.TimeUnit;
  */
 final class CoreApi implements AutoCloseable {
 
-    private static final String FLOW = "xtls-rprx-vision";
     private static final long SECONDS = 10;
     private static final int MAX_BYTES = 256 << 20;
     private static final int MAX_AT_ONCE = 20_000;
@@ -105,22 +101,32 @@ final class CoreApi implements AutoCloseable {
         GetInboundUserRequest request =
                 GetInboundUserRequest.newBuilder().setTag(tag).build();
         Map<Long, String> users = new HashMap<>();
+        CoreAccounts accounts = CoreAccounts.of(tag);
         for (User user :
                 call("list users", () -> handlers().getInboundUsers(request)).getUsersList()) {
-            users.put(Long.parseLong(user.getEmail()), credential(user));
+            users.put(Long.parseLong(user.getEmail()), accounts.credential(user));
         }
+        users.keySet().removeIf(VacantAccounts::isVacant);
         return users;
+    }
+
+    /** Returns the number of an inbound's accounts, including vacant ones. */
+    long accountCount(String tag) throws DriverException {
+        GetInboundUserRequest request =
+                GetInboundUserRequest.newBuilder().setTag(tag).build();
+        return call("count users", () -> handlers().getInboundUsersCount(request))
+                .getCount();
     }
 
     /** Opens an inbound with its users. */
     void addInbound(Core.InboundHandlerConfig inbound, Map<Long, String> users) throws DriverException {
-        List<Map.Entry<Long, String>> all = List.copyOf(users.entrySet());
+        CoreAccounts accounts = CoreAccounts.of(inbound.getTag());
+        List<Map.Entry<Long, String>> all =
+                List.copyOf(accounts.acceptable(users).entrySet());
         int first = Math.min(all.size(), MAX_AT_ONCE);
-        VlessInbound.Config.Builder clients = VlessInbound.Config.newBuilder();
-        all.subList(0, first).forEach(e -> clients.addClients(user(e.getKey(), e.getValue())));
+
         // Protobuf merges concatenated messages, so the users can simply be appended.
-        ByteString config =
-                inbound.getProxySettings().getValue().concat(clients.build().toByteString());
+        ByteString config = inbound.getProxySettings().getValue().concat(accounts.initial(all.subList(0, first)));
         Core.InboundHandlerConfig.Builder withUsers = inbound.toBuilder();
         withUsers.getProxySettingsBuilder().setValue(config);
         AddInboundRequest request =
@@ -148,13 +154,17 @@ final class CoreApi implements AutoCloseable {
 
     void addUsers(String tag, Map<Long, String> users) throws DriverException {
         BulkUserUpdate bulk = new BulkUserUpdate();
-        users.forEach((number, credential) -> bulk.alter(async(), number, addUser(tag, number, credential)));
+        CoreAccounts accounts = CoreAccounts.of(tag);
+        accounts.acceptable(users)
+                .forEach((number, credential) ->
+                        bulk.alter(async(), number, addUser(tag, accounts.user(number, credential))));
         // An existing user may have a different credential.
         Set<Long> there = bulk.refusedAs("already exists");
         if (!there.isEmpty()) {
             removeUsers(tag, there);
             BulkUserUpdate again = new BulkUserUpdate();
-            there.forEach(number -> again.alter(async(), number, addUser(tag, number, users.getOrDefault(number, ""))));
+            there.forEach(number ->
+                    again.alter(async(), number, addUser(tag, accounts.user(number, users.getOrDefault(number, "")))));
             if (!again.refusedAs("already exists").isEmpty()) {
                 throw new DriverException("The VPN core still has users that were removed.");
             }
@@ -296,11 +306,11 @@ final class CoreApi implements AutoCloseable {
         }
     }
 
-    private static AlterInboundRequest addUser(String tag, long number, String credential) {
+    private static AlterInboundRequest addUser(String tag, User user) {
         return alter(
                 tag,
                 "xray.app.proxyman.command.AddUserOperation",
-                AddUserOperation.newBuilder().setUser(user(number, credential)).build());
+                AddUserOperation.newBuilder().setUser(user).build());
     }
 
     private static AlterInboundRequest removeUser(String tag, long number) {
@@ -322,21 +332,5 @@ final class CoreApi implements AutoCloseable {
                 .setType(type)
                 .setValue(message.toByteString())
                 .build();
-    }
-
-    private static User user(long number, String credential) {
-        Account account = Account.newBuilder().setId(credential).setFlow(FLOW).build();
-        return User.newBuilder()
-                .setEmail(Long.toString(number))
-                .setAccount(typed("xray.proxy.vless.Account", account))
-                .build();
-    }
-
-    private static String credential(User user) {
-        try {
-            return Account.parseFrom(user.getAccount().getValue()).getId();
-        } catch (InvalidProtocolBufferException e) {
-            return "";
-        }
     }
 }

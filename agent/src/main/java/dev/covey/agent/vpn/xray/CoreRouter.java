@@ -3,10 +3,12 @@ package dev.covey.agent.vpn.xray;
 import dev.covey.agent.vpn.driver.DriverException;
 import dev.covey.agent.vpn.driver.InboundConfig;
 import dev.covey.agent.vpn.driver.LocalSite;
+import dev.covey.agent.vpn.driver.PortLayout;
 import dev.covey.agent.vpn.egress.ChainPosition;
 import dev.covey.agent.vpn.egress.EgressFilter;
 import dev.covey.agent.vpn.egress.EgressPolicy;
 import dev.covey.model.HostPort;
+import dev.covey.model.WayIn;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.wire.v1.NextHopItem;
 import java.util.ArrayList;
@@ -50,12 +52,48 @@ final class CoreRouter {
     /** Routes for an inbound that is about to be opened, and returns the address at which it reaches its site. */
     String prepare(CoreApi api, InboundConfig inbound) throws DriverException {
         inbounds.put(inbound.id(), inbound);
-        // A server on this machine leads nowhere else, so strangers may ask it for any name.
-        String target = inbound.localSite().isPresent()
-                ? LocalSite.HOST + ":" + inbound.localSite().get().port()
-                : relayTo(api, inbound.masquerade()).address();
+        String target = target(api, inbound);
         apply(api);
         return target;
+    }
+
+    /** Returns the settings of an inbound that it routes for. */
+    Optional<InboundConfig> inbound(String id) {
+        return Optional.ofNullable(inbounds.get(id));
+    }
+
+    private String target(CoreApi api, InboundConfig inbound) throws DriverException {
+        // A server on this machine leads nowhere else, so strangers may ask it for any name.
+        if (inbound.localSite().isPresent()) {
+            return LocalSite.HOST + ":" + inbound.localSite().get().port();
+        }
+        return inbound.site().isEmpty()
+                ? ""
+                : relayTo(api, inbound.masquerade()).address();
+    }
+
+    /** A port gets its fronts once an inbound is open on it, which shows that no other program has the port. */
+    private List<Map<String, Object>> fronts(CoreApi api) throws DriverException {
+        List<Integer> ours = api.tags().stream()
+                .flatMap(tag -> CoreTag.parse(tag).stream())
+                .map(CoreTag::port)
+                .toList();
+        List<Map<String, Object>> fronts = new ArrayList<>();
+        for (PortLayout layout : PortLayout.of(inbounds.values().stream()
+                .filter(each -> ours.contains(each.port()))
+                .toList())) {
+            for (PortLayout.Group group : layout.groups()) {
+                Optional<InboundConfig> placed =
+                        group.front().map(group.members().getFirst()::at);
+                if (placed.isPresent()) {
+                    fronts.add(PortFronts.terminator(placed.get(), target(api, placed.get())));
+                }
+            }
+            if (layout.groups().size() > 1) {
+                fronts.add(PortFronts.splitter(layout.port()));
+            }
+        }
+        return fronts;
     }
 
     private MasqueradeRelay relayTo(CoreApi api, HostPort site) throws DriverException {
@@ -79,6 +117,7 @@ final class CoreRouter {
         if (api.tags().stream().flatMap(tag -> CoreTag.parse(tag).stream()).allMatch(wanted::contains)) {
             closeUnusedRelays(api);
         }
+        List<Map<String, Object>> fronts = fronts(api);
         List<RoutingRules.Source> sources = sources(api);
         RoutingRules routing = new RoutingRules(relays(api.tags()), sources, filter);
         if (!routing.rules().equals(applied)) {
@@ -88,12 +127,18 @@ final class CoreRouter {
             removeUnused(api, routing.outbounds().keySet(), sources);
             applied = routing.rules();
         }
+        PortFronts.sync(api, compiler, fronts);
     }
 
-    /** A multiplexed connection outlives its listener, and goes on opening streams under that listener's tag. */
+    /**
+     * A multiplexed connection outlives its listener, and goes on opening streams under that listener's tag. With XHTTP
+     * each stream logs in anew, against users that no longer change, so those get no route.
+     */
     private List<RoutingRules.Source> sources(CoreApi api) throws DriverException {
+        Set<String> open = api.tags();
         List<CoreTag> known = api.tagsSinceStart().stream()
                 .flatMap(tag -> CoreTag.parse(tag).stream())
+                .filter(tag -> tag.way().transport() != WayIn.Transport.XHTTP || open.contains(tag.toString()))
                 .toList();
         List<RoutingRules.Source> sources = new ArrayList<>();
         for (InboundConfig inbound : inbounds.values()) {
@@ -152,7 +197,7 @@ final class CoreRouter {
         for (MasqueradeRelay relay : relays(api.tags())) {
             if (inbounds.values().stream()
                     .filter(each -> each.localSite().isEmpty())
-                    .noneMatch(each -> each.masquerade().equals(relay.site()))) {
+                    .noneMatch(each -> each.site().equals(Optional.of(relay.site())))) {
                 api.removeInbound(relay.tag());
             }
         }

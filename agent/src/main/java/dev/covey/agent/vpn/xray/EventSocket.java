@@ -49,7 +49,7 @@ final class EventSocket implements AutoCloseable {
     /** Receives each reported connection, on many threads. */
     @FunctionalInterface
     interface Sink {
-        void opened(TcpFlow flow, UserConnections.Owner owner);
+        void opened(TcpFlow flow, UserConnections.Owner owner, CoreTag listener);
     }
 
     private final ServerSocketChannel server;
@@ -167,16 +167,22 @@ final class EventSocket implements AutoCloseable {
                             event.path("originalTarget").asString(""));
                 }
                 TcpFlow flow = new TcpFlow(
-                        address(event.path("inboundLocal").asString("")),
+                        local(event.path("inboundLocal").asString("")),
                         address(event.path("source").asString("")));
                 sink.opened(
                         flow,
                         new UserConnections.Owner(
-                                Long.parseLong(email), tag.get().id()));
+                                Long.parseLong(email), tag.get().id()),
+                        tag.get());
             }
         } catch (ProblemException | IOException e) {
             LOG.warn("cannot parse a connection event from the core");
         }
+    }
+
+    /** For gRPC the core reports 0.0.0.0:0. */
+    private static InetSocketAddress local(String text) throws IOException {
+        return text.endsWith(":0") ? new InetSocketAddress(0) : address(text);
     }
 
     // Only literal addresses: nothing is looked up.

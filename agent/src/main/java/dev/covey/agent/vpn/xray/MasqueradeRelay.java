@@ -1,7 +1,6 @@
 package dev.covey.agent.vpn.xray;
 
 import dev.covey.agent.vpn.driver.DriverException;
-import dev.covey.model.HostLiterals;
 import dev.covey.model.HostPort;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -47,11 +46,6 @@ record MasqueradeRelay(int port, HostPort site) {
 
     String address() {
         return LOOPBACK + ":" + port;
-    }
-
-    /** A client that knows only an address sends no server name (RFC 6066), or the address. */
-    static List<String> serverNames(HostPort site) {
-        return HostLiterals.isAddress(site.host()) ? List.of("", site.host()) : List.of(site.host());
     }
 
     Map<String, Object> config() {

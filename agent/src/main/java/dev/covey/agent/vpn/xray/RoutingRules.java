@@ -1,6 +1,7 @@
 package dev.covey.agent.vpn.xray;
 
 import dev.covey.agent.vpn.driver.InboundConfig;
+import dev.covey.agent.vpn.driver.PortLayout;
 import dev.covey.agent.vpn.egress.ChainPosition;
 import dev.covey.agent.vpn.egress.EgressFilter;
 import dev.covey.agent.vpn.egress.EgressPolicy;
@@ -8,6 +9,7 @@ import dev.covey.agent.vpn.egress.SpecialNetworks;
 import dev.covey.model.CidrBlock;
 import dev.covey.model.HostLiterals;
 import dev.covey.model.TrafficBlocklist;
+import dev.covey.model.WayIn;
 import dev.covey.wire.v1.NextHopItem;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -35,10 +37,13 @@ final class RoutingRules {
     record Source(InboundConfig inbound, List<String> tags, Optional<ChainRelay> relay) {}
 
     RoutingRules(Collection<MasqueradeRelay> relays, List<Source> sources, EgressFilter filter) {
-        relays.forEach(this::relay);
+        List<InboundConfig> inbounds = sources.stream().map(Source::inbound).toList();
+        PortLayout.of(inbounds).forEach(this::splitByName);
+        relays.forEach(relay -> relay(relay, inbounds));
         add(Map.of("user", List.of("0")), BaseConfig.PROBE);
         for (Source source : sources) {
             EgressPolicy policy = source.inbound().egress();
+            blockUntraceable(source);
             block(source, policy.blocked());
             if (!policy.isExit()) {
                 policy.chain().flatMap(ChainPosition::next).ifPresent(hop -> forward(source, hop));
@@ -61,16 +66,63 @@ final class RoutingRules {
         return outbounds;
     }
 
-    private void relay(MasqueradeRelay relay) {
+    private void splitByName(PortLayout layout) {
+        if (layout.groups().size() == 1) {
+            return;
+        }
+        List<String> tag = List.of(PortFronts.splitterTag(layout.port()));
+        // While a group's listener is missing, its connections come back to the splitter, and would do so forever.
+        add(
+                Map.of(
+                        "inboundTag",
+                        tag,
+                        "localIP",
+                        layout.groups().stream().map(PortLayout.Group::address).toList()),
+                BaseConfig.BLOCK);
+        for (PortLayout.Group group : layout.groups()) {
+            add(
+                    Map.of("inboundTag", tag, "domain", exactly(group.names().stream())),
+                    use(PortFronts.toGroup(layout.port(), group)));
+        }
+        add(
+                Map.of("inboundTag", tag),
+                use(PortFronts.toGroup(layout.port(), layout.groups().getFirst())));
+    }
+
+    private static List<String> exactly(Stream<String> names) {
+        return names.map(name -> "full:" + name.toLowerCase(Locale.ROOT))
+                .distinct()
+                .toList();
+    }
+
+    /** Refuses what could not be cut or billed later. */
+    private void blockUntraceable(Source source) {
+        WayIn way = source.inbound().way();
+        if (way.transport() == WayIn.Transport.GRPC) {
+            // The core believes an X-Real-IP header, and then knows neither the true address nor any port.
+            add(Map.of("inboundTag", source.tags(), "sourcePort", "0-0"), BaseConfig.BLOCK);
+        }
+        if (way.keyBytes() > 0) {
+            add(Map.of("inboundTag", source.tags(), "user", List.of(VacantAccounts.PATTERN)), BaseConfig.BLOCK);
+        }
+    }
+
+    private void relay(MasqueradeRelay relay, List<InboundConfig> inbounds) {
         List<String> tag = List.of(relay.tag());
         List<String> tls = List.of("tls");
         String host = relay.site().host().toLowerCase(Locale.ROOT);
+        Stream<String> names = inbounds.stream()
+                .filter(inbound -> inbound.site().equals(Optional.of(relay.site())))
+                .flatMap(inbound -> inbound.serverNames().stream());
+        add(
+                Map.of("inboundTag", tag, "protocol", tls, "domain", exactly(Stream.concat(Stream.of(host), names))),
+                BaseConfig.DIRECT);
         if (HostLiterals.isAddress(host)) {
             add(Map.of("inboundTag", tag, "domain", List.of("regexp:.")), BaseConfig.BLOCK);
             add(Map.of("inboundTag", tag), BaseConfig.DIRECT);
             return;
         }
-        add(Map.of("inboundTag", tag, "protocol", tls, "domain", List.of("full:" + host)), BaseConfig.DIRECT);
+
         add(Map.of("inboundTag", tag, "protocol", tls), BaseConfig.BLOCK);
         // The core waits only 200 ms for the name, which a user on a lossy link can exceed.
         add(Map.of("inboundTag", tag), BaseConfig.HANDSHAKE_ONLY);

@@ -42,7 +42,7 @@ final class StrayConnectionSweeper {
                 for (TcpFlow flow : killer.listOnPort(port)) {
                     InetAddress from = flow.remote().getAddress();
                     boolean alone = addresses.contains(from) && !shared.contains(from);
-                    if (alone && connections.owner(flow).isEmpty()) {
+                    if (alone && connections.owners(flow).isEmpty()) {
                         strays.add(flow);
                     }
                 }

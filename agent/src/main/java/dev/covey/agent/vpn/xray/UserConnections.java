@@ -10,7 +10,6 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -25,7 +24,7 @@ final class UserConnections {
     /** The user and inbound of a connection. */
     record Owner(long user, String inbound) {}
 
-    private record Entry(Owner owner, long since) {}
+    private record Entry(Set<Owner> owners, long since) {}
 
     private final LinkedHashMap<TcpFlow, Entry> flows = new LinkedHashMap<>();
     private final Set<Owner> barred = new HashSet<>();
@@ -33,14 +32,17 @@ final class UserConnections {
     /**
      * Records a new connection.
      *
+     * @param shared whether it may carry other users too, as HTTP/2 from a CDN does
      * @return false if its user was removed; the caller must then close it
      */
-    synchronized boolean opened(TcpFlow flow, Owner owner, long now) {
+    synchronized boolean opened(TcpFlow flow, Owner owner, boolean shared, long now) {
         if (barred.contains(owner)) {
             return false;
         }
-        flows.remove(flow);
-        flows.put(flow, new Entry(owner, now));
+        Entry before = flows.remove(flow);
+        Set<Owner> owners = new HashSet<>(shared && before != null ? before.owners() : Set.of());
+        owners.add(owner);
+        flows.put(flow, new Entry(Set.copyOf(owners), now));
         if (flows.size() > MAX_CONNECTIONS) {
             Iterator<TcpFlow> oldest = flows.keySet().iterator();
             oldest.next();
@@ -52,7 +54,7 @@ final class UserConnections {
     /** Blocks a user on an inbound, and removes and returns the user's connections. */
     synchronized List<TcpFlow> expel(Owner owner) {
         barred.add(owner);
-        return take(entry -> entry.owner().equals(owner));
+        return take(entry -> entry.owners().contains(owner));
     }
 
     /** Unblocks users on an inbound. */
@@ -63,19 +65,22 @@ final class UserConnections {
     /** Removes and returns the connections of a closed inbound. */
     synchronized List<TcpFlow> close(String inbound) {
         barred.removeIf(owner -> owner.inbound().equals(inbound));
-        return take(entry -> entry.owner().inbound().equals(inbound));
+        return takeAll(inbound);
     }
 
-    synchronized Optional<Owner> owner(TcpFlow flow) {
-        return Optional.ofNullable(flows.get(flow)).map(Entry::owner);
+    /** Removes and returns the connections of an inbound that stays open. */
+    synchronized List<TcpFlow> takeAll(String inbound) {
+        return take(entry ->
+                entry.owners().stream().anyMatch(owner -> owner.inbound().equals(inbound)));
     }
 
     /** Returns the connected users by inbound. */
     synchronized Map<String, Set<Long>> users() {
         Map<String, Set<Long>> users = new HashMap<>();
         for (Entry entry : flows.values()) {
-            users.computeIfAbsent(entry.owner().inbound(), _ -> new HashSet<>())
-                    .add(entry.owner().user());
+            entry.owners()
+                    .forEach(owner -> users.computeIfAbsent(owner.inbound(), _ -> new HashSet<>())
+                            .add(owner.user()));
         }
         return users;
     }
@@ -89,7 +94,7 @@ final class UserConnections {
 
     synchronized Set<Owner> owners(TcpFlow flow) {
         Entry entry = flows.get(flow);
-        return entry == null ? Set.of() : Set.of(entry.owner());
+        return entry == null ? Set.of() : entry.owners();
     }
 
     synchronized boolean isEmpty() {

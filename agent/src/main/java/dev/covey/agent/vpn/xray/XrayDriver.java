@@ -11,6 +11,7 @@ import dev.covey.agent.vpn.driver.VpnDriver;
 import dev.covey.agent.vpn.egress.EgressFilter;
 import dev.covey.agent.vpn.log.ConnectionLog;
 import dev.covey.model.HostAlert;
+import dev.covey.model.WayIn;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.task.OnDemandTimer;
 import dev.covey.runtime.task.TaskRunner;
@@ -18,6 +19,7 @@ import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.ConnectionReport;
 import dev.covey.wire.v1.SearchConnections;
 import java.io.IOException;
+import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -33,6 +35,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,7 +44,11 @@ import org.slf4j.LoggerFactory;
 public final class XrayDriver implements VpnDriver {
 
     private static final Logger LOG = LoggerFactory.getLogger(XrayDriver.class);
-    private static final String PROTOCOL = "vlessReality";
+    private static final List<String> PROTOCOLS = List.of("vlessReality", "way");
+
+    /** The core's work for each change, or with older ciphers for each connection, grows with the number of users. */
+    private static final int MAX_SHADOWSOCKS_USERS = 20_000;
+
     private static final long SWEEP_NANOS = Duration.ofSeconds(30).toNanos();
     private static final Duration FILTER_CHECK = Duration.ofSeconds(3);
     private static final Duration ALERT_LIFETIME = Duration.ofMinutes(10);
@@ -60,6 +67,9 @@ public final class XrayDriver implements VpnDriver {
     private final AddressEnforcer addresses;
     private final UserConnections connections = new UserConnections();
     private final ConnectionKiller killer = new ConnectionKiller();
+    private final FlowLocator locator = new FlowLocator();
+    private final UdpSessions udp;
+    private final VacantAccounts vacant;
     private final RemovedUserMonitor monitor = new RemovedUserMonitor();
 
     private final Map<String, Set<CoreTag>> tags = new HashMap<>();
@@ -85,6 +95,8 @@ public final class XrayDriver implements VpnDriver {
         this.filter = new EgressFilter(home.daemon(), home.trafficClasses());
         this.router = new CoreRouter(compiler, filter, ids);
         this.log = new ConnectionLog(home.connectionLog(), clock, ConnectionLog.MAX_BYTES);
+        this.udp = new UdpSessions(home.daemon(), clock);
+        this.vacant = new VacantAccounts(ids);
         this.tasks = tasks;
         this.clock = clock;
         this.supervisor = new CoreSupervisor(processes, home, tasks, clock);
@@ -100,6 +112,7 @@ public final class XrayDriver implements VpnDriver {
         ManagedDaemon daemon = new ManagedDaemon("xray", home);
         daemon.stop();
         EgressFilter.removeTable(daemon);
+        UdpSessions.removeTable(daemon);
     }
 
     private boolean repairFilter() {
@@ -120,11 +133,9 @@ public final class XrayDriver implements VpnDriver {
 
     @Override
     public Optional<String> unsupportedReason(InboundConfig inbound) {
-        return inbound.protocol().equals(PROTOCOL)
+        return PROTOCOLS.contains(inbound.protocol())
                 ? Optional.empty()
-                : Optional.of("This node's VPN core supports only "
-                        + PROTOCOL
-                        + ", not the protocol '"
+                : Optional.of("This node's VPN core does not support the protocol '"
                         + inbound.protocol()
                         + "'. Update Covey on this node.");
     }
@@ -148,6 +159,12 @@ public final class XrayDriver implements VpnDriver {
         }
         if (routingStale.getAndSet(false)) {
             router.apply(api());
+        }
+        if (udp.takeEscaped()) {
+            for (CoreTag tag :
+                    openTags().filter(each -> each.way().usesUdpPort()).toList()) {
+                reopen(tag, Map.of(), List.of());
+            }
         }
         return running;
     }
@@ -182,11 +199,22 @@ public final class XrayDriver implements VpnDriver {
         }
     }
 
-    private void opened(TcpFlow flow, UserConnections.Owner owner) {
-        if (!connections.opened(flow, owner, clock.nanos())) {
-            killer.kill(flow);
+    private void opened(TcpFlow reported, UserConnections.Owner owner, CoreTag source) {
+        if (source.way().usesUdpPort() && reported.local().getAddress().isAnyLocalAddress()) {
+            udp.opened(reported.remote(), source.port(), owner);
+            if (!connections.opened(reported, owner, false, clock.nanos())) {
+                udp.cut(owner.inbound(), List.of(owner.user()));
+            }
+            return;
         }
-        addresses.check(flow, owner);
+        // The connection may have ended already, but its bytes must still be read.
+        List<TcpFlow> flows = locator.locate(reported, source.port());
+        for (TcpFlow flow : flows.isEmpty() ? List.of(reported) : flows) {
+            if (!connections.opened(flow, owner, source.way().transport().multiplexes(), clock.nanos())) {
+                killer.kill(flow);
+            }
+            addresses.check(flow, owner);
+        }
     }
 
     @Override
@@ -220,13 +248,15 @@ public final class XrayDriver implements VpnDriver {
         CoreApi api = api();
         CoreTag tag = CoreTag.of(inbound);
         Set<CoreTag> before = Set.copyOf(tagsOf(inbound.id()));
-        checkPort(inbound.port());
+        checkSize(tag, users.size());
+        checkPort(api, inbound);
+        var compiled = compiler.listener(ListenerConfig.of(inbound, router.prepare(api, inbound), vacant.credential()));
         if (before.contains(tag)) {
             remove(api, tag);
         }
         connections.admit(inbound.id(), users.keySet());
         monitor.unwatch(users.keySet());
-        api.addInbound(compiler.inbound(inbound, router.prepare(api, inbound)), users);
+        api.addInbound(compiled, users);
         tagsOf(inbound.id()).add(tag);
         admitted.put(inbound.id(), new HashSet<>(users.keySet()));
         for (CoreTag old : before) {
@@ -235,18 +265,46 @@ public final class XrayDriver implements VpnDriver {
             }
         }
         router.apply(api);
+        if (!before.isEmpty() && inbound.way().transport() == WayIn.Transport.XHTTP) {
+            // The old listener's connections have no route any more.
+            killer.kill(connections.takeAll(inbound.id()));
+        }
         timers.forEach(OnDemandTimer::start);
     }
 
+    /** Replaces a listener of Shadowsocks. TCP connections stay open; UDP sessions start over. */
+    private void reopen(CoreTag tag, Map<Long, String> coming, Collection<Long> leaving) throws DriverException {
+        Map<Long, String> users = api().users(tag.toString());
+        leaving.forEach(users::remove);
+        users.putAll(coming);
+        open(router.inbound(tag.id()).orElseThrow(() -> new DriverException("The inbound has no routes yet.")), users);
+    }
+
+    private void checkSize(CoreTag tag, int users) throws DriverException {
+        if (tag.way().protocol() == WayIn.Protocol.SHADOWSOCKS && users > MAX_SHADOWSOCKS_USERS) {
+            close(tag.id());
+            throw new DriverException(
+                    "Shadowsocks serves at most " + MAX_SHADOWSOCKS_USERS + " users. Give its route to fewer.");
+        }
+    }
+
+    private Stream<CoreTag> openTags() {
+        return tags.values().stream().flatMap(Set::stream);
+    }
+
     // The core uses SO_REUSEPORT, so two processes could listen on one port unnoticed.
-    private void checkPort(int port) throws DriverException {
-        boolean ours = tags.values().stream().flatMap(Set::stream).anyMatch(tag -> tag.port() == port);
-        if (ours) {
+    private void checkPort(CoreApi api, InboundConfig inbound) throws DriverException {
+        int port = inbound.port();
+        if (openTags().anyMatch(tag -> tag.port() == port)
+                || api.tags().stream().anyMatch(tag -> PortFronts.holds(tag, port))) {
             return;
         }
         try (ServerSocket probe = new ServerSocket()) {
             probe.setReuseAddress(true);
             probe.bind(new InetSocketAddress(port));
+            if (inbound.way().usesUdpPort()) {
+                new DatagramSocket(port).close();
+            }
         } catch (IOException e) {
             throw new DriverException(
                     "Cannot listen on port "
@@ -273,9 +331,10 @@ public final class XrayDriver implements VpnDriver {
         tags.remove(inbound);
         admitted.remove(inbound);
         killer.kill(connections.close(inbound));
-        // Nothing listens on the port any more, so the remaining connections belong to this
-        // inbound.
-        gone.forEach(tag -> killer.kill(killer.listOnPort(tag.port())));
+        // Unless the port is shared, its remaining connections belong to this inbound.
+        gone.stream()
+                .filter(tag -> openTags().noneMatch(other -> other.port() == tag.port()))
+                .forEach(tag -> killer.kill(killer.listOnPort(tag.port())));
     }
 
     @Override
@@ -283,7 +342,17 @@ public final class XrayDriver implements VpnDriver {
         CoreApi api = api();
         connections.admit(inbound, users.keySet());
         monitor.unwatch(users.keySet());
-        for (CoreTag tag : tagsOf(inbound)) {
+        udp.admit(users.keySet());
+        Set<Long> present = admitted.getOrDefault(inbound, Set.of());
+        for (CoreTag tag : List.copyOf(tagsOf(inbound))) {
+            checkSize(tag, present.size() + users.size());
+            if (VacantAccounts.needsNewListener(api, tag, present.size(), users.size())) {
+                reopen(tag, users, List.of());
+                break;
+            }
+            // Older Shadowsocks would keep both credentials of a user.
+            vacant.remove(
+                    api, tag, users.keySet().stream().filter(present::contains).toList());
             api.addUsers(tag.toString(), users);
         }
         admitted.computeIfAbsent(inbound, _ -> new HashSet<>()).addAll(users.keySet());
@@ -292,8 +361,13 @@ public final class XrayDriver implements VpnDriver {
     @Override
     public void removeUsers(String inbound, Collection<Long> users) throws DriverException {
         CoreApi api = api();
-        for (CoreTag tag : tagsOf(inbound)) {
-            api.removeUsers(tag.toString(), users);
+        int present = admitted.getOrDefault(inbound, Set.of()).size();
+        for (CoreTag tag : List.copyOf(tagsOf(inbound))) {
+            if (VacantAccounts.needsNewListener(api, tag, present, 2 * users.size())) {
+                reopen(tag, Map.of(), users);
+                break;
+            }
+            vacant.remove(api, tag, users);
         }
         admitted.getOrDefault(inbound, Set.of()).removeAll(users);
         disconnect(inbound, users);
@@ -302,6 +376,9 @@ public final class XrayDriver implements VpnDriver {
     private void disconnect(String inbound, Collection<Long> users) {
         for (Long user : users) {
             killer.kill(connections.expel(new UserConnections.Owner(user, inbound)));
+        }
+        if (!users.isEmpty() && !udp.cut(inbound, users)) {
+            listener.run();
         }
         monitor.watch(users.stream()
                 .filter(u -> admitted.values().stream().noneMatch(a -> a.contains(u)))
@@ -382,6 +459,7 @@ public final class XrayDriver implements VpnDriver {
         long now = clock.nanos();
         List<Long> growing = monitor.next(reading);
         if (!growing.isEmpty()) {
+            udp.suspect(growing);
             StrayConnectionSweeper sweeper = new StrayConnectionSweeper(current.api(), connections, killer);
 
             growing.forEach(user -> strayConnectionWarning = sweeper.sweep(user));
@@ -419,6 +497,7 @@ public final class XrayDriver implements VpnDriver {
         supervisor.stop(end);
         if (end == StopMode.ENDS) {
             filter.remove();
+            UdpSessions.removeTable(home.daemon());
         }
         log.flush();
         closeEvents();

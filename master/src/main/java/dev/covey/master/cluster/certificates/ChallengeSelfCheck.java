@@ -13,7 +13,7 @@ import java.time.Duration;
  * Fetches an HTTP-01 challenge (RFC 8555, 8.3) before the ACME server does, because failed validations are
  * rate-limited.
  */
-record ChallengeSelfCheck(Clock clock) {
+public record ChallengeSelfCheck(Clock clock) {
 
     private static final String TOKEN = "covey";
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
@@ -23,7 +23,7 @@ record ChallengeSelfCheck(Clock clock) {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     /** Returns whether the domain serves the expected response before the timeout. */
-    boolean passes(String name, String thumbprint) throws InterruptedException {
+    public boolean passes(String name, String thumbprint) throws InterruptedException {
         long since = clock.nanos();
         try (HttpClient client = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)

@@ -40,6 +40,7 @@ final class SiteMaps {
 
     SiteMaps(List<BalancerItem> sites) {
         sites.forEach(site -> routes(site).forEach(route -> add(site, route)));
+        sites.forEach(site -> accounts.putAll(site.getSite().getInboundChallengesMap()));
         // The other paths of a known host belong neither to a wildcard nor to the default site.
         for (Map<String, String> map : List.of(http, https)) {
             List.copyOf(map.keySet())

@@ -2,12 +2,14 @@ package dev.covey.master.vpn.subscription.format;
 
 import dev.covey.master.vpn.subscription.profile.ProfileEntry;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry.Server;
+import dev.covey.model.InboundEndpoint;
 import dev.covey.model.WayIn;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Arranges a profile's entries for the formats whose apps can switch between the ways of a route. */
 final class FallbackGroups {
@@ -42,14 +44,24 @@ final class FallbackGroups {
                 .toList();
     }
 
-    /** Leaves out XHTTP, for which sing-box refuses a whole profile and which Mihomo 1.19.2 takes for plain TCP. */
-    static List<ProfileEntry> withoutXhttp(List<ProfileEntry> entries) {
+    /** Leaves out XHTTP, for which sing-box refuses a whole profile. */
+    static List<ProfileEntry> forSingBox(List<ProfileEntry> entries) {
+        return without(entries, to -> to.way().transport() == WayIn.Transport.XHTTP);
+    }
+
+    /** Mihomo 1.19.2 takes XHTTP for plain TCP, and ignores a pinned certificate with gRPC. */
+    static List<ProfileEntry> forMihomo(List<ProfileEntry> entries) {
+        return without(
+                entries,
+                to -> to.way().transport() == WayIn.Transport.XHTTP
+                        || (to.way().transport() == WayIn.Transport.GRPC
+                                && !to.pinnedCertificate().isEmpty()));
+    }
+
+    private static List<ProfileEntry> without(List<ProfileEntry> entries, Predicate<InboundEndpoint> unusable) {
         List<ProfileEntry> rest = entries.stream()
-                .filter(entry -> !(entry instanceof Server server
-                        && server.target().way().transport() == WayIn.Transport.XHTTP))
+                .filter(entry -> !(entry instanceof Server server && unusable.test(server.target())))
                 .toList();
-        return rest.isEmpty()
-                ? List.of(new ProfileEntry.Notice("These servers need an app with XHTTP, such as Happ"))
-                : rest;
+        return rest.isEmpty() ? List.of(new ProfileEntry.Notice("These servers need another app, such as Happ")) : rest;
     }
 }

@@ -99,7 +99,7 @@ public final class ShareLinks {
         if (to.way().security() == WayIn.Security.REALITY) {
             fields.put("pbk", to.publicKey()).put("sid", to.shortId());
         } else {
-            fields.put("alpn", String.join(",", to.alpn()));
+            fields.put("alpn", String.join(",", to.way().transport().alpn()));
             XrayOutbound.pin(to).ifPresent(hash -> fields.put("pcs", hash));
         }
     }

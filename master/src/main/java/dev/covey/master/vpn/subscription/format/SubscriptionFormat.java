@@ -54,10 +54,10 @@ public enum SubscriptionFormat {
         return switch (this) {
             case BASE64 -> ShareLinks.base64(entries);
             case LINKS -> ShareLinks.plain(entries);
-            case SING_BOX -> SingBoxFormatter.proxy(FallbackGroups.withoutXhttp(entries));
-            case SING_BOX_TUN -> SingBoxFormatter.tunnel(FallbackGroups.withoutXhttp(entries));
+            case SING_BOX -> SingBoxFormatter.proxy(FallbackGroups.forSingBox(entries));
+            case SING_BOX_TUN -> SingBoxFormatter.tunnel(FallbackGroups.forSingBox(entries));
             case XRAY -> XrayFormatter.array(entries);
-            case MIHOMO -> MihomoFormatter.document(FallbackGroups.withoutXhttp(entries));
+            case MIHOMO -> MihomoFormatter.document(FallbackGroups.forMihomo(entries));
         };
     }
 

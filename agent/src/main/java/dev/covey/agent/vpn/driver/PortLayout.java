@@ -1,0 +1,125 @@
+package dev.covey.agent.vpn.driver;
+
+import dev.covey.model.HostLiterals;
+import dev.covey.model.WayIn;
+import dev.covey.model.json.Json;
+import dev.covey.pki.Sha256Digests;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * Arranges the inbounds that share a port (decision 64). The server name selects a group, whose first listener ends TLS
+ * or Reality and passes on what is not its own protocol.
+ *
+ * <p>Inner listeners have the same port at a loopback address that follows from a hash. The core binds with
+ * SO_REUSEPORT and the kernel prefers the specific address, so there is no port to allocate or remember.
+ *
+ * @param groups the first also gets connections with an unknown or late server name
+ */
+public record PortLayout(int port, List<Group> groups) {
+
+    /**
+     * Inbounds that one handshake serves. The masters give them the same keys.
+     *
+     * @param address see {@link ListenerPlacement#address}
+     */
+    public record Group(String address, List<InboundConfig> members) {
+
+        /** The server names that select it. */
+        public List<String> names() {
+            return members.getFirst().serverNames();
+        }
+
+        /** Returns the place of a VLESS listener without users, if no member can be the first listener. */
+        public Optional<ListenerPlacement> front() {
+            return members.size() == 1
+                            || find(way -> way.overTcp(WayIn.Protocol.VLESS)).isPresent()
+                    ? Optional.empty()
+                    : Optional.of(first());
+        }
+
+        private ListenerPlacement first() {
+            Map<String, String> fallbacks = new HashMap<>(rest());
+            find(way -> way.overTcp(WayIn.Protocol.TROJAN)).ifPresent(trojan -> fallbacks.put("", trojan));
+            members.stream()
+                    .filter(each -> each.way().transport().upgrades())
+                    .forEach(each -> fallbacks.put(each.way().path(), loopback(each.id())));
+            return new ListenerPlacement(address, true, fallbacks);
+        }
+
+        private Map<String, String> rest() {
+            return find(way -> !way.transport().upgrades()
+                            && !way.overTcp(WayIn.Protocol.VLESS)
+                            && !way.overTcp(WayIn.Protocol.TROJAN))
+                    .map(last -> Map.of("", last))
+                    .orElse(Map.of());
+        }
+
+        private Optional<String> find(Predicate<WayIn> wanted) {
+            return members.stream()
+                    .filter(each -> wanted.test(each.way()))
+                    .findFirst()
+                    .map(each -> loopback(each.id()));
+        }
+
+        private ListenerPlacement placement(InboundConfig member) {
+            if (members.size() == 1) {
+                return new ListenerPlacement(address, true, Map.of());
+            }
+            return member.way().overTcp(WayIn.Protocol.VLESS)
+                    ? first()
+                    : new ListenerPlacement(
+                            loopback(member.id()),
+                            false,
+                            member.way().overTcp(WayIn.Protocol.TROJAN) ? rest() : Map.of());
+        }
+    }
+
+    /** Returns the layout of each port. */
+    public static List<PortLayout> of(Collection<InboundConfig> inbounds) {
+        Map<Integer, Map<List<String>, List<InboundConfig>>> ports = new TreeMap<>();
+        inbounds.stream()
+                .sorted(Comparator.comparing(PortLayout::rank).thenComparing(InboundConfig::id))
+                .forEach(each -> ports.computeIfAbsent(each.port(), _ -> new LinkedHashMap<>())
+                        .computeIfAbsent(each.serverNames(), _ -> new ArrayList<>())
+                        .add(each));
+        return ports.entrySet().stream()
+                .map(port -> new PortLayout(port.getKey(), groups(port.getValue())))
+                .toList();
+    }
+
+    /** Returns all inbounds of a worker, each with its placement. */
+    public static List<InboundConfig> arrange(Collection<InboundConfig> inbounds) {
+        return of(inbounds).stream()
+                .flatMap(layout -> layout.groups().stream())
+                .flatMap(group -> group.members().stream().map(member -> member.at(group.placement(member))))
+                .toList();
+    }
+
+    private static List<Group> groups(Map<List<String>, List<InboundConfig>> byNames) {
+        return byNames.entrySet().stream()
+                .map(each -> new Group(
+                        byNames.size() == 1 ? "" : loopback(each.getKey().toString()), each.getValue()))
+                .toList();
+    }
+
+    private static int rank(InboundConfig inbound) {
+        if (inbound.localSite().isPresent() || inbound.serverNames().stream().anyMatch(HostLiterals::isAddress)) {
+            return 0;
+        }
+        return inbound.site().isPresent() ? 1 : 2;
+    }
+
+    private static String loopback(String name) {
+        byte[] hash = Sha256Digests.sha256(Json.utf8(name));
+        return "127." + (1 + Math.floorMod(hash[0], 254)) + "." + (hash[1] & 0xff) + "." + (hash[2] & 0xff);
+    }
+}

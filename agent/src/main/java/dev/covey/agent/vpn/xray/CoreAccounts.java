@@ -1,0 +1,81 @@
+package dev.covey.agent.vpn.xray;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.MessageLite;
+import dev.covey.agent.vpn.xray.v1.Account;
+import dev.covey.agent.vpn.xray.v1.InitialUsers;
+import dev.covey.agent.vpn.xray.v1.SecretAccount;
+import dev.covey.agent.vpn.xray.v1.TypedMessage;
+import dev.covey.agent.vpn.xray.v1.User;
+import dev.covey.model.VpnAccount;
+import dev.covey.model.WayIn;
+import dev.covey.model.json.EnumNames;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Converts credentials to the core's users and back. An account of another protocol would end the core, so the way is
+ * always taken from the tag of the listener that gets the account.
+ */
+record CoreAccounts(WayIn way) {
+
+    /** The ciphers of older Shadowsocks, at their numbers in the core. */
+    private static final List<String> CIPHER_TYPES = List.of(
+            "", "", "", "", "", "aes-128-gcm", "aes-256-gcm", "chacha20-ietf-poly1305", "xchacha20-ietf-poly1305");
+
+    static CoreAccounts of(String tag) {
+        return new CoreAccounts(CoreTag.parse(tag).map(CoreTag::way).orElse(WayIn.DEFAULT));
+    }
+
+    /** Returns the users whose accounts the core can take. */
+    Map<Long, String> acceptable(Map<Long, String> users) {
+        Map<Long, String> good = new HashMap<>(users);
+        good.values().removeIf(credential -> !way.accepts(way.account(credential)));
+        return good;
+    }
+
+    User user(long number, String credential) {
+        VpnAccount account = way.account(credential);
+        MessageLite message = way.protocol() == WayIn.Protocol.VLESS
+                ? Account.newBuilder()
+                        .setId(account.secret())
+                        .setFlow(account.flow())
+                        .build()
+                : SecretAccount.newBuilder()
+                        .setSecret(account.secret())
+                        .setCipherType(Math.max(0, CIPHER_TYPES.indexOf(account.cipher())))
+                        .build();
+        String type = "xray.proxy." + EnumNames.of(way.protocol()) + (way.keyBytes() > 0 ? "_2022" : "") + ".Account";
+        return User.newBuilder()
+                .setEmail(Long.toString(number))
+                .setAccount(TypedMessage.newBuilder().setType(type).setValue(message.toByteString()))
+                .build();
+    }
+
+    /** Returns the users as a part of the listener's settings. */
+    ByteString initial(List<Map.Entry<Long, String>> entries) {
+        List<User> users = entries.stream()
+                .map(each -> user(each.getKey(), each.getValue()))
+                .toList();
+        InitialUsers.Builder part = InitialUsers.newBuilder();
+        return (way.keyBytes() > 0 ? part.addAllShadowsocksUsers(users) : part.addAllUsers(users))
+                .build()
+                .toByteString();
+    }
+
+    String credential(User user) {
+        try {
+            if (way.protocol() == WayIn.Protocol.VLESS) {
+                Account account = Account.parseFrom(user.getAccount().getValue());
+                return way.credential(new VpnAccount(account.getId(), account.getFlow(), ""));
+            }
+            SecretAccount account = SecretAccount.parseFrom(user.getAccount().getValue());
+            String cipher = way.keyBytes() > 0 ? way.cipher() : CIPHER_TYPES.get(account.getCipherType());
+            return way.credential(new VpnAccount(account.getSecret(), "", cipher));
+        } catch (InvalidProtocolBufferException e) {
+            return "";
+        }
+    }
+}

@@ -1,0 +1,147 @@
+package dev.covey.agent.vpn.xray;
+
+import dev.covey.agent.guests.network.HostPrograms;
+import dev.covey.agent.guests.network.TunnelException;
+import dev.covey.agent.platform.process.ManagedDaemon;
+import dev.covey.runtime.time.Clock;
+import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Cuts the UDP sessions of Shadowsocks. They outlive their user's removal and share one socket, so the kernel drops
+ * their packets until the core has forgotten them. Thread-safe.
+ */
+final class UdpSessions {
+
+    private static final Logger LOG = LoggerFactory.getLogger(UdpSessions.class);
+    private static final HostPrograms PROGRAMS =
+            new HostPrograms(System.getenv().getOrDefault("PATH", ""));
+    private static final int MAX_SESSIONS = 20_000;
+
+    /** The core ends a session after at most three silent minutes. */
+    private static final Duration DROP_FOR = Duration.ofMinutes(4);
+
+    private static final String TABLE = """
+        table inet %1$s
+        delete table inet %1$s
+        table inet %1$s {
+          set v4 { type ipv4_addr . inet_service . inet_service; flags timeout; }
+          set v6 { type ipv6_addr . inet_service . inet_service; flags timeout; }
+          chain input {
+            type filter hook input priority 0;
+            ip saddr . udp sport . udp dport @v4 drop
+            ip6 saddr . udp sport . udp dport @v6 drop
+          }
+          chain output {
+            type filter hook output priority 0;
+            ip daddr . udp dport . udp sport @v4 drop
+            ip6 daddr . udp dport . udp sport @v6 drop
+          }
+        }
+        """;
+
+    private record Session(InetSocketAddress client, int port) {}
+
+    private final ManagedDaemon core;
+    private final Clock clock;
+    private final LinkedHashMap<Session, UserConnections.Owner> open = new LinkedHashMap<>();
+
+    /** When each was cut, in monotonic nanoseconds. */
+    private final Map<Session, Long> dropped = new HashMap<>();
+
+    private final Set<Long> suspects = new HashSet<>();
+    private boolean escaped;
+
+    UdpSessions(ManagedDaemon core, Clock clock) {
+        this.core = core;
+        this.clock = clock;
+    }
+
+    /** Records a session. The core does not report its end, so the oldest are forgotten. */
+    synchronized void opened(InetSocketAddress client, int port, UserConnections.Owner owner) {
+        open.putLast(new Session(client, port), owner);
+        if (open.size() > MAX_SESSIONS) {
+            open.pollFirstEntry();
+        }
+    }
+
+    /** Cuts the known sessions of these users; returns false if the kernel cannot. */
+    synchronized boolean cut(String inbound, Collection<Long> users) {
+        Set<Long> numbers = Set.copyOf(users);
+        Map<Session, Long> found = new HashMap<>();
+        open.forEach((session, owner) -> {
+            if (owner.inbound().equals(inbound) && numbers.contains(owner.user())) {
+                found.put(session, clock.nanos());
+            }
+        });
+        open.keySet().removeAll(found.keySet());
+        dropped.putAll(found);
+        return found.isEmpty() || install();
+    }
+
+    /** Notes removed users whose traffic goes on, perhaps in a session that is not known here. Each counts once. */
+    synchronized void suspect(Collection<Long> users) {
+        escaped |= suspects.addAll(users);
+    }
+
+    /** Forgets the suspicion against users who have access again. */
+    synchronized void admit(Collection<Long> users) {
+        suspects.removeAll(users);
+    }
+
+    /** Returns whether, since the last call, there was a session that only a new listener can end. */
+    synchronized boolean takeEscaped() {
+        boolean was = escaped;
+        escaped = false;
+        return was;
+    }
+
+    private boolean install() {
+        dropped.values().removeIf(cut -> secondsLeft(cut) < 2);
+        try {
+            String table = table(core);
+            StringBuilder text = new StringBuilder(TABLE.formatted(table));
+            dropped.forEach((session, cut) -> text.append("add element inet %s %s { %s . %s . %s timeout %ss }\n"
+                    .formatted(
+                            table,
+                            session.client().getAddress() instanceof Inet4Address ? "v4" : "v6",
+                            session.client().getAddress().getHostAddress(),
+                            session.client().getPort(),
+                            session.port(),
+                            secondsLeft(cut))));
+            PROGRAMS.runOrThrow(text.toString(), "nft", "-f", "-");
+            return true;
+        } catch (IOException | TunnelException e) {
+            LOG.warn("the kernel cannot cut single UDP sessions; the inbound's listener is replaced instead");
+            escaped = true;
+            return false;
+        }
+    }
+
+    private long secondsLeft(long cutAt) {
+        return DROP_FOR.minus(clock.since(cutAt)).toSeconds();
+    }
+
+    /** Removes the table of a stopped core. */
+    static void removeTable(ManagedDaemon core) {
+        try {
+            PROGRAMS.tryRun("nft", "delete", "table", "inet", table(core));
+        } catch (IOException e) {
+            LOG.debug("the core never had a table", e);
+        }
+    }
+
+    private static String table(ManagedDaemon core) throws IOException {
+        return "covey_udp_" + core.ownUser().orElseThrow(() -> new IOException("the VPN core has no user of its own"));
+    }
+}
