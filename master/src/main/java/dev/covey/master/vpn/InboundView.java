@@ -1,5 +1,6 @@
 package dev.covey.master.vpn;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
@@ -19,7 +20,10 @@ import java.util.Optional;
 /** An inbound as the API returns it. */
 public record InboundView(
         @JsonUnwrapped ResourceHeader header,
-        @JsonUnwrapped InboundSettings settings,
+
+        @JsonUnwrapped @JsonIgnoreProperties("shortIds")
+        InboundSettings settings,
+
         String nodeName,
         String routeName,
         List<String> hopNames,

@@ -45,6 +45,7 @@ final class ApiCollectionsTest {
             SELF + "/masters", "A report on the nodes.",
             SELF + "/upgrade", "A report on the nodes.",
             SELF + "/firewall/macros", "Built in.",
+            SELF + "/nodes/{node}/connections", "The answer to one question, with its gaps.",
             SELF + "/config-files", "One tree, which is written and versioned as a unit.",
             SELF + "/config-files/history", "A log of that tree.",
             SELF + "/config-rules", "Stored as one row of that tree.");
