@@ -46,6 +46,7 @@
     <tink.version>1.24.0</tink.version>
     <sshd.version>2.20.0</sshd.version>
     <picocli.version>4.7.7</picocli.version>
+    <fastcsv.version>4.1.0</fastcsv.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <httpcore.version>5.4.4</httpcore.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -105,6 +106,7 @@
       <dependency><groupId>org.slf4j</groupId><artifactId>jul-to-slf4j</artifactId><version>${slf4j.version}</version></dependency>
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>${logback.version}</version></dependency>
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId><version>${micrometer.version}</version></dependency>
+      <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId><version>${fastcsv.version}</version></dependency>
       <dependency><groupId>io.nayuki</groupId><artifactId>qrcodegen</artifactId><version>${qrcodegen.version}</version></dependency>
       <dependency><groupId>dnsjava</groupId><artifactId>dnsjava</artifactId><version>${dnsjava.version}</version></dependency>
       <dependency><groupId>org.shredzone.acme4j</groupId><artifactId>acme4j-client</artifactId><version>${acme4j.version}</version></dependency>

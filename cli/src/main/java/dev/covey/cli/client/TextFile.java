@@ -16,11 +16,17 @@ public final class TextFile {
 
     /** Returns a file of at most 256 KiB, or throws a usage error. */
     public static String read(Path file) {
+        return read(file, LONGEST);
+    }
+
+    /** Returns a file of at most {@code maxBytes}, or throws a usage error. */
+    public static String read(Path file, int maxBytes) {
         try (InputStream in = Files.newInputStream(file)) {
-            return decode(in, LONGEST);
+            return decode(in, maxBytes);
         } catch (IOException e) {
             throw new CliException(
-                    ExitCode.USAGE, "Cannot read '%s'. It must be a text file of at most 256 KiB.".formatted(file));
+                    ExitCode.USAGE,
+                    "Cannot read '%s'. It must be a text file of at most %d KiB.".formatted(file, maxBytes / 1024));
         }
     }
 

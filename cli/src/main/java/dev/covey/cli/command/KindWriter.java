@@ -124,7 +124,8 @@ record KindWriter(
         return tried.isEmpty() ? all.valueStream().toList() : tried;
     }
 
-    private void report(List<JsonNode> results) {
+    /** Prints the results of a bulk request, and throws if any has failed. */
+    void report(List<JsonNode> results) {
         long changed =
                 results.stream().filter(item -> outcome(item).equals("changed")).count();
         List<JsonNode> failed = results.stream()
@@ -153,9 +154,14 @@ record KindWriter(
         if (!plan) {
             return List.of(name + ": " + why);
         }
-        String action = outcome(item).equals("changed") ? verb.name() : "unchanged";
+        if (outcome(item).equals("changed")) {
+            return PlanEntry.of(
+                            item.has("fields") ? "update" : verb.name(),
+                            ((ObjectNode) item).deepCopy().put("kind", kind.word()))
+                    .lines();
+        }
         List<String> notes = outcome(item).endsWith("changed") ? List.of() : List.of(why);
-        return new PlanEntry(action, "%s '%s'".formatted(kind.word(), name), List.of(), notes).lines();
+        return new PlanEntry("unchanged", "%s '%s'".formatted(kind.word(), name), List.of(), notes).lines();
     }
 
     private String query() {

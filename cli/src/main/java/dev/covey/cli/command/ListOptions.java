@@ -23,6 +23,15 @@ final class ListOptions {
     @Nullable
     String sort;
 
+    /** Returns the query for the first page, or for the one with the token {@code next}. */
+    String query(@Nullable String next) {
+        return (ApiRequests.query("q", search)
+                        + ApiRequests.query("filter", filter)
+                        + ApiRequests.query("sort", sort)
+                        + ApiRequests.query("continue", next))
+                .replaceAll("(?<=.)\\?", "&");
+    }
+
     /** Prints the selected resources of a collection, such as {@code users}. */
     void print(GlobalOptions options, String collection, TextTable table) {
         print(options, collection, table, "There are no %s.".formatted(collection));
@@ -30,10 +39,7 @@ final class ListOptions {
 
     /** Prints the selected resources of a collection, or a sentence if it has none at all. */
     void print(GlobalOptions options, String collection, TextTable table, String whenEmpty) {
-        String query = (ApiRequests.query("q", search)
-                        + ApiRequests.query("filter", filter)
-                        + ApiRequests.query("sort", sort))
-                .replaceAll("(?<=.)\\?", "&");
+        String query = query(null);
         options.output()
                 .list(
                         options.client().list(ApiRequests.of(collection) + query),

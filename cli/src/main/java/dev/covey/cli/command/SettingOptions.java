@@ -13,17 +13,17 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * The options with which a derived command sets a resource's fields. Only {@code create} and {@code update} have any.
- */
+/** The options with which a derived command sets a resource's fields, or fills the request of an action. */
 final class SettingOptions {
 
     private final boolean creates;
+    private final boolean updates;
     private final List<Option> options;
 
     SettingOptions(List<Option> settings, String verb) {
         creates = verb.equals("create");
-        boolean sets = creates || verb.equals("update");
+        updates = verb.equals("update");
+        boolean sets = creates || updates;
         options = settings.stream()
                 .filter(each -> each.verb().isEmpty() ? sets : each.verb().equals(verb))
                 .toList();
@@ -38,7 +38,7 @@ final class SettingOptions {
                 .userObject(option)
                 .paramLabel(option.label())
                 .description(option.description())
-                .required(creates && option.required());
+                .required(!updates && option.required());
         if (creates && !option.whenOmitted().isEmpty()) {
             spec.defaultValue(option.whenOmitted())
                     .description(option.description() + " Defaults to ${DEFAULT-VALUE}.");

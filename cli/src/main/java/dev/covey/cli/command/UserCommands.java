@@ -1,12 +1,17 @@
 package dev.covey.cli.command;
 
 import dev.covey.cli.client.ApiClient;
+import dev.covey.cli.client.TextFile;
 import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TerminalQrCode;
 import dev.covey.cli.output.TextTable;
+import dev.covey.model.Kind;
+import dev.covey.model.KindDescription;
 import dev.covey.model.ShellWords;
 import dev.covey.model.json.EnumNames;
 import dev.covey.model.json.Json;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -14,12 +19,14 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The {@code covey user} commands that are not derived from the kind. */
 @Command(name = "user")
 public final class UserCommands {
 
     private static final String ALL = "users";
+    private static final int MAX_CSV_BYTES = 1536 * 1024;
 
     @Command(name = "link", description = "Prints a user's subscription link.")
     void link(
@@ -39,6 +46,41 @@ public final class UserCommands {
         } else {
             options.output().value(links.path("subscriptionUrl").asString(""));
         }
+    }
+
+    @Command(name = "export-csv", description = "Prints users as CSV, without their links.")
+    void exportCsv(@Mixin GlobalOptions options, @Mixin ListOptions selection) {
+        String next = null;
+        do {
+            JsonNode page = options.client()
+                    .get(ApiRequests.of(ALL) + ":csv" + selection.query(next))
+                    .json();
+            if (options.output().isMachineReadable()) {
+                options.output().document(page);
+            } else {
+                options.output().raw(page.path("csv").asString(""));
+            }
+            next = page.path("next").asString("");
+        } while (!next.isEmpty());
+    }
+
+    @Command(
+            name = "import-csv",
+            description = {
+                "Creates and updates users from a CSV file.",
+                "It needs the column 'name', and may have any other that export-csv prints. Repeating it is safe."
+            })
+    void importCsv(
+            @Mixin GlobalOptions options,
+            @Parameters(paramLabel = "FILE", description = "The file, in UTF-8, with up to 10,000 rows.") Path file,
+            @Option(names = "--plan", description = "Show what would change, and change nothing.") boolean plan) {
+        ObjectNode request = ApiRequests.body("action", "csv", "csv", TextFile.read(file, MAX_CSV_BYTES));
+        JsonNode result = options.client()
+                .post(ApiRequests.of(ALL) + ":bulk" + (plan ? "?plan=true" : ""), request)
+                .json();
+        var verb = new KindDescription.Verb("create", "", "", "", false);
+        new KindWriter(options, Kind.USER, verb, request, plan, List.of(), WriteHook.NONE)
+                .report(result.path("items").valueStream().toList());
     }
 
     @Command(name = "qr", description = "Shows the subscription link as a QR code.")

@@ -83,6 +83,12 @@ public final class OutputPrinter {
         done(Json.object().put("name", name).put("deleted", true), sentence);
     }
 
+    /** Prints a part of a file as it is. */
+    public void raw(String text) {
+        out.print(text);
+        out.flush();
+    }
+
     /** Prints lines of an answer. */
     public void lines(List<String> lines) {
         lines.forEach(out::println);

@@ -25,7 +25,8 @@ public record PlanEntry(String action, String title, List<Field> fields, List<St
         return entries;
     }
 
-    private static PlanEntry of(String action, JsonNode resource) {
+    /** Returns the entry of an object with a {@code kind}, a {@code name} and perhaps changed {@code fields}. */
+    public static PlanEntry of(String action, JsonNode resource) {
         List<Field> fields = resource.path("fields")
                 .valueStream()
                 .map(field -> new Field(text(field, "field"), Optional.of(text(field, "from")), text(field, "to")))

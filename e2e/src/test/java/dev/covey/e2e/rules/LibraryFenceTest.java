@@ -52,6 +52,7 @@ final class LibraryFenceTest {
                 fence("org.shredzone.acme4j.", 1, "master"),
                 fence("com.nimbusds.", 1, "master.cluster.administrators"),
                 fence("net.minidev.", 0),
+                fence("de.siegmar.", 1, "master.platform.kinds"),
                 fence("io.nayuki.", 2, "master", "cli", "node"),
                 fence("io.micrometer.", 1, "master", "node"),
                 fence("picocli.", ANY, "cli", "node"),

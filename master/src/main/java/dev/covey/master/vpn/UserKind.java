@@ -71,6 +71,9 @@ public final class UserKind {
                                 "",
                                 false),
                         UserKind::reset)
+                .action(UserTopUps.EXTEND, UserTopUps.ExtendRequest.class, UserTopUps.ExtendRequest::edit)
+                .action(UserTopUps.ADD_DATA, UserTopUps.AddDataRequest.class, UserTopUps.AddDataRequest::edit)
+                .csv("usedBytes", "status.state")
                 .action(
                         new Verb("forget-devices", "Forgets all devices of a user.", "has no devices now", "", false),
                         UserKind::forgetDevices)

@@ -78,6 +78,11 @@ public record EndpointDoc(
         return with(Trait.OWN_PLAN);
     }
 
+    /** Returns a copy with the parameters that select a page of a list. */
+    public EndpointDoc paged() {
+        return with(ListFilter.PARAMETER, ListPage.SORT, ListPage.LIMIT, ListPage.CONTINUE, ListPage.SEARCH);
+    }
+
     /** Returns a copy with {@link Trait#MAY_START_OPERATION}. */
     public EndpointDoc orOperation() {
         return with(Trait.MAY_START_OPERATION);

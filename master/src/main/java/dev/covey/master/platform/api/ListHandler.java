@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -48,6 +49,21 @@ public final class ListHandler {
             }
             return stream(call, EnumSet.of(kind), scope, false, false);
         }
+        return page(
+                call,
+                kind,
+                scope,
+                page -> new ResourceList<>(
+                        page.items(),
+                        page.next(),
+                        page.views().resources().view().revision()));
+    }
+
+    /** The views on one page of a list, and the token of the next page. */
+    public record Page(List<Record> items, boolean first, Optional<String> next, ViewContext views) {}
+
+    /** Answers with the page that a call selects, in the form that {@code answer} gives it. */
+    public ApiResponse page(ApiCall call, Kind kind, Predicate<Resource<?, ?>> scope, Function<Page, Record> answer) {
         ReadResult result = executor.reading(call);
         ViewContext views = new ViewContext(result, executor.live());
         ListPage page = ListPage.of(views, kind, scope.and(call.caller().actor()::sees), call);
@@ -58,7 +74,7 @@ public final class ListHandler {
                 .map(views::of)
                 .toList();
         return result.mark(ApiResponse.json(
-                new ResourceList<>(items, page.next(), result.resources().view().revision())));
+                answer.apply(new Page(items, ListPage.CONTINUE.of(call).isEmpty(), page.next(), views))));
     }
 
     /** Filters and sorts a list that is not made of stored resources; see {@link EndpointDoc#lists}. */

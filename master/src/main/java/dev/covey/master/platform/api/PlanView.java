@@ -100,7 +100,8 @@ public record PlanView(
         return KindLookup.one(resources, key).map(resource -> Json.tree(new ViewContext(resources, live).of(resource)));
     }
 
-    private static List<FieldChange> compare(JsonNode before, JsonNode after) {
+    /** Returns the fields in which two views of a resource differ. */
+    public static List<FieldChange> compare(JsonNode before, JsonNode after) {
         Set<String> fields = new LinkedHashSet<>(before.propertyNames());
         fields.addAll(after.propertyNames());
         return fields.stream()

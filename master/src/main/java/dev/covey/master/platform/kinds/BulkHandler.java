@@ -4,6 +4,7 @@ import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.ListFilter;
+import dev.covey.master.platform.api.PlanView;
 import dev.covey.master.platform.api.QueryParameter;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.command.Command;
@@ -13,20 +14,28 @@ import dev.covey.master.platform.command.IdempotencyKey;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.model.DisplayNames;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.Key;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.Resource;
 import dev.covey.model.json.Json;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.PendingChanges;
+import dev.covey.runtime.store.StoreView;
 import dev.covey.runtime.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Semaphore;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Serves bulk requests as a series of {@link CommandBatch}es. A request as a whole is not atomic. Thread-safe. */
@@ -65,7 +74,10 @@ final class BulkHandler {
     }
 
     private static List<String> verbs(ResourceKind<?, ?> kind) {
-        return kind.writes().stream().map(write -> write.verb().name()).toList();
+        return Stream.concat(
+                        kind.writes().stream().map(write -> write.verb().name()),
+                        kind.table().map(_ -> BulkRequest.CSV).stream())
+                .toList();
     }
 
     ApiResponse handle(ResourceKind<?, ?> kind, ApiCall call) {
@@ -87,11 +99,12 @@ final class BulkHandler {
         private final ResourceKind<?, ?> kind;
         private final ApiCall call;
         private final BulkRequest request;
-        private final KindWrite write;
+        private final Optional<SettingsTable> table;
         private final byte[] fingerprint;
         private final List<BulkResultView.Item> results = new ArrayList<>();
 
         private final CommandContext context;
+        private final StoreView stored;
 
         /** What the earlier batches of a dry run would have written. */
         private final PendingChanges dryRun;
@@ -102,13 +115,14 @@ final class BulkHandler {
             this.kind = kind;
             this.call = call;
             request = call.body(BulkRequest.class);
-            write = kind.writes().stream()
-                    .filter(each -> each.is(request.action()))
-                    .findFirst()
-                    .orElseThrow(() -> HttpErrors.unknownName("action", request.action(), verbs(kind)));
+            if (!verbs(kind).contains(request.action())) {
+                throw HttpErrors.unknownName("action", request.action(), verbs(kind));
+            }
+            table = kind.table().filter(_ -> request.action().equals(BulkRequest.CSV));
             fingerprint = Sha256Digests.sha256(call.idempotencyKey().body());
             CommandContext confirmed = executor.dryRun(call, call.caller().actor(), same -> same);
-            dryRun = new PendingChanges(confirmed.resources().view());
+            stored = confirmed.resources().view();
+            dryRun = new PendingChanges(stored);
             context = confirmed.with(confirmed.resources().at(dryRun));
         }
 
@@ -132,10 +146,19 @@ final class BulkHandler {
         }
 
         private List<BulkRequest.Item> items() {
+            if (table.isPresent() || request.csv().isPresent()) {
+                return request.csv()
+                        .filter(_ -> request.items().isEmpty()
+                                && request.filter().isEmpty()
+                                && request.body().isEmpty())
+                        .flatMap(csv -> table.map(columns -> columns.read(csv)))
+                        .orElseThrow(() -> HttpErrors.malformed(
+                                "malformed_bulk", "Give the action 'csv' with the field 'csv', and nothing else."));
+            }
             if (request.items().isPresent() == request.filter().isPresent()) {
                 throw HttpErrors.malformed("malformed_bulk", "Give either 'items' or 'filter'.");
             }
-            if (request.filter().isPresent() && write.is(KindWrite.CREATE)) {
+            if (request.filter().isPresent() && request.action().equals(KindWrite.CREATE)) {
                 throw HttpErrors.malformed("malformed_bulk", "A filter selects what exists. To create, give 'items'.");
             }
             return request.items()
@@ -166,6 +189,10 @@ final class BulkHandler {
             ObjectNode body =
                     item.body().or(request::body).map(ObjectNode::deepCopy).orElseGet(Json::object);
             try {
+                if (table.isPresent()) {
+                    return upsert(table.get(), item.name(), body);
+                }
+                KindWrite write = kind.write(request.action());
                 if (write.doc().request().equals(EndpointDoc.Payload.NONE) && !body.isEmpty()) {
                     throw HttpErrors.malformed("malformed_bulk", "'%s' takes no body.".formatted(request.action()));
                 }
@@ -184,10 +211,43 @@ final class BulkHandler {
             }
         }
 
+        private Command upsert(SettingsTable columns, String name, ObjectNode cells) {
+            ViewContext views = new ViewContext(context.resources(), executor.live());
+            FieldChecks.name("name", name);
+            if (context.resources().view().get(Key.nameRow(kind.kind(), name)).isEmpty()) {
+                return kind.command(
+                        KindWrite.CREATE,
+                        WriteRequest.of(
+                                "", columns.request(cells, Json.object(), views).put("name", name)));
+            }
+            JsonNode view = Json.tree(views.of(context.actor().find(context.resources(), kind.type(), name)));
+            return kind.command(KindWrite.UPDATE, WriteRequest.of(name, columns.request(cells, view, views)));
+        }
+
         private List<BulkResultView.Item> plan(CommandBatch batch) {
             TransactionBuilder planned = batch.plan(context).builder();
+            Map<String, JsonNode> before = changedViews(batch);
             dryRun.add(planned.conditions(), planned.changes());
-            return batch.results();
+            Map<String, JsonNode> after = changedViews(batch);
+            return batch.results().stream()
+                    .map(item -> item.id()
+                            .map(before::get)
+                            .flatMap(old ->
+                                    item.id().map(after::get).map(next -> item.changing(PlanView.compare(old, next))))
+                            .orElse(item))
+                    .toList();
+        }
+
+        /** Returns, by id, the views of those resources that a batch changes and that existed before the request. */
+        private Map<String, JsonNode> changedViews(CommandBatch batch) {
+            ViewContext views = new ViewContext(context.resources(), executor.live());
+            return batch.results().stream()
+                    .filter(item -> item.outcome() == BulkResultView.Outcome.CHANGED)
+                    .flatMap(item -> item.id().stream())
+                    .distinct()
+                    .filter(id -> stored.get(new Key(kind.kind(), id).specRow()).isPresent())
+                    .flatMap(id -> context.resources().get(kind.type(), id).stream())
+                    .collect(Collectors.toMap(Resource::id, resource -> Json.tree(views.of(resource))));
         }
 
         private List<BulkResultView.Item> commit(CommandBatch batch, List<CommandBatch.Entry> entries) {

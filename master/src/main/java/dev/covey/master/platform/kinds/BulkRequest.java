@@ -12,12 +12,16 @@ import tools.jackson.databind.node.ObjectNode;
  * @param items The resources, each with a result of its own.
  * @param filter Selects existing resources, as it does in a list.
  * @param body The body that a single write would have, for each resource whose item has none.
+ * @param csv For the action 'csv', instead of items: a file of up to 1.5 MB whose rows are created, or updated by name.
  */
 record BulkRequest(
         String action,
         @MaxItems(BulkRequest.MAX_ITEMS) Optional<List<Item>> items,
         Optional<String> filter,
-        Optional<ObjectNode> body) {
+        Optional<ObjectNode> body,
+        Optional<String> csv) {
+
+    static final String CSV = "csv";
 
     static final int MAX_ITEMS = 10_000;
 

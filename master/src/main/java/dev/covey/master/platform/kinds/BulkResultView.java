@@ -1,5 +1,6 @@
 package dev.covey.master.platform.kinds;
 
+import dev.covey.master.platform.api.PlanView;
 import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.master.platform.http.ProblemResponses;
 import dev.covey.model.Key;
@@ -31,12 +32,22 @@ record BulkResultView(int changed, int unchanged, int failed, List<Item> items) 
      * @param outcome 'unknown' may have been written. 'skipped' was not tried, because time ran out or an earlier write
      *     failed; send it again.
      * @param problem Why it is refused or unknown.
+     * @param fields In a dry run, what would change in a resource that exists and stays.
      */
     record Item(
             String name,
             @OmittedIfEmpty Optional<String> id,
             Outcome outcome,
-            @OmittedIfEmpty Optional<ProblemResponses.ProblemView> problem) {
+            @OmittedIfEmpty Optional<ProblemResponses.ProblemView> problem,
+            @OmittedIfEmpty Optional<List<PlanView.FieldChange>> fields) {
+
+        Item(String name, Optional<String> id, Outcome outcome, Optional<ProblemResponses.ProblemView> problem) {
+            this(name, id, outcome, problem, Optional.empty());
+        }
+
+        Item changing(List<PlanView.FieldChange> changes) {
+            return new Item(name, id, outcome, problem, Optional.of(changes));
+        }
 
         static Item done(String name, Key key, boolean changed) {
             return new Item(

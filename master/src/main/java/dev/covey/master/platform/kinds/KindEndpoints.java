@@ -84,6 +84,18 @@ public final class KindEndpoints {
                     BulkHandler.doc(kind),
                     call -> bulk.handle(forCall.apply(call), call)));
         }
+
+        kind.table()
+                .ifPresent(table -> endpoints.add(read(
+                        kind,
+                        kind.path() + ":csv",
+                        EndpointDoc.reads(
+                                        plural,
+                                        "Lists %s as CSV, which the bulk action 'csv' reads.".formatted(plural),
+                                        CsvPage.class)
+                                .paged(),
+                        call -> lists.page(
+                                call, kind.kind(), forCall.apply(call)::includes, page -> CsvPage.of(table, page)))));
         if (kind.isOpenToResellers()) {
             endpoints.replaceAll(ApiEndpoint::forResellers);
         }

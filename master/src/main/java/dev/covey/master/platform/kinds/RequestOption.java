@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Makes a component of a kind's create or update request an option of the derived command. The description is the
- * component's {@code @param} tag. Kinds with {@link ResourceSettings} do not need it.
+ * Makes a component of a kind's request an option of the derived command. The description is the component's
+ * {@code @param} tag. Kinds with {@link ResourceSettings} do not need it.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)
@@ -20,7 +20,7 @@ public @interface RequestOption {
     /** The placeholder of its value in help. If it is the name of a kind, completion offers that kind's resources. */
     String label() default "";
 
-    /** True if {@code create} needs it. */
+    /** True if {@code create}, or the action, needs it. */
     boolean required() default false;
 
     /** How people write its value. */

@@ -61,6 +61,7 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
     private boolean live;
     private boolean openToResellers;
     private Optional<WriteGuard> guard = Optional.empty();
+    private Optional<SettingsTable> table = Optional.empty();
     private String summary = "";
     private List<Column> columns = List.of();
     private Optional<Class<? extends Record>> settings = Optional.empty();
@@ -253,6 +254,21 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
         return add(verb, EndpointDoc.Payload.NONE, write -> edit(verb.name(), write, edit));
     }
 
+    /** Declares an action with a body, whose {@link RequestOption}s become the options of its command. */
+    public <R extends Record> ResourceKind<S, T> action(Verb verb, Class<R> request, Function<R, Edit<S, T>> edit) {
+        requests.put(verb.name(), request);
+        return add(
+                verb,
+                EndpointDoc.Payload.of(request),
+                write -> edit(verb.name(), write, edit.apply(write.body(request))));
+    }
+
+    /** Lets its {@link #settings} be exported and imported as CSV. An export also has the {@code shown} fields. */
+    public ResourceKind<S, T> csv(String... shown) {
+        table = Optional.of(new SettingsTable(settings.orElseThrow(), List.of(shown)));
+        return this;
+    }
+
     /** Has the command line say what to do after a creation. {@code %s} stands for the name. */
     public ResourceKind<S, T> afterCreation(String hint) {
         writes.computeIfPresent(
@@ -401,6 +417,10 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
 
     boolean isOpenToResellers() {
         return openToResellers;
+    }
+
+    Optional<SettingsTable> table() {
+        return table;
     }
 
     boolean isLive() {

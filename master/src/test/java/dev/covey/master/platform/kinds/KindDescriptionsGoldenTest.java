@@ -125,7 +125,8 @@ final class KindDescriptionsGoldenTest {
         List<Column> columns = new ArrayList<>(declared.columns());
         List<Option> options = new ArrayList<>();
         kind.settings().ifPresent(settings -> addSettings(settings, options, columns));
-        List<String> withOptions = Stream.of(KindWrite.CREATE, KindWrite.UPDATE)
+        List<String> withOptions = declared.verbs().stream()
+                .map(Verb::name)
                 .filter(verb -> fields(kind, verb).anyMatch(field -> field.isAnnotationPresent(RequestOption.class)))
                 .toList();
         for (String verb : withOptions) {

@@ -1,0 +1,166 @@
+package dev.covey.master.platform.kinds;
+
+import dev.covey.master.platform.api.KindLookup;
+import dev.covey.master.platform.api.ViewContext;
+import dev.covey.master.platform.http.HttpErrors;
+import dev.covey.master.platform.http.RequestBinder;
+import dev.covey.model.DisplayNames;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.Setting;
+import dev.covey.model.json.Json;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * A kind's resources as a table: the name, a column for each setting, and the labels. Other resources appear by name,
+ * and a list is one cell with commas. Thread-safe.
+ *
+ * @param shown paths of further fields of the view, which are written and ignored when read
+ */
+record SettingsTable(Class<? extends Record> settings, List<String> shown) {
+
+    static final String NAME = "name";
+    private static final String LABELS = "labels";
+
+    List<String> columns() {
+        List<String> fields = RequestBinder.components(settings).stream()
+                .map(RecordComponent::getName)
+                .toList();
+        return Stream.of(List.of(NAME), fields, List.of(LABELS), shown)
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    List<String> row(Record view, ViewContext views) {
+        JsonNode json = Json.tree(view);
+        return columns().stream().map(column -> cell(json, column, views)).toList();
+    }
+
+    private String cell(JsonNode view, String column, ViewContext views) {
+        JsonNode value = view.at("/" + column.replace('.', '/'));
+        if (!value.isContainer()) {
+            return nameOf(column, value.asString(""), views);
+        }
+        List<String> items = value.isArray()
+                ? value.valueStream()
+                        .map(item -> nameOf(column, item.asString(), views))
+                        .toList()
+                : value.propertyStream()
+                        .map(label -> label.getKey() + "=" + label.getValue().asString())
+                        .toList();
+        return items.isEmpty() ? "" : CsvText.write(Stream.of(items)).strip();
+    }
+
+    private String nameOf(String column, String value, ViewContext views) {
+        return field(column)
+                .flatMap(field -> Stream.of(field.getAnnotation(Setting.class).refersTo()))
+                .map(kind -> views.name(KindLookup.type(kind), value))
+                .filter(name -> !name.isEmpty())
+                .findFirst()
+                .orElse(value);
+    }
+
+    private Stream<RecordComponent> field(String column) {
+        return RequestBinder.components(settings).stream()
+                .filter(field -> field.getName().equals(column));
+    }
+
+    /** Reads a file into items whose bodies hold the cells as text, or refuses all of it. */
+    List<BulkRequest.Item> read(String file) {
+        String text = file.replaceFirst("^\uFEFF", "");
+        // Spreadsheets write semicolons where the decimal mark is a comma.
+        char separator = text.lines().limit(1).anyMatch(line -> line.contains(";")) ? ';' : ',';
+        List<List<String>> rows = CsvText.read(text, separator, BulkRequest.MAX_ITEMS + 2);
+        FieldChecks.require(
+                !rows.isEmpty() && rows.getFirst().contains(NAME),
+                "csv",
+                "must start with a row of column names that includes 'name'.");
+        FieldChecks.require(rows.size() <= BulkRequest.MAX_ITEMS + 1, "csv", "can have at most 10,000 rows. Split it.");
+        List<String> header = rows.getFirst();
+        for (String column : header) {
+            if (!columns().contains(column)) {
+                throw HttpErrors.unknownName("column", column, columns());
+            }
+            FieldChecks.require(
+                    header.indexOf(column) == header.lastIndexOf(column),
+                    "csv",
+                    "has the column '%s' twice.".formatted(column));
+        }
+        Map<String, BulkRequest.Item> items = new LinkedHashMap<>();
+        for (List<String> row : rows.subList(1, rows.size())) {
+            ObjectNode cells = Json.object();
+            for (int i = 0; i < header.size(); i++) {
+                cells.put(header.get(i), row.get(i));
+            }
+            String name = DisplayNames.normalized(cells.remove(NAME).asString().strip());
+            FieldChecks.require(!items.containsKey(name), "csv", "repeats a name in row " + (items.size() + 2) + ".");
+            items.put(name, new BulkRequest.Item(name, Optional.empty(), Optional.of(cells.without(shown))));
+        }
+        return List.copyOf(items.values());
+    }
+
+    /**
+     * Returns the request for the cells that differ from a resource. An emptied cell restores the default.
+     *
+     * @param view empty for a new resource
+     */
+    ObjectNode request(ObjectNode cells, JsonNode view, ViewContext views) {
+        ObjectNode request = Json.object();
+        cells.forEachEntry((column, cell) -> {
+            String text = cell.asString();
+            if (!text.equals(cell(view, column, views))) {
+                request.set(
+                        column,
+                        field(column)
+                                .findFirst()
+                                .map(field -> value(field, text))
+                                .orElseGet(() -> labels(text, view.path(LABELS))));
+            }
+        });
+        return request;
+    }
+
+    /** What has not the field's type stays text, so that the write refuses it and names the field. */
+    private static JsonNode value(RecordComponent field, String text) {
+        ObjectNode nodes = Json.object();
+        if (text.isEmpty()) {
+            return nodes.nullNode();
+        }
+        Class<?> type = field.getType() == Optional.class
+                ? (Class<?>) ((ParameterizedType) field.getGenericType()).getActualTypeArguments()[0]
+                : field.getType();
+        return switch (type.getSimpleName()) {
+            case "List" ->
+                nodes.arrayNode().addAll(items(text).map(nodes::stringNode).toList());
+            case "boolean", "Boolean" ->
+                text.matches("(?i)true|false") ? nodes.booleanNode(Boolean.parseBoolean(text)) : nodes.stringNode(text);
+            case "int", "Integer", "long", "Long" ->
+                text.matches("[0-9]{1,18}") ? nodes.numberNode(Long.parseLong(text)) : nodes.stringNode(text);
+            case "Instant" -> nodes.stringNode(text.contains("T") ? text : text + "T00:00:00Z");
+            default -> nodes.stringNode(text);
+        };
+    }
+
+    private static JsonNode labels(String text, JsonNode before) {
+        ObjectNode labels = Json.object();
+        before.propertyNames().forEach(labels::putNull);
+        items(text).map(label -> label.split("=", 2)).forEach(parts -> {
+            FieldChecks.require(parts.length == 2, LABELS, "must be KEY=VALUE pairs with commas between them.");
+            labels.put(parts[0], parts[1]);
+        });
+        return labels;
+    }
+
+    private static Stream<String> items(String cell) {
+        return CsvText.read(cell, ',', BulkRequest.MAX_ITEMS).stream()
+                .flatMap(List::stream)
+                .map(String::strip);
+    }
+}

@@ -1,0 +1,130 @@
+package dev.covey.master.platform.kinds;
+
+import static dev.covey.master.platform.api.ApiEndpoint.SELF;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.covey.master.wiring.ApiFixture;
+import dev.covey.master.wiring.TestApiClient;
+import dev.covey.model.json.Json;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+/** CSV, and the bulk actions that add to what users have. */
+final class UserTableTest {
+
+    private static final String USERS = SELF + "/users";
+
+    private final ApiFixture fixture = new ApiFixture();
+    private final TestApiClient root = fixture.start().root();
+
+    @AfterEach
+    void stop() {
+        fixture.close();
+    }
+
+    private JsonNode load(String csv, String query) {
+        return root.post(USERS + ":bulk" + query, Json.text(Map.of("action", "csv", "csv", csv)))
+                .json();
+    }
+
+    private JsonNode toAll(String action, Map<String, Long> body, String query) {
+        return root.post(USERS + ":bulk" + query, Json.text(Map.of("action", action, "filter", "name!=", "body", body)))
+                .json();
+    }
+
+    private String export() {
+        return root.get(USERS + ":csv").json().path("csv").asString();
+    }
+
+    private String field(String user, String name) {
+        return root.get(USERS + "/" + user).json().path(name).asString("");
+    }
+
+    @Test
+    void anExportRestoresItsUsersAndRunsNoFormula() {
+        root.post(SELF + "/routes", Json.text(Map.of("name", "a, \"b\"")));
+        root.post(
+                USERS,
+                Json.text(Map.of(
+                        "name",
+                        "=cmd|東京",
+                        "note",
+                        "'+1,\n\"x\"",
+                        "routes",
+                        List.of("a, \"b\""),
+                        "labels",
+                        Map.of("k", "v"),
+                        "deviceLimit",
+                        2)));
+        root.post(
+                USERS,
+                Json.text(
+                        Map.of("name", "007", "note", "true", "enabled", false, "expiresAt", "2040-01-31T10:00:00Z")));
+        String file = export();
+        assertThat(file).contains("\r\n'=cmd|東京,", "k=v", "2040-01-31T10:00:00Z");
+        assertThat(load(file, "").path("unchanged").asInt()).isEqualTo(2);
+        toAll("delete", Map.of(), "");
+        assertThat(load(file, "").path("changed").asInt()).isEqualTo(2);
+        assertThat(export()).isEqualTo(file);
+
+        JsonNode first = root.get(USERS + ":csv?limit=1").json();
+        JsonNode second = root.get(USERS + ":csv?continue=" + first.path("next").asString())
+                .json();
+        assertThat(first.path("csv").asString() + second.path("csv").asString()).isEqualTo(file);
+    }
+
+    @Test
+    void aSpreadsheetsFileChangesOnlyItsColumnsAndABadRowOnlyItself() {
+        load("name,note,dataLimitBytes\nanna,kept,5", "");
+        String file = "\uFEFFname;enabled;dataLimitBytes\r\nanna;FALSE;\r\nben;;5E+10\r\ncleo;;7\r\n";
+        assertThat(load(file, "?plan=true").at("/items/0/fields").findValuesAsString("field"))
+                .contains("enabled", "dataLimitBytes");
+        assertThat(field("anna", "enabled")).isEqualTo("true");
+        assertThat(load(file, "").findValuesAsString("outcome")).containsExactly("changed", "refused", "changed");
+        assertThat(export()).contains("anna,false,0,,,kept", "cleo,true,7");
+    }
+
+    @Test
+    void aDamagedFileChangesNothing() {
+        for (String file : List.of(
+                "",
+                "anna\nben",
+                "name,nte\na,b",
+                "name,name\na,b",
+                "name\na\na",
+                "name,note\na,b\nc",
+                "name,note\na,b,c",
+                "name,note\na,\"b\nc,d")) {
+            assertThat(load(file, "").path("status").asInt()).as(file).isIn(400, 422);
+        }
+        assertThat(export().lines()).hasSize(1);
+    }
+
+    @Test
+    void timeAndDataAreAddedToWhatEachUserHas() {
+        load(
+                "name,expiresAt,dataLimitBytes,holdSeconds\nahead,2090-01-01,10,\nfree,,,\nheld,,,100\nover,2001-01-01,,",
+                "");
+        assertThat(toAll("extend", Map.of("seconds", 86_400L), "?plan=true")
+                        .at("/items/0/fields/0/to")
+                        .asString())
+                .contains("2090-01-02");
+        assertThat(toAll("extend", Map.of("seconds", 86_400L), "")
+                        .path("changed")
+                        .asInt())
+                .isEqualTo(3);
+        assertThat(toAll("add-data", Map.of("bytes", 5L), "").path("changed").asInt())
+                .isEqualTo(1);
+        assertThat(export()).contains("ahead,true,15,2090-01-02T", "free,true,0,,");
+        assertThat(field("held", "holdSeconds")).isEqualTo("86500");
+        assertThat(Instant.parse(field("over", "expiresAt"))).isAfter(fixture.time.instant());
+        assertThat(toAll("extend", Map.of("seconds", Long.MAX_VALUE), "")
+                        .path("failed")
+                        .asInt())
+                .isEqualTo(4);
+    }
+}
