@@ -31,6 +31,8 @@ import tools.jackson.databind.node.ObjectNode;
  * @param advertise Addresses of a CDN or relay that apps get instead of the worker's, with optional ?sni=NAME,
  *     host=NAME and security=tls as in a URL.
  * @param enabled Whether its worker runs it.
+ * @param split What apps send through it: all, all except the split list, or only that. By default its route decides.
+ * @param splitList The split list for the modes except and only; empty for none.
  * @param fallback Whether users get it in addition to their usual inbound of the route.
  * @param selfSigned Whether Covey signs its certificate itself, instead of ordering one by ACME.
  * @param acmeDirectory The ACME directory to order from, which accepts its terms. Defaults to that of the masters, or
@@ -79,6 +81,11 @@ public record InboundSettings(
 
         @Setting(byDefault = "[]", label = "HOST[:PORT]") List<String> advertise,
         @Setting(byDefault = "true") boolean enabled,
+        @Setting(byDefault = "\"default\"") SplitMode split,
+
+        @Setting(byDefault = "\"\"", refersTo = Kind.SPLIT_LIST)
+        String splitList,
+
         @Setting(byDefault = "false") boolean fallback,
         @Setting(byDefault = "false") boolean selfSigned,
         @Setting(byDefault = "\"\"", label = "URL") String acmeDirectory,
@@ -141,6 +148,7 @@ public record InboundSettings(
 
     public InboundSettings {
         FieldChecks.port("port", port);
+        split.checkList(splitList);
         WayIn way = new WayIn(protocol, transport, security, path, cipher);
         serverNames = serverNames.stream()
                 .map(name -> name.toLowerCase(Locale.ROOT))

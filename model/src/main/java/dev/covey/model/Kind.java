@@ -12,6 +12,7 @@ public enum Kind {
     NODE("nodes", NodeSpec.class, NodeStatus.class),
     JOIN_STRING("join-strings", JoinStringSpec.class, JoinStringStatus.class),
     INBOUND("inbounds", InboundSpec.class, InboundStatus.class),
+    SPLIT_LIST("split-lists", SplitListSpec.class, SplitListStatus.class),
     ROUTE("routes", RouteSpec.class, RouteStatus.class),
     USER("users", UserSpec.class, UserStatus.class),
     PLAN("plans", PlanSpec.class, NoStatus.class),

@@ -6,6 +6,7 @@ public sealed interface ResourceSpec
                 NodeSpec,
                 JoinStringSpec,
                 InboundSpec,
+                SplitListSpec,
                 RouteSpec,
                 UserSpec,
                 PanelSpec,

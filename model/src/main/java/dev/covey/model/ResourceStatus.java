@@ -6,6 +6,7 @@ public sealed interface ResourceStatus
                 NodeStatus,
                 JoinStringStatus,
                 InboundStatus,
+                SplitListStatus,
                 RouteStatus,
                 UserStatus,
                 InstanceStatus,

@@ -13,6 +13,8 @@ public record Type<S extends ResourceSpec, T extends ResourceStatus>(Kind kind, 
             new Type<>(Kind.JOIN_STRING, JoinStringSpec.class, JoinStringStatus.class);
     public static final Type<InboundSpec, InboundStatus> INBOUND =
             new Type<>(Kind.INBOUND, InboundSpec.class, InboundStatus.class);
+    public static final Type<SplitListSpec, SplitListStatus> SPLIT_LIST =
+            new Type<>(Kind.SPLIT_LIST, SplitListSpec.class, SplitListStatus.class);
     public static final Type<RouteSpec, RouteStatus> ROUTE = new Type<>(Kind.ROUTE, RouteSpec.class, RouteStatus.class);
     public static final Type<UserSpec, UserStatus> USER = new Type<>(Kind.USER, UserSpec.class, UserStatus.class);
     public static final Type<PlanSpec, NoStatus> PLAN = new Type<>(Kind.PLAN, PlanSpec.class, NoStatus.class);

@@ -20,6 +20,7 @@ enum DeclaredKind {
     BALANCER("/v1/clusters/self/address/balancer", "/address"),
     NODE("/v1/clusters/self/nodes"),
     ADMIN("/v1/admins"),
+    SPLIT_LIST("/v1/clusters/self/split-lists"),
     ROUTE("/v1/clusters/self/routes"),
     INBOUND("/v1/clusters/self/inbounds"),
     PLAN("/v1/clusters/self/plans"),

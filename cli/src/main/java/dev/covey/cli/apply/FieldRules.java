@@ -39,6 +39,7 @@ final class FieldRules {
                     case "plan" -> DeclaredKind.PLAN;
                     case "owner" -> DeclaredKind.ADMIN;
                     case "flavor" -> DeclaredKind.FLAVOR;
+                    case "splitList" -> DeclaredKind.SPLIT_LIST;
                     case "keypair" -> DeclaredKind.KEYPAIR;
                     case "secrets", "login" -> DeclaredKind.SECRET;
                     case "backendNetwork" -> DeclaredKind.NETWORK;

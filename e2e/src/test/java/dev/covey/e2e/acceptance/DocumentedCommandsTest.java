@@ -26,6 +26,7 @@ final class DocumentedCommandsTest {
     private static final List<String> ORDER = List.of(
             "README.md",
             "docs/vpn.md",
+            "docs/split-tunnelling.md",
             "docs/users.md",
             "docs/traffic-and-devices.md",
             "docs/command-line.md",

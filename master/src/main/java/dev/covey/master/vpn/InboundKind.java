@@ -83,6 +83,7 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
                                 .check(InboundKind::check)
                                 .precheck(this::checkSite),
                         FORCE)
+                .refersTo(Kind.SPLIT_LIST, spec -> spec.settings().splitList())
                 .delete("Deletes an inbound.", (inbound, change) -> {
                     CommandPreconditions.unlocked(change.resources());
                     PortSharingCheck.mayLeave(inbound, change.resources());
@@ -112,6 +113,7 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
                                 .detail(),
                         Column.of("Allowed networks", "allowedNetworks").detail(),
                         Column.of("Ports of hops", "hopPorts").detail(),
+                        Column.text("Split", "{split}[ {splitListName}]").detail(),
                         Column.of("Own site", "ownSite").detail(),
                         Column.of("Local port", "localPort").detail(),
                         Column.of("Certificate expires", "certificateExpiresAt", ValueFormat.DATE)

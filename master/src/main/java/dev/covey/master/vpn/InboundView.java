@@ -21,13 +21,13 @@ import java.util.Optional;
 public record InboundView(
         @JsonUnwrapped ResourceHeader header,
 
-        @JsonUnwrapped @JsonIgnoreProperties("shortIds")
-        InboundSettings settings,
+        @JsonUnwrapped @JsonIgnoreProperties("shortIds") InboundSettings settings,
 
         String nodeName,
         String routeName,
         List<String> hopNames,
         List<Integer> hopPorts,
+        String splitListName,
         String way,
         boolean legacy,
         @OmittedIfEmpty Optional<Instant> certificateExpiresAt,
@@ -54,6 +54,7 @@ public record InboundView(
                                 .orElse("(removed)"))
                         .toList(),
                 spec.hops().stream().map(InboundHop::port).toList(),
+                context.name(Type.SPLIT_LIST, spec.settings().splitList()),
                 spec.settings().way().title(),
                 spec.settings().way().legacy(),
                 InboundCertificates.expiry(spec),

@@ -35,11 +35,13 @@ public final class RouteKind {
                 .openToResellers()
                 .settings(ResourceSettings.of(RouteSpec.class)
                         .check((_, change) -> CommandPreconditions.unlocked(change.resources())))
+                .refersTo(Kind.SPLIT_LIST, RouteSpec::splitList)
                 .delete("Deletes a route. Its inbounds are kept, without a route.", RouteKind::delete)
                 .deletionPlan((route, views) -> new DeletionPlanner(views.resources(), views.live()).route(route))
                 .columns(
                         "Manages routes (pools of inbounds).",
                         Column.of("Algorithm", "algorithm"),
+                        Column.text("Split", "{split}[ {splitListName}]"),
                         Column.of("Inbounds", "status.inbounds"),
                         Column.of("Live", "status.live"));
     }
@@ -48,6 +50,7 @@ public final class RouteKind {
     public record RouteView(
             @JsonUnwrapped ResourceHeader header,
             @JsonUnwrapped RouteSpec spec,
+            String splitListName,
             List<String> inbounds,
             RouteStatus status) {
 
@@ -61,6 +64,7 @@ public final class RouteKind {
             return new RouteView(
                     ResourceHeader.of(resource),
                     spec,
+                    context.name(Type.SPLIT_LIST, spec.splitList()),
                     inbounds.stream().map(Resource::id).toList(),
                     resource.status().map(RouteStatus.class::cast).orElse(new RouteStatus(inbounds.size(), (int)
                             active)));

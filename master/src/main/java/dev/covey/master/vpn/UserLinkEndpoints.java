@@ -2,6 +2,7 @@ package dev.covey.master.vpn;
 
 import static dev.covey.master.platform.api.ApiEndpoint.SELF;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
@@ -12,15 +13,18 @@ import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.HttpErrors;
+import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.master.vpn.subscription.SubscriptionService;
 import dev.covey.master.vpn.subscription.UserLinks;
 import dev.covey.master.vpn.subscription.qr.QrSvg;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 
 /** REST endpoints for the links of VPN users and QR codes. */
-public record UserLinkEndpoints(CommandExecutor executor, SubscriptionService subscriptions) {
+public record UserLinkEndpoints(CommandExecutor executor, SubscriptionService subscriptions, InstantSource time) {
 
     private static final String TAG = "users";
     private static final String ONE = SELF + "/users/{user}";
@@ -29,13 +33,21 @@ public record UserLinkEndpoints(CommandExecutor executor, SubscriptionService su
     private static final QueryParameter REVISION = QueryParameter.number(
             "revision", "The user's revision. It is ignored, but makes a browser load the image again.");
 
+    /**
+     * A user's links.
+     *
+     * @param certificateWarning Why most apps will refuse the subscription URL, if they will.
+     */
+    record CheckedLinks(
+            @JsonUnwrapped UserLinks links, @OmittedIfEmpty Optional<String> certificateWarning) {}
+
     /** Returns the endpoints. */
     public List<ApiEndpoint> endpoints() {
         return List.of(
                 ApiEndpoint.live(
                         ONE + "/link",
                         AccessLevel.SUPPORT,
-                        EndpointDoc.reads(TAG, "Returns a user's links. Treat them as secrets.", UserLinks.class),
+                        EndpointDoc.reads(TAG, "Returns a user's links. Treat them as secrets.", CheckedLinks.class),
                         this::link),
                 ApiEndpoint.live(
                         ONE + "/qr",
@@ -50,7 +62,9 @@ public record UserLinkEndpoints(CommandExecutor executor, SubscriptionService su
 
     private ApiResponse link(ApiCall call) {
         ReadResult result = executor.reading(call);
-        return result.mark(ApiResponse.json(links(call, result)));
+        UserLinks links = links(call, result);
+        return result.mark(ApiResponse.json(new CheckedLinks(
+                links, LinkCertificateCheck.warning(result.resources(), links.subscriptionUrl(), time.instant()))));
     }
 
     private UserLinks links(ApiCall call, ReadResult result) {

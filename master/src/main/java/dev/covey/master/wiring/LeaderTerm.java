@@ -51,6 +51,8 @@ import dev.covey.master.vpn.InboundCertificateOrders;
 import dev.covey.master.vpn.InboundStatusController;
 import dev.covey.master.vpn.RoutesController;
 import dev.covey.master.vpn.limits.UserLimitController;
+import dev.covey.master.vpn.split.SplitListController;
+import dev.covey.master.vpn.split.SplitListDownload;
 import dev.covey.model.Epoch;
 import dev.covey.runtime.clustertime.ClockJump;
 import dev.covey.runtime.control.CommittedPlan;
@@ -197,6 +199,8 @@ final class LeaderTerm {
             case SyslogEffect _ -> syslog.start(effect, scope);
             case HoldVirtualIpEffect _ -> ip.start(effect, scope);
             case DnsPublishEffect _ -> name.start(effect, scope);
+            case SplitListDownload _ ->
+                SplitListDownload.executor(context.threads()).start(effect, scope);
             case StackEffect _ -> stacks.start(effect, scope);
             case QuorumChangeEffect _ -> group.start(effect, scope);
             // Java seals only within a package; ArchitectureTest checks that no case is
@@ -238,6 +242,7 @@ final class LeaderTerm {
                 new WebhookOutbox(),
                 new VirtualIpController(context.self()),
                 new DnsNameController(),
+                new SplitListController(),
                 new PruningController(),
                 new UserLimitController());
     }

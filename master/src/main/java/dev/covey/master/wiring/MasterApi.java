@@ -111,6 +111,7 @@ import dev.covey.master.vpn.history.TrafficHistory;
 import dev.covey.master.vpn.imported.ImportedUserWrites;
 import dev.covey.master.vpn.imported.LinkUseRecorder;
 import dev.covey.master.vpn.imported.PanelKind;
+import dev.covey.master.vpn.split.SplitListKind;
 import dev.covey.master.vpn.subscription.AccountDetailsLoader;
 import dev.covey.master.vpn.subscription.OldLinkListeners;
 import dev.covey.master.vpn.subscription.OldLinkTable;
@@ -512,6 +513,7 @@ public final class MasterApi implements AutoCloseable {
             List<ApiEndpoint> all = new ArrayList<>();
             all.addAll(kinds.of(
                     new InboundKind(trust.seals(), dependencies.outside().probe()).declare()));
+            all.addAll(kinds.of(SplitListKind.declare()));
             all.addAll(kinds.of(RouteKind.declare()));
             all.addAll(kinds.of(PlanKind.declare()));
             all.addAll(new ConnectionLogEndpoints(
@@ -522,7 +524,10 @@ public final class MasterApi implements AutoCloseable {
 
             all.addAll(kinds.of(ImportedUserWrites.addTo(UserKind.declare(trust.seals()), trust.seals())));
             all.addAll(kinds.of(new PanelKind(trust.seals()).declare()));
-            all.addAll(new UserLinkEndpoints(executor, subscriptions).endpoints());
+
+            all.addAll(new UserLinkEndpoints(
+                            executor, subscriptions, dependencies.machine().time())
+                    .endpoints());
             all.addAll(new TrafficEndpoints(executor, history).endpoints());
             all.addAll(new DeviceEndpoints(executor).endpoints());
             all.add(devices.endpoint());

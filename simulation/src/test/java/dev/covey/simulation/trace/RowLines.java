@@ -20,6 +20,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.ResourceStatus;
 import dev.covey.model.RouteStatus;
+import dev.covey.model.SplitListStatus;
 import dev.covey.model.UserSpec;
 import dev.covey.model.UserStatus;
 import dev.covey.model.VolumeStatus;
@@ -146,6 +147,7 @@ public final class RowLines {
             case NodeStatus s -> node(key, before.map(NodeStatus.class::cast), s);
             case ClusterStatus s -> cluster(key, before.map(ClusterStatus.class::cast), s);
             case InboundStatus s -> inbound(key, before.map(InboundStatus.class::cast), s);
+            case SplitListStatus _ -> {}
             case RouteStatus s -> trace.say(who(key), s.live() + " of " + s.inbounds() + " inbounds live");
             case UserStatus s ->
                 moved(

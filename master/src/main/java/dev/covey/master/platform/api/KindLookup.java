@@ -21,6 +21,7 @@ public final class KindLookup {
             case NODE -> Type.NODE;
             case JOIN_STRING -> Type.JOIN_STRING;
             case INBOUND -> Type.INBOUND;
+            case SPLIT_LIST -> Type.SPLIT_LIST;
             case ROUTE -> Type.ROUTE;
             case USER -> Type.USER;
             case PANEL -> Type.PANEL;

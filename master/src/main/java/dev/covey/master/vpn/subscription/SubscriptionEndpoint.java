@@ -15,6 +15,8 @@ public final class SubscriptionEndpoint {
 
     private static final QueryParameter FORMAT =
             QueryParameter.text("format", "The format to answer in. Default: by the User-Agent.");
+    private static final QueryParameter ROUTE =
+            QueryParameter.text("route", "The name of the only route to include in an app's profile.");
 
     private final SubscriptionService subscriptions;
 
@@ -32,7 +34,7 @@ public final class SubscriptionEndpoint {
                                 "subscription",
                                 "Returns a user's subscription in the client app's format.",
                                 "text/plain")
-                        .with(FORMAT),
+                        .with(FORMAT, ROUTE),
                 this::answer));
     }
 
@@ -48,10 +50,12 @@ public final class SubscriptionEndpoint {
                 request.header("Accept"),
                 request.header("User-Agent"),
                 request.header("Host"),
-                DeviceInfo.of(request));
+                DeviceInfo.of(request),
+                request.target().parameter(ROUTE.name()));
     }
 
     static ApiResponse write(SubscriptionResponse response) {
+
         return new ApiResponse(response.status(), response.headers(), new ApiResponse.Content.Bytes(response.body()));
     }
 }

@@ -5,6 +5,7 @@ import dev.covey.master.vpn.subscription.format.SubscriptionFormat;
 import dev.covey.master.vpn.subscription.page.SubscriptionPage;
 import dev.covey.master.vpn.subscription.profile.AccountSummary;
 import dev.covey.master.vpn.subscription.profile.SubscriptionProfile;
+import dev.covey.model.DisplayNames;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Base64;
@@ -57,7 +58,13 @@ final class SubscriptionHeaders {
         headers.put("Profile-Title", "base64:" + base64(profile.title()));
         headers.put("Profile-Update-Interval", UPDATE_HOURS);
         headers.put("Profile-Web-Page-Url", profile.url());
-        String query = request.format().map(_ -> "?format=" + format.word()).orElse("");
+
+        String query = (request.format().map(_ -> "&format=" + format.word()).orElse("")
+                        + request.route()
+                                .map(name -> "&route="
+                                        + ShareLinks.encoded(DisplayNames.abbreviated(name, DisplayNames.MAX_LENGTH)))
+                                .orElse(""))
+                .replaceFirst("^&", "?");
         request.host()
                 .filter(_ -> profile.urls().stable())
                 .flatMap(profile.urls()::fallbackFor)
@@ -66,7 +73,7 @@ final class SubscriptionHeaders {
             headers.put("Support-Url", inHeader(profile.supportUrl()));
         }
         addPrivacy(headers);
-        return new SubscriptionResponse(200, headers, format.write(profile.entries()));
+        return new SubscriptionResponse(200, headers, format.write(profile.entries(), profile.split()));
     }
 
     /** Returns the response for a browser. */

@@ -3,7 +3,6 @@ package dev.covey.master.vpn.subscription;
 import dev.covey.master.vpn.subscription.profile.AccountSummary;
 import dev.covey.master.vpn.subscription.profile.AmountFormatter;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry.Notice;
-import java.time.Instant;
 import java.util.Optional;
 
 /** Builds the messages that apps show instead of servers, such as "expired". */
@@ -26,11 +25,7 @@ final class SubscriptionNotices {
             case ACTIVE, ON_HOLD -> Optional.empty();
             case DISABLED -> Optional.of(new Notice("Access is switched off"));
             case LIMITED -> Optional.of(new Notice("Data used up: " + AmountFormatter.bytes(account.limit())));
-            case EXPIRED -> account.expiresAt().map(end -> new Notice(expired(end)));
+            case EXPIRED -> account.expiresAt().map(end -> new Notice("Expired on " + account.format(end)));
         };
-    }
-
-    private static String expired(Instant end) {
-        return "Expired on " + AmountFormatter.day(end);
     }
 }

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param host the header
  * @param device from the headers that name it
  * @param oldLink present if the token is an old link's
+ * @param route the query parameter
  */
 public record SubscriptionRequest(
         String token,
@@ -20,7 +21,8 @@ public record SubscriptionRequest(
         Optional<String> userAgent,
         Optional<String> host,
         Optional<DeviceInfo> device,
-        Optional<OldLink> oldLink) {
+        Optional<OldLink> oldLink,
+        Optional<String> route) {
 
     /** A request by one of Covey's own links. */
     public SubscriptionRequest(
@@ -29,18 +31,19 @@ public record SubscriptionRequest(
             Optional<String> accept,
             Optional<String> userAgent,
             Optional<String> host,
-            Optional<DeviceInfo> device) {
-        this(token, format, accept, userAgent, host, device, Optional.empty());
+            Optional<DeviceInfo> device,
+            Optional<String> route) {
+        this(token, format, accept, userAgent, host, device, Optional.empty(), route);
     }
 
     /** A request without a Host header or a device. */
     public SubscriptionRequest(
             String token, Optional<String> format, Optional<String> accept, Optional<String> userAgent) {
-        this(token, format, accept, userAgent, Optional.empty(), Optional.empty());
+        this(token, format, accept, userAgent, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     SubscriptionRequest byOldLink(OldLink link, Optional<String> itsFormat, Optional<String> itsUserAgent) {
-        return new SubscriptionRequest(token, itsFormat, accept, itsUserAgent, host, device, Optional.of(link));
+        return new SubscriptionRequest(token, itsFormat, accept, itsUserAgent, host, device, Optional.of(link), route);
     }
 
     /** Everything but the token. */

@@ -3,6 +3,8 @@ package dev.covey.master.vpn.subscription;
 import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.master.vpn.imported.OldToken;
 import dev.covey.master.vpn.limits.UsageCounter;
+import dev.covey.master.vpn.split.DestinationSet;
+import dev.covey.master.vpn.split.SplitRouting;
 import dev.covey.master.vpn.subscription.choice.InboundCandidate;
 import dev.covey.master.vpn.subscription.choice.InboundSelector;
 import dev.covey.master.vpn.subscription.choice.LinkOrigins;
@@ -13,6 +15,7 @@ import dev.covey.master.vpn.subscription.format.RequestedFormat;
 import dev.covey.master.vpn.subscription.format.ShareLinks;
 import dev.covey.master.vpn.subscription.format.SubscriptionFormat;
 import dev.covey.master.vpn.subscription.page.SubscriptionPage;
+import dev.covey.master.vpn.subscription.profile.AccountDetails;
 import dev.covey.master.vpn.subscription.profile.AccountSummary;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry.Notice;
@@ -33,6 +36,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -116,6 +120,12 @@ public final class SubscriptionService {
         return new UserLinks(url(snapshot.topology().origins().primary(), token), links);
     }
 
+    /** Returns the split list with this digest, if it is current. */
+    public Optional<DestinationSet> splitList(String digest) {
+        return Optional.ofNullable(
+                cache.at(views.get()).topology().split().lists().get(digest));
+    }
+
     /** Writes a profile in the format that a request asks for. */
     public static SubscriptionResponse render(SubscriptionRequest request, SubscriptionProfile found) {
         SubscriptionProfile profile = request.oldLink()
@@ -132,22 +142,38 @@ public final class SubscriptionService {
         return switch (requested.get()) {
             case RequestedFormat.Page _ -> SubscriptionHeaders.page(profile, SubscriptionPage.html(profile));
             case RequestedFormat.File(SubscriptionFormat format) ->
-                SubscriptionHeaders.forDevice(profile, format, request);
+                SubscriptionHeaders.forDevice(
+                        request.route().map(profile::onlyRoute).orElse(profile),
+                        request.format().isEmpty() && profile.split().usesLists()
+                                ? RequestedFormat.withRules(format, request.userAgent())
+                                : format,
+                        request);
         };
     }
 
     private SubscriptionProfile profile(StoreView view, Resource<UserSpec, UserStatus> user, String token) {
         RoutingSnapshot snapshot = cache.at(view);
         UsageCounter counter = UsageCounter.of(view, user.spec().number());
-        AccountSummary account = AccountSummary.of(user.spec(), counter, time.instant());
-        List<ProfileEntry> entries = entries(snapshot, user, account);
+        AccountSummary account = AccountSummary.of(
+                user.spec(), counter, time.instant(), snapshot.topology().timeZone());
+        Optional<Notice> notice = SubscriptionNotices.of(account);
+        List<Line> lines = notice.isPresent() ? List.of() : lines(snapshot, user);
+        List<ProfileEntry> entries = lines.isEmpty()
+                ? List.of(notice.orElse(SubscriptionNotices.NOWHERE))
+                : lines.stream().<ProfileEntry>map(Line::server).toList();
+        SplitRouting split = snapshot.topology()
+                .split()
+                .forEntries(lines.stream()
+                        .collect(Collectors.toMap(line -> line.server().name(), Line::inbound)));
         return new SubscriptionProfile(
                 snapshot.topology().title(),
                 snapshot.topology().supportUrl(),
                 urls(snapshot.topology().origins(), ownToken(user, token)),
                 user.name(),
                 account,
-                entries);
+                entries,
+                AccountDetails.NONE,
+                split);
     }
 
     private Optional<Resource<UserSpec, UserStatus>> user(StoreView view, String token) {
@@ -175,19 +201,7 @@ public final class SubscriptionService {
         return origin + "/" + token;
     }
 
-    private List<ProfileEntry> entries(
-            RoutingSnapshot snapshot, Resource<UserSpec, UserStatus> user, AccountSummary account) {
-        Optional<Notice> notice = SubscriptionNotices.of(account);
-        if (notice.isPresent()) {
-            return List.of(notice.get());
-        }
-        List<Line> lines = lines(snapshot, user);
-        return lines.isEmpty()
-                ? List.of(SubscriptionNotices.NOWHERE)
-                : lines.stream().<ProfileEntry>map(Line::server).toList();
-    }
-
-    private record Line(String route, ProfileEntry.Server server) {}
+    private record Line(String route, String inbound, ProfileEntry.Server server) {}
 
     /** Returns, for each allowed route, an entry for each address of one live inbound of each way. */
     private List<Line> lines(RoutingSnapshot snapshot, Resource<UserSpec, UserStatus> user) {
@@ -204,8 +218,9 @@ public final class SubscriptionService {
                         ways.stream().mapToInt(way -> way.targets().size()).sum() > 1;
                 String group = several ? names.unique(pool.name() + " (auto)") : "";
                 ways.stream()
-                        .flatMap(chosen -> servers(chosen, names, secret, group).stream())
-                        .forEach(server -> lines.add(new Line(pool.name(), server)));
+                        .flatMap(chosen -> servers(chosen, names, secret, group).stream()
+                                .map(server -> new Line(pool.name(), chosen.inbound(), server)))
+                        .forEach(lines::add);
             }
         }
         return lines;

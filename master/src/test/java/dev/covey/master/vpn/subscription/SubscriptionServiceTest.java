@@ -162,7 +162,7 @@ class SubscriptionServiceTest {
     @ParameterizedTest
     @CsvSource({
         "disabled, Access is switched off",
-        "expired, Expired on 2030-01-01",
+        "expired, Expired on 2030-01-01 01:00 (UTC)",
         "limited, Data used up: 1 kB",
         "lost, No server is available now"
     })

@@ -1,6 +1,7 @@
 package dev.covey.master.vpn.subscription.choice;
 
 import dev.covey.master.platform.metrics.ClusterMetrics;
+import dev.covey.master.vpn.split.SplitRouting;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.runtime.resource.ResourceCache;
@@ -28,6 +29,8 @@ public final class RoutingSnapshotCache {
             Key.statusPrefix(Kind.NODE),
             Key.specPrefix(Kind.INBOUND),
             Key.statusPrefix(Kind.INBOUND),
+            Key.specPrefix(Kind.SPLIT_LIST),
+            SplitRouting.DOWNLOADS,
             Key.specPrefix(Kind.ROUTE));
 
     private final ClusterMetrics metrics;

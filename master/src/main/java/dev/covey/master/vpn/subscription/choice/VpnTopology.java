@@ -1,5 +1,6 @@
 package dev.covey.master.vpn.subscription.choice;
 
+import dev.covey.master.vpn.split.SplitRouting;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
@@ -9,6 +10,7 @@ import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -24,7 +26,13 @@ import java.util.Optional;
  * @param origins where the cluster answers users
  * @param pools all routes, ordered by name
  */
-public record VpnTopology(String title, String supportUrl, LinkOrigins origins, List<RoutePool> pools) {
+public record VpnTopology(
+        String title,
+        String supportUrl,
+        LinkOrigins origins,
+        List<RoutePool> pools,
+        SplitRouting split,
+        ZoneId timeZone) {
 
     /** Copies the list. */
     public VpnTopology {
@@ -56,7 +64,9 @@ public record VpnTopology(String title, String supportUrl, LinkOrigins origins, 
                 cluster.map(VpnTopology::title).orElse("Covey"),
                 cluster.map(c -> c.spec().supportUrl()).orElse(""),
                 LinkOrigins.of(resources, self),
-                pools);
+                pools,
+                SplitRouting.of(resources),
+                resources.timeZone());
     }
 
     private static String title(Resource<OwnClusterSpec, ClusterStatus> cluster) {

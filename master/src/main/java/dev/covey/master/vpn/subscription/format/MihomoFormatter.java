@@ -1,5 +1,6 @@
 package dev.covey.master.vpn.subscription.format;
 
+import dev.covey.master.vpn.split.SplitRouting;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry.Notice;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry.Server;
@@ -26,13 +27,18 @@ final class MihomoFormatter {
 
     private MihomoFormatter() {}
 
-    static byte[] document(List<ProfileEntry> entries) {
+    static byte[] document(List<ProfileEntry> entries, SplitRouting split) {
         ObjectNode config = Json.object().put("mixed-port", MIXED_PORT).put("mode", "rule");
         ArrayNode proxies = config.putArray("proxies");
         entries.forEach(entry -> proxy(proxies.addObject().put("name", entry.name()), entry));
         groups(config.putArray("proxy-groups"), entries);
-        boolean works = entries.getFirst() instanceof Server;
-        config.putArray("rules").add(works ? "MATCH," + UniqueEntryNames.CHOICE : "MATCH,REJECT");
+        if (entries.getFirst() instanceof Server) {
+            MihomoRouting.add(
+                    config,
+                    split.rulesFor(entries.stream().map(ProfileEntry::name).toList(), SplitRouting.MAX_PROFILE_BYTES));
+        } else {
+            config.putArray("rules").add("MATCH,REJECT");
+        }
         return Json.bytes(config);
     }
 

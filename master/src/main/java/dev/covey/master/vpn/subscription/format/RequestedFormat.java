@@ -19,6 +19,9 @@ public sealed interface RequestedFormat {
     /** Maps a {@code User-Agent} prefix to the app's preferred format. */
     record Application(Pattern start, SubscriptionFormat format) {}
 
+    /** The apps that take Xray configurations as well as share links. */
+    Pattern XRAY_APPS = Pattern.compile("happ|streisand|v2rayn", Pattern.CASE_INSENSITIVE);
+
     /** The first match wins; unlisted apps get share links. */
     List<Application> APPLICATIONS = List.of(
             application("SFA|SFI|SFM|SFT", SubscriptionFormat.SING_BOX_TUN),
@@ -46,6 +49,11 @@ public sealed interface RequestedFormat {
                 .map(Application::format)
                 .findFirst()
                 .orElse(SubscriptionFormat.BASE64)));
+    }
+
+    /** Returns the format to use while a profile has split lists, for which share links have no place. */
+    static SubscriptionFormat withRules(SubscriptionFormat usual, Optional<String> userAgent) {
+        return XRAY_APPS.matcher(userAgent.orElse("")).lookingAt() ? SubscriptionFormat.XRAY : usual;
     }
 
     private static Application application(String start, SubscriptionFormat format) {

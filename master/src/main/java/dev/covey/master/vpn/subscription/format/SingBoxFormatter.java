@@ -1,5 +1,6 @@
 package dev.covey.master.vpn.subscription.format;
 
+import dev.covey.master.vpn.split.SplitRouting;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry.Notice;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry.Server;
@@ -24,40 +25,23 @@ final class SingBoxFormatter {
     /** sing-box has no ordered fallback. With this tolerance it leaves a way only when that fails. */
     private static final int FALLBACK_TOLERANCE_MILLIS = 5000;
 
-    private static final String LOCAL = "local";
-    private static final String REMOTE = "remote";
-
     private SingBoxFormatter() {}
 
-    static byte[] proxy(List<ProfileEntry> entries) {
+    static byte[] proxy(List<ProfileEntry> entries, SplitRouting split) {
         ObjectNode config = start();
         inbounds(config);
         outbounds(config, entries);
-        route(config, entries);
+        route(config, entries, split, false);
         return Json.bytes(config);
     }
 
-    static byte[] tunnel(List<ProfileEntry> entries) {
+    static byte[] tunnel(List<ProfileEntry> entries, SplitRouting split) {
         ObjectNode config = start();
-        if (entries.getFirst() instanceof Server) {
-            ObjectNode dns = (ObjectNode) config.get("dns");
-            dns.withArray("servers")
-                    .addObject()
-                    .put("type", "https")
-                    .put("tag", REMOTE)
-                    .put("server", "1.1.1.1")
-                    .put("detour", UniqueEntryNames.CHOICE);
-            dns.put("final", REMOTE);
-        }
         ObjectNode tun = inbounds(config).addObject().put("type", "tun").put("tag", "tun");
         tun.putArray("address").add("172.19.0.1/30").add("fdfe:dcba:9876::1/126");
         tun.put("auto_route", true).put("strict_route", true);
         outbounds(config, entries);
-        ObjectNode route = route(config, entries).put("auto_detect_interface", true);
-        ArrayNode rules = route.withArray("rules");
-        rules.insertObject(0).put("ip_is_private", true).put("outbound", UniqueEntryNames.DIRECT);
-        rules.insertObject(0).put("protocol", "dns").put("action", "hijack-dns");
-        rules.insertObject(0).put("action", "sniff");
+        route(config, entries, split, true).put("auto_detect_interface", true);
         return Json.bytes(config);
     }
 
@@ -65,7 +49,7 @@ final class SingBoxFormatter {
         ObjectNode config = Json.object();
         config.putObject("log").put("level", "warn");
         ArrayNode servers = config.putObject("dns").putArray("servers");
-        servers.addObject().put("type", "local").put("tag", LOCAL);
+        servers.addObject().put("type", "local").put("tag", SingBoxRouting.LOCAL);
         return config;
     }
 
@@ -164,13 +148,16 @@ final class SingBoxFormatter {
         }
     }
 
-    /** Routes all traffic through the VPN, or rejects it if there is no server. */
-    private static ObjectNode route(ObjectNode config, List<ProfileEntry> entries) {
-        ObjectNode route = config.putObject("route");
-        ArrayNode rules = route.putArray("rules");
-        if (entries.getFirst() instanceof Notice) {
-            rules.addObject().put("action", "reject");
+    /** Routes traffic by the rules, or rejects what would use the VPN if there is no server. */
+    private static ObjectNode route(ObjectNode config, List<ProfileEntry> entries, SplitRouting split, boolean tunnel) {
+        if (entries.getFirst() instanceof Server) {
+            SingBoxRouting.add(
+                    config,
+                    split.rulesFor(entries.stream().map(ProfileEntry::name).toList(), SplitRouting.MAX_PROFILE_BYTES),
+                    tunnel);
+        } else {
+            SingBoxRouting.reject(config, tunnel);
         }
-        return route.put("final", UniqueEntryNames.CHOICE).put("default_domain_resolver", LOCAL);
+        return config.withObjectProperty("route").put("default_domain_resolver", SingBoxRouting.LOCAL);
     }
 }

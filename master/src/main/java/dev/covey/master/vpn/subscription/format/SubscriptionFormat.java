@@ -1,5 +1,6 @@
 package dev.covey.master.vpn.subscription.format;
 
+import dev.covey.master.vpn.split.SplitRouting;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry;
 import java.util.Arrays;
 import java.util.List;
@@ -50,14 +51,14 @@ public enum SubscriptionFormat {
     }
 
     /** Renders the response body. Requires at least one entry. */
-    public byte[] write(List<ProfileEntry> entries) {
+    public byte[] write(List<ProfileEntry> entries, SplitRouting split) {
         return switch (this) {
             case BASE64 -> ShareLinks.base64(entries);
             case LINKS -> ShareLinks.plain(entries);
-            case SING_BOX -> SingBoxFormatter.proxy(FallbackGroups.forSingBox(entries));
-            case SING_BOX_TUN -> SingBoxFormatter.tunnel(FallbackGroups.forSingBox(entries));
-            case XRAY -> XrayFormatter.array(entries);
-            case MIHOMO -> MihomoFormatter.document(FallbackGroups.forMihomo(entries));
+            case SING_BOX -> SingBoxFormatter.proxy(FallbackGroups.forSingBox(entries), split);
+            case SING_BOX_TUN -> SingBoxFormatter.tunnel(FallbackGroups.forSingBox(entries), split);
+            case XRAY -> XrayFormatter.array(entries, split);
+            case MIHOMO -> MihomoFormatter.document(FallbackGroups.forMihomo(entries), split);
         };
     }
 

@@ -1,5 +1,7 @@
 package dev.covey.master.vpn.subscription.format;
 
+import dev.covey.master.vpn.split.SplitRouting;
+import dev.covey.master.vpn.split.SplitRules;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry.Notice;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry.Server;
@@ -14,7 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Renders a subscription as an array of Xray configurations, one per entry or group, named in {@code remarks}. Each
- * listens on 127.0.0.1:10808 for SOCKS and HTTP and sends all traffic to its server.
+ * listens on 127.0.0.1:10808 for SOCKS and HTTP.
  */
 final class XrayFormatter {
 
@@ -25,7 +27,8 @@ final class XrayFormatter {
 
     private XrayFormatter() {}
 
-    static byte[] array(List<ProfileEntry> entries) {
+    static byte[] array(List<ProfileEntry> entries, SplitRouting split) {
+        int room = SplitRouting.MAX_PROFILE_BYTES;
         Map<String, List<Server>> groups = FallbackGroups.of(entries);
         List<ObjectNode> configs = new ArrayList<>();
         for (ProfileEntry entry : entries) {
@@ -34,6 +37,20 @@ final class XrayFormatter {
             if (group.isEmpty() || group.getFirst().equals(entry)) {
                 ObjectNode config = config(entry);
                 addFallbacks(config, group);
+                if (entry instanceof Server server) {
+                    SplitRules rules = split.rulesFor(
+                            (group.isEmpty() ? List.of(server) : group)
+                                    .stream().map(Server::name).toList(),
+                            room);
+                    // Domains are written twice, for traffic and for DNS.
+                    room -= rules.listed().bytes() + rules.listed().domains().length();
+                    XrayRouting.add(
+                            config,
+                            rules,
+                            group.isEmpty()
+                                    ? Json.object().put("outboundTag", "proxy")
+                                    : Json.object().put("balancerTag", "ways"));
+                }
                 configs.add(config);
             }
         }
@@ -66,7 +83,6 @@ final class XrayFormatter {
                 .addObject()
                 .put("match", "proxy-")
                 .put("value", FALLBACK_COST);
-        routing.putArray("rules").addObject().put("network", "tcp,udp").put("balancerTag", "ways");
     }
 
     private static ObjectNode config(ProfileEntry entry) {

@@ -68,8 +68,9 @@ public final class SubscriptionPage {
                 page,
                 "Expires",
                 account.expiresAt()
-                        .map(end -> AmountFormatter.day(end) + " (UTC)")
+                        .map(account::format)
                         .orElse(account.state() == State.ON_HOLD ? "set at the first use" : "never"));
+
         page.append("</dl>\n");
     }
 

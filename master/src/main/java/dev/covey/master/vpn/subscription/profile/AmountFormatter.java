@@ -1,10 +1,8 @@
 package dev.covey.master.vpn.subscription.profile;
 
-import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.Locale;
 
-/** Formats byte counts and dates for VPN users. */
+/** Formats byte counts for VPN users. */
 public final class AmountFormatter {
 
     private static final String[] UNITS = {"B", "kB", "MB", "GB", "TB", "PB", "EB"};
@@ -21,10 +19,5 @@ public final class AmountFormatter {
         }
         String digits = String.format(Locale.ROOT, unit == 0 ? "%.0f" : "%.1f", amount);
         return digits.replaceFirst("\\.0$", "") + " " + UNITS[unit];
-    }
-
-    /** Formats a UTC date, such as {@code 2030-01-31}. */
-    public static String day(Instant moment) {
-        return moment.atZone(ZoneOffset.UTC).toLocalDate().toString();
     }
 }

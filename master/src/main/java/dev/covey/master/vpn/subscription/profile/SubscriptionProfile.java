@@ -1,5 +1,6 @@
 package dev.covey.master.vpn.subscription.profile;
 
+import dev.covey.master.vpn.split.SplitRouting;
 import java.util.List;
 
 /**
@@ -18,7 +19,8 @@ public record SubscriptionProfile(
         String user,
         AccountSummary account,
         List<ProfileEntry> entries,
-        AccountDetails details) {
+        AccountDetails details,
+        SplitRouting split) {
 
     /** Creates a profile without details. */
     public SubscriptionProfile(
@@ -28,7 +30,7 @@ public record SubscriptionProfile(
             String user,
             AccountSummary account,
             List<ProfileEntry> entries) {
-        this(title, supportUrl, urls, user, account, entries, AccountDetails.NONE);
+        this(title, supportUrl, urls, user, account, entries, AccountDetails.NONE, SplitRouting.NONE);
     }
 
     /** Copies the list. */
@@ -46,17 +48,33 @@ public record SubscriptionProfile(
 
     /** Returns a copy with other URLs. */
     public SubscriptionProfile withUrls(ProfileUrls others) {
-        return new SubscriptionProfile(title, supportUrl, others, user, account, entries, details);
+        return new SubscriptionProfile(title, supportUrl, others, user, account, entries, details, split);
     }
 
     /** Returns a copy with other details. */
     public SubscriptionProfile withDetails(AccountDetails others) {
-        return new SubscriptionProfile(title, supportUrl, urls, user, account, entries, others);
+        return new SubscriptionProfile(title, supportUrl, urls, user, account, entries, others, split);
     }
 
     /** Returns a copy with a notice in place of its entries. */
     public SubscriptionProfile withNotice(ProfileEntry.Notice notice) {
-        return new SubscriptionProfile(title, supportUrl, urls, user, account, List.of(notice), details);
+        return new SubscriptionProfile(title, supportUrl, urls, user, account, List.of(notice), details, split);
+    }
+
+    /** Returns a copy with rules for its entries. */
+    public SubscriptionProfile withSplit(SplitRouting rules) {
+        return new SubscriptionProfile(title, supportUrl, urls, user, account, entries, details, rules);
+    }
+
+    /** Returns a copy with the servers of one route, or with a notice if it has none. */
+    public SubscriptionProfile onlyRoute(String name) {
+        List<ProfileEntry> kept = entries.stream()
+                .filter(entry -> entry instanceof ProfileEntry.Notice
+                        || split.policyOf(entry.name()).route().equals(name))
+                .toList();
+        return kept.isEmpty()
+                ? withNotice(new ProfileEntry.Notice("This route is not available now"))
+                : new SubscriptionProfile(title, supportUrl, urls, user, account, kept, details, split);
     }
 
     /** Omits all secrets. */

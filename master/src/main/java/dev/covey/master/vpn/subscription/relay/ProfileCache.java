@@ -46,6 +46,7 @@ public final class ProfileCache {
 
     private final Path directory;
     private final int capacity;
+    private final SplitListCache lists;
     private final InstantSource clock;
     private final RandomSource random;
 
@@ -58,6 +59,7 @@ public final class ProfileCache {
     public ProfileCache(Path directory, int capacity, InstantSource clock, RandomSource random) {
         this.directory = directory;
         this.capacity = capacity;
+        this.lists = new SplitListCache(directory.resolve("lists"));
         this.clock = clock;
         this.random = random;
         try {
@@ -111,6 +113,10 @@ public final class ProfileCache {
         }
     }
 
+    SplitListCache lists() {
+        return lists;
+    }
+
     /** Deletes all copies. */
     public synchronized void clear() {
         List.copyOf(revisions.keySet()).forEach(this::remove);
@@ -127,6 +133,7 @@ public final class ProfileCache {
 
     private static boolean givesSameAccess(RelayedProfile one, RelayedProfile other) {
         return one.servers().equals(other.servers())
+                && one.split().equals(other.split())
                 && one.urls().equals(other.urls())
                 && one.details()
                         .map(AccountDetails::deviceLimit)

@@ -1,5 +1,6 @@
 package dev.covey.master.vpn.subscription.relay;
 
+import dev.covey.master.vpn.split.DestinationSet;
 import dev.covey.master.vpn.subscription.SubscriptionClient;
 import dev.covey.model.AcmeSettings;
 import dev.covey.model.FieldChecks;
@@ -14,6 +15,9 @@ public final class RelayProtocol {
 
     /** Takes a {@link CheckRequest} and returns a {@link CheckReply}. */
     public static final String CHECK = "/v1/subscription-relay/check";
+
+    /** Takes a {@link ListRequest} and returns a {@link ListReply}. */
+    public static final String LIST = "/v1/subscription-relay/list";
 
     /** Takes an empty object and returns an {@link AcmeReply}. */
     public static final String ACME = "/v1/subscription-relay/acme";
@@ -44,6 +48,12 @@ public final class RelayProtocol {
 
     /** Names the hashes whose users are deleted, revoked or disabled at a revision. */
     public record CheckReply(long revision, boolean usersChanged, List<String> invalid) {}
+
+    /** Asks for the split list that a profile names. */
+    public record ListRequest(String digest) {}
+
+    /** The list; absent if it has changed since. */
+    public record ListReply(Optional<DestinationSet> list) {}
 
     /** The node's public address, and the cluster's ACME service if it has one. */
     public record AcmeReply(String publicAddress, Optional<AcmeSettings> acme) {}

@@ -27,6 +27,11 @@ public record RelayResponder(SubscriptionService subscriptions) {
                         .map(RelayedProfile::of));
     }
 
+    /** Looks up a split list. */
+    public RelayProtocol.ListReply list(RelayProtocol.ListRequest request) {
+        return new RelayProtocol.ListReply(subscriptions.splitList(request.digest()));
+    }
+
     /** Tells a node which of its copies it must delete. */
     public CheckReply check(Resources resources, CheckRequest request) {
         StoreView view = resources.view();

@@ -1,15 +1,21 @@
 package dev.covey.master.vpn.subscription.relay;
 
+import dev.covey.master.vpn.split.SplitPolicy;
+import dev.covey.master.vpn.split.SplitRouting;
 import dev.covey.master.vpn.subscription.profile.AccountDetails;
 import dev.covey.master.vpn.subscription.profile.AccountSummary;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry;
 import dev.covey.master.vpn.subscription.profile.ProfileUrls;
 import dev.covey.master.vpn.subscription.profile.SubscriptionProfile;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A {@link SubscriptionProfile} with its entries split by type, so that it can be read from JSON. */
+/**
+ * A {@link SubscriptionProfile} with its entries split by type, so that it can be read from JSON. It only names its
+ * split lists.
+ */
 public record RelayedProfile(
         String title,
         String supportUrl,
@@ -18,7 +24,8 @@ public record RelayedProfile(
         AccountSummary account,
         List<ProfileEntry.Server> servers,
         List<ProfileEntry.Notice> notices,
-        Optional<AccountDetails> details) {
+        Optional<AccountDetails> details,
+        Optional<Map<String, SplitPolicy>> split) {
 
     static RelayedProfile of(SubscriptionProfile profile) {
         return new RelayedProfile(
@@ -29,14 +36,22 @@ public record RelayedProfile(
                 profile.account(),
                 entries(profile, ProfileEntry.Server.class),
                 entries(profile, ProfileEntry.Notice.class),
-                Optional.of(profile.details()));
+                Optional.of(profile.details()),
+                Optional.of(profile.split().policies()));
     }
 
     SubscriptionProfile toProfile() {
         List<ProfileEntry> entries =
                 Stream.<ProfileEntry>concat(servers.stream(), notices.stream()).toList();
         return new SubscriptionProfile(
-                title, supportUrl, urls, user, account, entries, details.orElse(AccountDetails.NONE));
+                title,
+                supportUrl,
+                urls,
+                user,
+                account,
+                entries,
+                details.orElse(AccountDetails.NONE),
+                new SplitRouting(split.orElse(Map.of()), Map.of()));
     }
 
     private static <T> List<T> entries(SubscriptionProfile profile, Class<T> type) {

@@ -1,5 +1,6 @@
 package dev.covey.master.vpn.subscription.relay;
 
+import dev.covey.master.vpn.split.DestinationSet;
 import dev.covey.master.vpn.subscription.SubscriptionClient;
 import dev.covey.master.vpn.subscription.SubscriptionRequest;
 import dev.covey.master.vpn.subscription.SubscriptionResponse;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Gatherers;
 
 /** Answers subscriptions by asking a master, or from the last copy. Thread-safe; blocks. */
@@ -49,7 +51,7 @@ public final class SubscriptionRelay {
             // Only a master can say whether there is room for a device.
             return cache.get(token)
                     .filter(copy -> !client.isRefused(copy.toProfile()))
-                    .map(copy -> SubscriptionService.render(request, copy.toProfile()))
+                    .map(copy -> SubscriptionService.render(request, withLists(copy, _ -> Optional.empty())))
                     .orElseGet(SubscriptionRelay::unavailable);
         }
         Optional<RelayedProfile> profile = reply.get().profile();
@@ -59,7 +61,8 @@ public final class SubscriptionRelay {
         } else {
             cache.remove(BearerTokens.hash(token));
         }
-        return profile.map(found -> render(request, found.toProfile())).orElseGet(SubscriptionResponse::notFound);
+        return profile.map(found -> render(request, withLists(found, this::fetchList)))
+                .orElseGet(SubscriptionResponse::notFound);
     }
 
     /** Keeps no copy, because a panel's token can be too short to encrypt one with. */
@@ -96,6 +99,16 @@ public final class SubscriptionRelay {
         }
     }
 
+    private SubscriptionProfile withLists(RelayedProfile relayed, Function<String, Optional<DestinationSet>> fetch) {
+        SubscriptionProfile profile = relayed.toProfile();
+        return profile.withSplit(cache.lists().complete(profile.split().policies(), fetch));
+    }
+
+    private Optional<DestinationSet> fetchList(String digest) {
+        return masters.call(RelayProtocol.LIST, new RelayProtocol.ListRequest(digest), RelayProtocol.ListReply.class)
+                .flatMap(RelayProtocol.ListReply::list);
+    }
+
     private Optional<CheckReply> check(long since, List<String> hashes) {
         return masters.call(RelayProtocol.CHECK, new CheckRequest(since, hashes), CheckReply.class);
     }
@@ -119,7 +132,9 @@ public final class SubscriptionRelay {
     /** Apps overwrite their link with these headers, so they only ever name the stable address. */
     private static SubscriptionResponse render(SubscriptionRequest request, SubscriptionProfile profile) {
         SubscriptionResponse response = SubscriptionService.render(request, profile);
-        if (!profile.urls().stable() || request.format().isPresent()) {
+        if (!profile.urls().stable()
+                || request.format().isPresent()
+                || request.route().isPresent()) {
             return response;
         }
         return response.with("New-Url", profile.url()).with("Moved-Permanently-To", profile.url());

@@ -31,6 +31,7 @@ public record SubscriptionRelayEndpoints(StoreReader reader, SubscriptionService
     public List<ApiEndpoint> endpoints() {
         return List.of(
                 endpoint(RelayProtocol.LOOKUP, "For nodes: the profile of a token.", this::lookup),
+                endpoint(RelayProtocol.LIST, "For nodes: the content of a split list.", this::list),
                 endpoint(RelayProtocol.CHECK, "For nodes: which copies are invalid.", this::check),
                 endpoint(
                         RelayProtocol.ACME, "For nodes: where and for which name to order a certificate.", this::acme));
@@ -64,6 +65,11 @@ public record SubscriptionRelayEndpoints(StoreReader reader, SubscriptionService
         return reader.confirmingDenial(
                 () -> new RelayResponder(subscriptions).check(reader.local(), check),
                 reply -> !reply.invalid().isEmpty());
+    }
+
+    private Object list(ApiRequest request) {
+        authenticate(request);
+        return new RelayResponder(subscriptions).list(Json.readStrict(request.json(), RelayProtocol.ListRequest.class));
     }
 
     private Object acme(ApiRequest request) {

@@ -3,6 +3,7 @@ package dev.covey.master.vpn.subscription.format;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.TestPrograms;
+import dev.covey.master.vpn.split.SplitRouting;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +34,7 @@ class ClientsTest {
         Path singBox = TestPrograms.need("COVEY_SING_BOX", "sing-box");
         for (SubscriptionFormat format : List.of(SubscriptionFormat.SING_BOX, SubscriptionFormat.SING_BOX_TUN)) {
             Path file = folder.resolve(format.word() + ".json");
-            Files.write(file, format.write(entries));
+            Files.write(file, format.write(entries, SplitRouting.NONE));
 
             assertThat(run(singBox, "check", "--disable-color", "-c", file.toString()))
                     .as(format.word())

@@ -2,6 +2,7 @@ package dev.covey.master.vpn.subscription.format;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.master.vpn.split.SplitRouting;
 import dev.covey.master.vpn.subscription.GoldenFiles;
 import dev.covey.master.vpn.subscription.SubscriptionFixture;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry;
@@ -35,7 +36,7 @@ class SubscriptionFormatTest {
     }
 
     static String text(SubscriptionFormat format, List<ProfileEntry> entries) {
-        return new String(format.write(entries), StandardCharsets.UTF_8);
+        return new String(format.write(entries, SplitRouting.NONE), StandardCharsets.UTF_8);
     }
 
     @ParameterizedTest

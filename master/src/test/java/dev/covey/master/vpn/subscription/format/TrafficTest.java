@@ -5,8 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.covey.master.TestPrograms;
+import dev.covey.master.vpn.split.SplitPolicy;
+import dev.covey.master.vpn.split.SplitRouting;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry;
 import dev.covey.model.InboundEndpoint;
+import dev.covey.model.SplitMode;
 import dev.covey.model.VpnAccount;
 import dev.covey.model.json.Json;
 import dev.covey.pki.keys.RealityKeys;
@@ -23,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -84,8 +88,7 @@ class TrafficTest {
     @Test
     void singBoxCarriesTraffic() throws Exception {
         Path singBox = TestPrograms.need("COVEY_SING_BOX", "sing-box");
-        ObjectNode config = (ObjectNode)
-                SubscriptionFormatTest.tree(SubscriptionFormatTest.text(SubscriptionFormat.SING_BOX, entries));
+        ObjectNode config = (ObjectNode) profile(SubscriptionFormat.SING_BOX);
         int port = freePort();
         inbound(config).put("listen_port", port);
 
@@ -96,7 +99,7 @@ class TrafficTest {
 
     @Test
     void xrayCarriesTraffic() throws Exception {
-        JsonNode all = SubscriptionFormatTest.tree(SubscriptionFormatTest.text(SubscriptionFormat.XRAY, entries));
+        JsonNode all = profile(SubscriptionFormat.XRAY);
         ObjectNode config = (ObjectNode) all.get(0);
         int port = freePort();
         inbound(config).put("port", port);
@@ -104,6 +107,13 @@ class TrafficTest {
         start(xray, "run", "-c", write("client.json", config));
 
         fetchesThrough(port);
+    }
+
+    /** The site is on loopback, which only an allowed network brings into the tunnel. */
+    private JsonNode profile(SubscriptionFormat format) {
+        var policy = new SplitPolicy("", SplitMode.ALL, "", List.of("127.0.0.1/32"));
+        return Json.readTree(
+                format.write(entries, new SplitRouting(Map.of(entries.getFirst().name(), policy), Map.of())));
     }
 
     private static ObjectNode inbound(ObjectNode config) {

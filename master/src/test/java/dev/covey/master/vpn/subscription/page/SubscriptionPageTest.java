@@ -13,6 +13,7 @@ import dev.covey.model.UserStatus.State;
 import dev.covey.pki.Sha256Digests;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +29,8 @@ class SubscriptionPageTest {
                 500_000_000,
                 1_000_000_000,
                 10_000_000_000L,
-                Optional.of(Instant.parse("2030-02-03T04:05:06Z")));
+                Optional.of(Instant.parse("2030-02-03T04:05:06Z")),
+                Optional.of(ZoneId.of("America/New_York")));
         return new SubscriptionProfile(
                 text,
                 support,

@@ -13,6 +13,9 @@ import dev.covey.model.ExposureSettings;
 import dev.covey.model.HostPort;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
+import dev.covey.model.RouteSpec;
+import dev.covey.model.SplitListSpec;
+import dev.covey.model.SplitMode;
 import dev.covey.model.StableAddress;
 import dev.covey.model.Type;
 import dev.covey.model.UserSettings;
@@ -69,6 +72,9 @@ final class SubscriptionRelayTest {
         if (path.equals(RelayProtocol.LOOKUP)) {
             return Optional.of(Json.bytes(master.lookup(view, Json.read(json, LookupRequest.class))));
         }
+        if (path.equals(RelayProtocol.LIST)) {
+            return Optional.of(Json.bytes(master.list(Json.read(json, RelayProtocol.ListRequest.class))));
+        }
         checks.add(Json.read(json, CheckRequest.class));
         return Optional.of(Json.bytes(master.check(new Resources(view), checks.getLast())));
     }
@@ -102,6 +108,37 @@ final class SubscriptionRelayTest {
         List.of("base64", "sing-box", "xray", "mihomo", "html", "unknown").forEach(this::assertSameAsMaster);
         assertThat(statuses(2, 99)).containsExactly(503, 503);
         assertThat(file(1)).content().doesNotContain(SubscriptionFixture.token(1), SubscriptionFixture.credential(1));
+    }
+
+    @Test
+    void splitListsAreRelayedAndKeptForTheAppsAndRoutesThatCanUseThem() {
+        fixture.seed.create("home", new SplitListSpec(List.of("bank.example"), List.of(), List.of(), List.of(), 60));
+        fixture.seed.create("east", new RouteSpec(RouteSpec.Algorithm.ROUND_ROBIN, SplitMode.EXCEPT, "home"));
+        fixture.inbound("i2", "Riga", "w1", "east");
+        assertSameAsMaster("xray");
+        masterUp = false;
+        relay = boot();
+
+        assertThat(asApp("Happ/3.1", Optional.empty())).contains("domain:bank.example");
+        assertThat(asApp("mihomo", Optional.empty()))
+                .as("the routes disagree")
+                .contains("Berlin")
+                .doesNotContain("bank.example");
+        assertThat(asApp("mihomo", Optional.of("east")))
+                .contains("+.bank.example")
+                .doesNotContain("Berlin");
+        assertThat(asApp("mihomo", Optional.of("north"))).contains("not available");
+    }
+
+    private String asApp(String agent, Optional<String> route) {
+        return SubscriptionFixture.text(relay.answer(new SubscriptionRequest(
+                SubscriptionFixture.token(1),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(agent),
+                Optional.empty(),
+                Optional.empty(),
+                route)));
     }
 
     @Test
@@ -242,7 +279,8 @@ final class SubscriptionRelayTest {
                 none,
                 none,
                 none,
-                Optional.of(DeviceInfo.ofHardwareId(id, "", ""))));
+                Optional.of(DeviceInfo.ofHardwareId(id, "", "")),
+                Optional.empty()));
     }
 
     private Map<String, String> headersAt(String host) {
@@ -252,7 +290,13 @@ final class SubscriptionRelayTest {
     private SubscriptionResponse at(String host, Optional<String> format) {
         Optional<String> none = Optional.empty();
         return relay.answer(new SubscriptionRequest(
-                SubscriptionFixture.token(1), format, none, none, Optional.of(host), Optional.empty()));
+                SubscriptionFixture.token(1),
+                format,
+                none,
+                none,
+                Optional.of(host),
+                Optional.empty(),
+                Optional.empty()));
     }
 
     private String link() {

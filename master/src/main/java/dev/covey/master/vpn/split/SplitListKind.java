@@ -1,0 +1,82 @@
+package dev.covey.master.vpn.split;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.platform.api.ResourceHeader;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.kinds.ResourceChange;
+import dev.covey.master.platform.kinds.ResourceKind;
+import dev.covey.master.platform.kinds.ResourceSettings;
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
+import dev.covey.model.KindDescription.Column;
+import dev.covey.model.KindDescription.Verb;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.Resource;
+import dev.covey.model.SplitListSpec;
+import dev.covey.model.SplitListStatus;
+import dev.covey.model.Type;
+import dev.covey.model.ValueFormat;
+
+/** Split lists, the destinations to which routes and inbounds refer for split tunnelling. */
+public final class SplitListKind {
+
+    private SplitListKind() {}
+
+    /** Returns the declaration. */
+    public static ResourceKind<SplitListSpec, SplitListStatus> declare() {
+        return ResourceKind.of(Type.SPLIT_LIST, SplitListView.class)
+                .settings(ResourceSettings.of(SplitListSpec.class).check((_, change) -> checkCount(change)))
+                .afterCreation("Use it with: covey route update ROUTE --split except --split-list %s")
+                .delete("Deletes a split list that no route or inbound uses.")
+                .action(
+                        new Verb("refresh", "Downloads a split list's sources now.", "is being refreshed", "", false),
+                        SplitListKind::refresh)
+                .columns(
+                        "Manages lists of destinations for split tunnelling.",
+                        Column.of("Entries", "entries"),
+                        Column.of("Countries", "countries"),
+                        Column.of("Downloaded", "status.downloadedAt", ValueFormat.DATE),
+                        Column.of("Error", "status.error"),
+                        Column.of("Skipped lines", "status.skippedLines").detail());
+    }
+
+    /**
+     * A split list as the API returns it.
+     *
+     * @param entries The number of its own and its downloaded entries.
+     */
+    public record SplitListView(
+            @JsonUnwrapped ResourceHeader header,
+            @JsonUnwrapped SplitListSpec spec,
+            int entries,
+            SplitListStatus status) {
+
+        /** Builds the view of a stored resource. */
+        public static SplitListView of(Resource<?, ?> resource, SplitListSpec spec) {
+            SplitListStatus status =
+                    resource.status().map(SplitListStatus.class::cast).orElse(SplitListStatus.NONE);
+            return new SplitListView(
+                    ResourceHeader.of(resource),
+                    spec,
+                    spec.domains().size() + spec.networks().size() + status.entries(),
+                    status);
+        }
+    }
+
+    private static void checkCount(ResourceChange change) {
+        var ids = change.resources().view().ids(Kind.SPLIT_LIST);
+        if (ids.size() >= SplitListSpec.MAX_LISTS && !ids.contains(change.key().id())) {
+            throw new ProblemException(new Problem.LimitReached(
+                    "too_many_split_lists",
+                    "A cluster can have %d split lists. Delete one first.".formatted(SplitListSpec.MAX_LISTS)));
+        }
+        change.builder().expectUnchanged(Key.specPrefix(Kind.SPLIT_LIST));
+    }
+
+    /** The controller downloads the sources for every new generation. */
+    private static CommandPlan refresh(Resource<SplitListSpec, SplitListStatus> list, ResourceChange change) {
+        change.builder().update(list, list.spec());
+        return change.plan("name " + list.name());
+    }
+}
