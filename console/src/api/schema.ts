@@ -8,6 +8,10 @@ export interface Acme {
   problem: string;
 }
 
+export interface AddDataRequest {
+  bytes: number;
+}
+
 export interface AddDomainRequest {
   name: string;
   cluster?: string | null;
@@ -173,6 +177,7 @@ export interface BulkRequest {
   }[] | null;
   filter?: string | null;
   body?: Record<string, unknown> | null;
+  csv?: string | null;
 }
 
 export interface BulkResult {
@@ -184,6 +189,11 @@ export interface BulkResult {
     id?: string;
     outcome: "changed" | "unchanged" | "refused" | "unknown" | "skipped";
     problem?: Problem;
+    fields?: {
+      field: string;
+      from: string;
+      to: string;
+    }[];
   }[];
 }
 
@@ -208,6 +218,16 @@ export interface Certificates {
 export interface ChangePasswordRequest {
   old: string;
   new: string;
+}
+
+export interface CheckedLinks {
+  subscriptionUrl: string;
+  links: {
+    route: string;
+    name: string;
+    link: string;
+  }[];
+  certificateWarning?: string;
 }
 
 export interface Cloud {
@@ -434,6 +454,18 @@ export interface ConnectNodeRequest {
   };
 }
 
+export interface ConnectionSearch {
+  items: {
+    user: string;
+    userName: string;
+    inboundName: string;
+    destination: string;
+    firstAt: string;
+    lastAt: string;
+  }[];
+  gaps: string[];
+}
+
 export interface CopyInstanceRequest {
   name: string;
   node?: string | null;
@@ -576,9 +608,19 @@ export interface CreateInboundRequest {
   serverNames?: string[];
   advertise?: string[];
   enabled?: boolean;
+  split?: "default" | "all" | "except" | "only";
+  splitList?: string;
   fallback?: boolean;
   selfSigned?: boolean;
   acmeDirectory?: string;
+  hops?: string[];
+  hopMasquerades?: string[];
+  hopPort?: number;
+  allowSmtp?: boolean;
+  blockedPorts?: string[];
+  blockedDomains?: string[];
+  idleTimeoutSeconds?: number;
+  connectionLogSeconds?: number;
   certificate?: string | null;
   key?: string | null;
   privateKey?: string | null;
@@ -672,6 +714,8 @@ export interface CreatePoolRequest {
 export interface CreateRouteRequest {
   name: string;
   algorithm?: "leastLoaded" | "roundRobin";
+  split?: "default" | "all" | "except" | "only";
+  splitList?: string;
   labels?: Record<string, string | null>;
 }
 
@@ -691,6 +735,16 @@ export interface CreateSessionRequest {
 
 export interface CreateSnapshotRequest {
   name: string;
+}
+
+export interface CreateSplitListRequest {
+  name: string;
+  domains?: string[];
+  networks?: string[];
+  countries?: string[];
+  sources?: string[];
+  refreshMinutes?: number;
+  labels?: Record<string, string | null>;
 }
 
 export interface CreateTokenRequest {
@@ -726,6 +780,11 @@ export interface CreateVolumeRequest {
   pool?: string | null;
   node?: string | null;
   image?: string | null;
+}
+
+export interface CsvPage {
+  csv: string;
+  next?: string;
 }
 
 export interface Database {
@@ -965,6 +1024,10 @@ export interface ExtendPoolRequest {
   nodes?: string[] | null;
 }
 
+export interface ExtendRequest {
+  seconds: number;
+}
+
 export interface FinishOidcLoginRequest {
   origin: string;
   code: string;
@@ -1130,6 +1193,44 @@ export interface ImportProgress {
   arrived: number;
 }
 
+export interface ImportUserRequest {
+  panel: string;
+  id: string;
+  settings?: Record<string, unknown> | null;
+  upBytes?: number | null;
+  downBytes?: number | null;
+  secrets?: {
+    protocol: "vless" | "trojan" | "shadowsocks" | "vmess";
+    secret: string;
+    flow?: string | null;
+    method?: string | null;
+    routes: string[];
+  }[] | null;
+  link?: {
+    token?: string;
+    name?: string;
+    number?: number;
+    notBefore?: string;
+  } | null;
+  devices?: {
+    sha256: string;
+    os?: string | null;
+    model?: string | null;
+  }[] | null;
+}
+
+export interface Imported {
+  panel: string;
+  id: string;
+  usedBytes: number;
+  link: boolean;
+  secrets: number;
+  linkInUse: boolean;
+  secretInUse: boolean;
+  linkUsedAt?: string;
+  secretUsedAt?: string;
+}
+
 export interface Inbound {
   id: string;
   name: string;
@@ -1154,11 +1255,24 @@ export interface Inbound {
   serverNames: string[];
   advertise: string[];
   enabled: boolean;
+  split: "default" | "all" | "except" | "only";
+  splitList: string;
   fallback: boolean;
   selfSigned: boolean;
   acmeDirectory: string;
+  hops: string[];
+  hopMasquerades: string[];
+  hopPort: number;
+  allowSmtp: boolean;
+  blockedPorts: string[];
+  blockedDomains: string[];
+  idleTimeoutSeconds: number;
+  connectionLogSeconds: number;
   nodeName: string;
   routeName: string;
+  hopNames: string[];
+  hopPorts: number[];
+  splitListName: string;
   way: string;
   legacy: boolean;
   certificateExpiresAt?: string;
@@ -1168,7 +1282,13 @@ export interface Inbound {
     state: "Pending" | "Active" | "Failed" | "Unavailable" | "Disabled";
     why: string;
     observedGeneration: number;
-    reason?: "serverUnavailable" | "noData" | "unreachable" | "masqueradeDown" | "suspect";
+    reason?: "serverUnavailable"
+      | "noData"
+      | "unreachable"
+      | "masqueradeDown"
+      | "hopBroken"
+      | "hopDrained"
+      | "suspect";
   };
   online: number;
   bytesPerSecond: number;
@@ -1672,6 +1792,43 @@ export interface OperationList {
   revision: number;
 }
 
+export interface Panel {
+  id: string;
+  name: string;
+  generation: number;
+  createdAt: string;
+  labels: Record<string, string>;
+  revision: number;
+  software: "marzban" | "pasarguard" | "remnawave" | "xui";
+  enabled: boolean;
+  urls: string[];
+  nodes: string[];
+  certificateExpiresAt?: string;
+  users: number;
+  links: number;
+  linksInUse: number;
+  secrets: number;
+  secretsInUse: number;
+}
+
+export interface PanelList {
+  items: Panel[];
+  continue?: string;
+  revision: number;
+}
+
+export interface PanelRequest {
+  name?: string | null;
+  labels?: Record<string, string | null>;
+  software?: null | "marzban" | "pasarguard" | "remnawave" | "xui";
+  enabled?: boolean | null;
+  urls?: string[] | null;
+  nodes?: string[] | null;
+  signingSecrets?: string[] | null;
+  certificate?: string | null;
+  privateKey?: string | null;
+}
+
 export interface PendingFirewall {
   version: string;
   text: string;
@@ -1848,6 +2005,9 @@ export interface Route {
   labels: Record<string, string>;
   revision: number;
   algorithm: "leastLoaded" | "roundRobin";
+  split: "default" | "all" | "except" | "only";
+  splitList: string;
+  splitListName: string;
   inbounds: string[];
   status: {
     inbounds: number;
@@ -2070,6 +2230,36 @@ export interface Snapshot {
   name: string;
   at: string;
   bytes: number;
+}
+
+export interface SplitList {
+  id: string;
+  name: string;
+  generation: number;
+  createdAt: string;
+  labels: Record<string, string>;
+  revision: number;
+  domains: string[];
+  networks: string[];
+  countries: string[];
+  sources: string[];
+  refreshMinutes: number;
+  entries: number;
+  status: {
+    entries: number;
+    skippedLines: number;
+    downloadedAt: string | null;
+    error: string;
+    attemptedAt: string | null;
+    observedGeneration: number;
+    runningInEpoch: string;
+  };
+}
+
+export interface SplitListList {
+  items: SplitList[];
+  continue?: string;
+  revision: number;
 }
 
 export interface StartBackupRequest {
@@ -2332,9 +2522,19 @@ export interface UpdateInboundRequest {
   serverNames?: string[];
   advertise?: string[];
   enabled?: boolean;
+  split?: "default" | "all" | "except" | "only";
+  splitList?: string;
   fallback?: boolean;
   selfSigned?: boolean;
   acmeDirectory?: string;
+  hops?: string[];
+  hopMasquerades?: string[];
+  hopPort?: number;
+  allowSmtp?: boolean;
+  blockedPorts?: string[];
+  blockedDomains?: string[];
+  idleTimeoutSeconds?: number;
+  connectionLogSeconds?: number;
   certificate?: string | null;
   key?: string | null;
   privateKey?: string | null;
@@ -2435,6 +2635,8 @@ export interface UpdatePlanRequest {
 export interface UpdateRouteRequest {
   name?: string;
   algorithm?: "leastLoaded" | "roundRobin";
+  split?: "default" | "all" | "except" | "only";
+  splitList?: string;
   labels?: Record<string, string | null>;
 }
 
@@ -2443,6 +2645,16 @@ export interface UpdateSecretRequest {
   labels?: Record<string, string | null>;
   value?: string | null;
   user?: string | null;
+}
+
+export interface UpdateSplitListRequest {
+  name?: string;
+  domains?: string[];
+  networks?: string[];
+  countries?: string[];
+  sources?: string[];
+  refreshMinutes?: number;
+  labels?: Record<string, string | null>;
 }
 
 export interface UpdateUserRequest {
@@ -2537,16 +2749,8 @@ export interface User {
   planName?: string;
   ownerName?: string;
   online: number;
+  imported?: Imported;
   status: UserStatus;
-}
-
-export interface UserLinks {
-  subscriptionUrl: string;
-  links: {
-    route: string;
-    name: string;
-    link: string;
-  }[];
 }
 
 export interface UserList {
@@ -2938,6 +3142,31 @@ export interface Paths {
       answer: BulkResult;
     };
   };
+  "split-lists": {
+    GET: {
+      query: {
+        filter?: string;
+        sort?: string;
+        limit?: number;
+        continue?: string;
+        q?: string;
+        watch?: boolean;
+      };
+      answer: SplitListList;
+    };
+    POST: { query: { plan?: boolean }; body: CreateSplitListRequest; answer: SplitList };
+  };
+  "split-lists/{splitlist}": {
+    GET: { answer: SplitList };
+    PATCH: { query: { plan?: boolean }; body: UpdateSplitListRequest; answer: SplitList };
+    DELETE: { query: { plan?: boolean }; answer: undefined };
+  };
+  "split-lists/{splitlist}:refresh": {
+    POST: { query: { plan?: boolean }; answer: SplitList };
+  };
+  "split-lists:bulk": {
+    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
+  };
   "routes": {
     GET: {
       query: {
@@ -2982,6 +3211,12 @@ export interface Paths {
   "plans:bulk": {
     POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
   };
+  "nodes/{node}/connections": {
+    GET: {
+      query: { to?: string; at?: string; withinSeconds?: number };
+      answer: ConnectionSearch;
+    };
+  };
   "users": {
     GET: {
       query: {
@@ -3004,6 +3239,12 @@ export interface Paths {
   "users/{user}:reset": {
     POST: { query: { plan?: boolean }; answer: User };
   };
+  "users/{user}:extend": {
+    POST: { query: { plan?: boolean }; body: ExtendRequest; answer: User };
+  };
+  "users/{user}:add-data": {
+    POST: { query: { plan?: boolean }; body: AddDataRequest; answer: User };
+  };
   "users/{user}:forget-devices": {
     POST: { query: { plan?: boolean }; answer: User };
   };
@@ -3013,11 +3254,54 @@ export interface Paths {
   "users/{user}:rotate": {
     POST: { query: { plan?: boolean }; answer: User };
   };
+  "users/{user}:import": {
+    POST: { query: { plan?: boolean }; body: ImportUserRequest; answer: User };
+  };
+  "users/{user}:retire-link": {
+    POST: { query: { plan?: boolean }; answer: User };
+  };
+  "users/{user}:retire-secrets": {
+    POST: { query: { plan?: boolean }; answer: User };
+  };
   "users:bulk": {
     POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
   };
+  "users:csv": {
+    GET: {
+      query: {
+        filter?: string;
+        sort?: string;
+        limit?: number;
+        continue?: string;
+        q?: string;
+      };
+      answer: CsvPage;
+    };
+  };
+  "panels": {
+    GET: {
+      query: {
+        filter?: string;
+        sort?: string;
+        limit?: number;
+        continue?: string;
+        q?: string;
+        watch?: boolean;
+      };
+      answer: PanelList;
+    };
+    POST: { query: { plan?: boolean }; body: PanelRequest; answer: Panel };
+  };
+  "panels/{panel}": {
+    GET: { answer: Panel };
+    PATCH: { query: { plan?: boolean }; body: PanelRequest; answer: Panel };
+    DELETE: { query: { plan?: boolean }; answer: undefined };
+  };
+  "panels:bulk": {
+    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
+  };
   "users/{user}/link": {
-    GET: { answer: UserLinks };
+    GET: { answer: CheckedLinks };
   };
   "users/{user}/qr": {
     GET: { query: { of?: string; revision?: number }; answer: Blob };
@@ -3035,7 +3319,7 @@ export interface Paths {
     POST: { query: { plan?: boolean }; answer: undefined };
   };
   "/sub/{token}": {
-    GET: { query: { format?: string }; answer: Blob };
+    GET: { query: { format?: string; route?: string }; answer: Blob };
   };
   "config-files": {
     GET: { query: { path?: string }; answer: ConfigFiles };

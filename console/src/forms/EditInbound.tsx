@@ -10,6 +10,7 @@ import { FormDialog } from "./FormDialog";
 import { MasqueradeServer, serverFields, serverSettings } from "./MasqueradeServer";
 import { PORT_ERROR, parsePort } from "./inbound";
 import { SiteProblem, isSiteProblem } from "./SiteProblem";
+import { SplitFields } from "./SplitFields";
 import { fieldError } from "./useAction";
 import { useEdit } from "./useEdit";
 import { changed, useFields } from "./useFields";
@@ -22,6 +23,8 @@ export default function EditInbound(props: { item: Inbound; onClose(): void }) {
     name: item.name,
     port: String(item.port),
     masquerade: item.masquerade,
+    split: item.split,
+    splitList: item.splitList,
     route: item.route || NO_ROUTE,
     blockTorrents: item.blockTorrents,
     allowedNetworks: item.allowedNetworks.join(", "),
@@ -61,7 +64,7 @@ export default function EditInbound(props: { item: Inbound; onClose(): void }) {
       description={`Inbound on ${item.nodeName}`}
       submit="Save"
       action={edit.action}
-      fields={["name", "port", "masquerade", "localPort", "route", "allowedNetworks"]}
+      fields={["name", "port", "masquerade", "localPort", "splitList", "route", "allowedNetworks"]}
       onSubmit={() => submit()}
       shown={isSiteProblem(problem)}
       onOverwrite={edit.overwrite}
@@ -99,6 +102,13 @@ export default function EditInbound(props: { item: Inbound; onClose(): void }) {
         ]}
         onChange={set("route")}
         error={fieldError(problem, "route")}
+      />
+      <SplitFields
+        of="inbound"
+        values={fields}
+        onMode={set("split")}
+        onList={set("splitList")}
+        problem={problem}
       />
       <Switch
         label="Block torrents"

@@ -3,12 +3,18 @@ import { apiPath } from "~/api/paths";
 import type { Route } from "~/api/types/vpn";
 import { FormDialog } from "./FormDialog";
 import { RouteFields } from "./RouteFields";
+import { SplitFields } from "./SplitFields";
 import { useEdit } from "./useEdit";
 import { changed, useFields } from "./useFields";
 
 export default function EditRoute(props: { item: Route; onClose(): void }) {
   const { item } = props;
-  const [before] = useState(() => ({ name: item.name, algorithm: item.algorithm }));
+  const [before] = useState(() => ({
+    name: item.name,
+    algorithm: item.algorithm,
+    split: item.split,
+    splitList: item.splitList,
+  }));
   const [fields, set] = useFields(before);
   const edit = useEdit("routes", item, apiPath("routes/{route}", item.id), props.onClose);
   return (
@@ -17,7 +23,7 @@ export default function EditRoute(props: { item: Route; onClose(): void }) {
       title={`Edit ${item.name}`}
       submit="Save"
       action={edit.action}
-      fields={["name", "algorithm"]}
+      fields={["name", "algorithm", "splitList"]}
       onSubmit={() => edit.save(changed(before, fields))}
       onOverwrite={edit.overwrite}
       onClose={props.onClose}
@@ -26,6 +32,14 @@ export default function EditRoute(props: { item: Route; onClose(): void }) {
         values={fields}
         onName={set("name")}
         onAlgorithm={set("algorithm")}
+        problem={edit.action.problem}
+      />
+
+      <SplitFields
+        of="route"
+        values={fields}
+        onMode={set("split")}
+        onList={set("splitList")}
         problem={edit.action.problem}
       />
     </FormDialog>

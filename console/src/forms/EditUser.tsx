@@ -2,6 +2,7 @@ import { useState } from "react";
 import { apiPath } from "~/api/paths";
 import type { User } from "~/api/types/vpn";
 import { useItems } from "~/live/hooks";
+import { useTimeZone } from "~/live/useTimeZone";
 import { FormDialog } from "./FormDialog";
 import { useEdit } from "./useEdit";
 import { useFields } from "./useFields";
@@ -11,7 +12,8 @@ import { UserFields } from "./UserFields";
 export default function EditUser(props: { item: User; onClose(): void }) {
   const { item } = props;
   const routes = useItems("routes").items;
-  const [before] = useState(() => valuesOf(item));
+  const zone = useTimeZone();
+  const [before] = useState(() => valuesOf(item, zone));
   const [fields, set] = useFields(before);
   const [limitError, setLimitError] = useState<string>();
   const edit = useEdit("users", item, apiPath("users/{user}", item.id), props.onClose);

@@ -4,6 +4,7 @@ import { apiPath } from "~/api/paths";
 import type { User } from "~/api/types/vpn";
 import { useDialog } from "~/app/useDialog";
 import { useItems } from "~/live/hooks";
+import { useTimeZone } from "~/live/useTimeZone";
 import { FormDialog } from "./FormDialog";
 import { useCreate } from "./useCreate";
 import { useFields } from "./useFields";
@@ -13,10 +14,12 @@ import { UserFields } from "./UserFields";
 export default function NewUser(props: { onClose(): void }) {
   const { show } = useDialog();
   const routes = useItems("routes").items;
+  const zone = useTimeZone();
   const [fields, set] = useFields<UserValues>({
     name: "",
     limit: "",
-    lastDay: dateIn(30),
+    lastDay: dateIn(30, zone),
+    zone,
     routes: [],
     note: "",
   });
@@ -28,7 +31,7 @@ export default function NewUser(props: { onClose(): void }) {
     const limit = limitOf(fields.limit);
     setLimitError(limit === undefined ? LIMIT_ERROR : undefined);
     if (limit !== undefined) {
-      void action.run(newUser(fields, limit));
+      void action.run(newUser({ ...fields, zone }, limit));
     }
   }
 
@@ -42,7 +45,7 @@ export default function NewUser(props: { onClose(): void }) {
       onClose={props.onClose}
     >
       <UserFields
-        values={fields}
+        values={{ ...fields, zone }}
         set={set}
         routes={routes}
         problem={action.problem}

@@ -44,6 +44,7 @@ export function UserFields(props: {
           <TextField
             label="Last day"
             type="date"
+            hint={`Until 23:59 (${values.zone}).`}
             value={values.lastDay}
             onChange={set("lastDay")}
             error={fieldError(problem, "expiresAt")}
@@ -51,9 +52,9 @@ export function UserFields(props: {
           <QuickPicks
             label="Last day"
             picks={[
-              { label: "30 days", value: dateIn(30) },
-              { label: "90 days", value: dateIn(90) },
-              { label: "1 year", value: dateIn(365) },
+              { label: "30 days", value: dateIn(30, values.zone) },
+              { label: "90 days", value: dateIn(90, values.zone) },
+              { label: "1 year", value: dateIn(365, values.zone) },
             ]}
             none="Never"
             onPick={set("lastDay")}

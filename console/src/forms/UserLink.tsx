@@ -4,21 +4,24 @@ import { call } from "~/api/client";
 import { apiPath, urlOf } from "~/api/paths";
 import { asProblem } from "~/api/problem";
 import type { User, UserLink as Link } from "~/api/types/vpn";
+import { useItems } from "~/live/hooks";
 import { CopyLine } from "~/ui/Copy";
 import { Dialog, DialogBody } from "~/ui/Dialog";
 import { FieldStack } from "~/ui/Field";
 import { Notice } from "~/ui/Notice";
 import { Segments } from "~/ui/Segments";
 import { Skeleton } from "~/ui/Skeleton";
+import { LinkWarning } from "./LinkWarning";
 import styles from "./UserLink.module.css";
 
 /** Shows a user's subscription or single link as text and as a QR code. */
 export default function UserLink(props: { item: User; onClose(): void }) {
   const { item } = props;
   const [of, setOf] = useState<"subscription" | "link">("subscription");
+  const acme = useItems("clusters").items.find((cluster) => cluster.self)?.acme;
   // The revision is part of the key: a revoked link must never be shown again.
   const asked = useQuery({
-    queryKey: ["link", item.id, item.revision],
+    queryKey: ["link", item.id, item.revision, acme],
     queryFn: ({ signal }) => call(apiPath("users/{user}/link", item.id), { signal }),
   });
   const data = asked.data;
@@ -47,6 +50,9 @@ export default function UserLink(props: { item: User; onClose(): void }) {
             ]}
             onChange={setOf}
           />
+          {of === "subscription" && data?.certificateWarning ? (
+            <LinkWarning warning={data.certificateWarning} link={data.subscriptionUrl} />
+          ) : null}
           {asked.isPending ? <Skeleton rows={2} height={120} /> : null}
           {asked.isError ? <Notice tone="bad">{asProblem(asked.error).detail}</Notice> : null}
           {text === undefined ? null : (

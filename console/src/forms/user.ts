@@ -9,6 +9,8 @@ export interface UserValues {
   limit: string;
   /** In the format of a date input; "" for never. */
   lastDay: string;
+  /** The time zone in which that day ends. */
+  zone: string;
   /** Empty for all routes. */
   routes: readonly string[];
   note: string;
@@ -16,11 +18,12 @@ export interface UserValues {
 
 export const LIMIT_ERROR = "An amount like 50 GB or 1.5 TB, or empty for no limit.";
 
-export function valuesOf(user: User): UserValues {
+export function valuesOf(user: User, zone: string): UserValues {
   return {
     name: user.name,
     limit: user.dataLimitBytes === 0 ? "" : exactBytes(user.dataLimitBytes),
-    lastDay: toDateField(user.expiresAt),
+    lastDay: toDateField(user.expiresAt, zone),
+    zone,
     routes: user.routes,
     note: user.note ?? "",
   };
@@ -33,7 +36,7 @@ export function limitOf(text: string): number | undefined {
 
 /** The body that creates a user. */
 export function newUser(values: UserValues, dataLimitBytes: number) {
-  const expiresAt = fromDateField(values.lastDay);
+  const expiresAt = fromDateField(values.lastDay, values.zone);
   return {
     name: values.name.trim(),
     dataLimitBytes,
@@ -45,17 +48,17 @@ export function newUser(values: UserValues, dataLimitBytes: number) {
 
 /** The merge patch between two states of the form: only what was changed. */
 export function userPatch(before: UserValues, next: UserValues, dataLimitBytes: number) {
-  const { limit, lastDay, ...rest } = changed(before, next);
+  const { limit, lastDay, zone: _, ...rest } = changed(before, next);
   return {
     ...rest,
     ...(limit === undefined ? {} : { dataLimitBytes }),
-    ...(lastDay === undefined ? {} : { expiresAt: fromDateField(lastDay) ?? null }),
+    ...(lastDay === undefined ? {} : { expiresAt: fromDateField(lastDay, next.zone) ?? null }),
   };
 }
 
 /** The date `days` from now, in the format of a date input. */
-export function dateIn(days: number, now = Date.now()): string {
-  return toDateField(new Date(now + days * 86_400_000).toISOString());
+export function dateIn(days: number, zone: string): string {
+  return toDateField(new Date(Date.now() + days * 86_400_000).toISOString(), zone);
 }
 
 /** Formats bytes without rounding, so that the text parses to the same number. */

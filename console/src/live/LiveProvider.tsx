@@ -11,6 +11,7 @@ const GROUP: readonly KindName[] = [
   "join-strings",
   "inbounds",
   "routes",
+  "split-lists",
   "images",
   "flavors",
   "instances",

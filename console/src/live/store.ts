@@ -1,6 +1,6 @@
 import type { Cluster, Domain, JoinString, Node, NodeMetrics } from "~/api/types/cluster";
 import type { Flavor, Image, Instance, Pool, Volume } from "~/api/types/instance";
-import type { Inbound, Route, User } from "~/api/types/vpn";
+import type { Inbound, Route, SplitList, User } from "~/api/types/vpn";
 import type { Event, Operation } from "~/api/types/work";
 import { type History, extend } from "./history";
 import { type Change, EMPTY, type LiveList, merge } from "./merge";
@@ -13,6 +13,7 @@ export interface Kinds {
   "join-strings": JoinString;
   inbounds: Inbound;
   routes: Route;
+  "split-lists": SplitList;
   users: User;
   images: Image;
   flavors: Flavor;
@@ -33,6 +34,7 @@ const NAMES: readonly KindName[] = [
   "join-strings",
   "inbounds",
   "routes",
+  "split-lists",
   "users",
   "images",
   "flavors",

@@ -86,6 +86,9 @@ export function route(name: string, createdAt = META.createdAt): Route {
     id: name,
     name,
     algorithm: "leastLoaded",
+    split: "default",
+    splitList: "",
+    splitListName: "",
     inbounds: [],
     status: { inbounds: 0, live: 0 },
   };

@@ -72,27 +72,26 @@ export function clock(at: string | number): string {
   return clockOnly.format(toMillis(at));
 }
 
-/** The value of an `<input type="date">` for an instant, in the browser's time zone. */
-export function toDateField(at: string | null | undefined): string {
-  if (at === null || at === undefined || at === "") {
-    return "";
-  }
-  const date = new Date(at);
-  return `${date.getFullYear()}-${two(date.getMonth() + 1)}-${two(date.getDate())}`;
+/** "2031-01-31 23:59" in a time zone, as a user's own page shows it. The default is the browser's zone. */
+export function inZone(at: string | number, timeZone?: string): string {
+  // Swedish dates are those of ISO 8601.
+  return new Date(at).toLocaleString("sv-SE", { timeZone, dateStyle: "short", timeStyle: "short" });
 }
 
-/** The end of that day in the browser's time zone, as RFC 3339; undefined for an empty field. */
-export function fromDateField(value: string): string | undefined {
-  const match = /^(\d{4})-(\d{2})-(\d{2})$/.exec(value);
-  if (match === null) {
+/** The value of an `<input type="date">` for an instant. */
+export function toDateField(at: string | null | undefined, zone?: string): string {
+  return at ? inZone(at, zone).slice(0, 10) : "";
+}
+
+/** The last second of that day in a time zone, as RFC 3339; undefined for an empty field. */
+export function fromDateField(value: string, zone?: string): string | undefined {
+  const wall = Date.parse(`${value}T23:59Z`);
+  if (!/^\d{4}-\d{2}-\d{2}$/.test(value) || Number.isNaN(wall)) {
     return undefined;
   }
-  const [, year, month, date] = match.map(Number);
-  return new Date(year ?? 0, (month ?? 1) - 1, date ?? 1, 23, 59, 59).toISOString();
-}
-
-function two(n: number): string {
-  return String(n).padStart(2, "0");
+  const offset = (at: number) => Date.parse(`${inZone(at, zone).replace(" ", "T")}Z`) - at || 0;
+  // The first guess may lie across a change to or from daylight saving time.
+  return new Date(wall - offset(wall - offset(wall)) + 59_000).toISOString();
 }
 
 function toMillis(at: string | number): number {

@@ -47,6 +47,8 @@ describe("times", () => {
     expect(toDateField(end)).toBe("2026-05-09");
     expect([fromDateField(""), fromDateField("9 May")]).toEqual([undefined, undefined]);
     expect(toDateField(null)).toBe("");
+    expect(fromDateField("2027-04-03", "Pacific/Auckland")).toBe("2027-04-03T10:59:59.000Z");
+    expect(toDateField("2027-01-01T03:00:00Z", "America/New_York")).toBe("2026-12-31");
   });
 });
 

@@ -32,3 +32,25 @@ test("a conflicting edit can be saved without losing the other change", async ({
   await page.getByRole("button", { name: "Save mine anyway" }).click();
   await expect(row(page, "Old World")).toContainText("Round-robin");
 });
+
+test("a split list is created, edited and used by a route", async ({ page, enter }) => {
+  await enter("/clusters/self/routes");
+  await page.getByRole("button", { name: "New split list" }).click();
+  await page.getByLabel("Name").fill("Banks");
+  await page.getByLabel("Domains").fill("https://bank.example/");
+  await page.getByRole("button", { name: "Create list" }).click();
+  await expect(page.getByLabel("Domains")).toHaveAccessibleDescription(/such as example.org/);
+  await page.getByLabel("Domains").fill("bank.example");
+  await page.getByRole("button", { name: "Create list" }).click();
+  await page.getByRole("button", { name: "Banks", exact: true }).click();
+  await page.getByLabel("Networks").fill("11.0.0.0/8, 12.0.0.1");
+  await page.getByRole("button", { name: "Save" }).click();
+  await expect(row(page, "Banks")).toContainText("3");
+  await page.getByRole("button", { name: "Europe", exact: true }).click();
+  await choose(page, "Through the VPN", "All but a list");
+  await expect(page.getByText("Not every app obeys this.")).toBeVisible();
+  await page.getByRole("button", { name: "Save" }).click();
+  await expect(row(page, "Europe")).toContainText("All but Banks");
+  await page.getByRole("button", { name: "Remove Banks" }).click();
+  await expect(page.getByText("is in use by 'Europe'").first()).toBeVisible();
+});

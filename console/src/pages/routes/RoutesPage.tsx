@@ -3,7 +3,7 @@ import { useMemo } from "react";
 import { Link } from "react-router";
 import { useDialog } from "~/app/useDialog";
 import { useWriteReason } from "~/app/useWriteReason";
-import { useItems } from "~/live/hooks";
+import { useItem, useItems } from "~/live/hooks";
 import { type RouteItem, topologyOf } from "~/topology/model/graph";
 import { colourVar } from "~/topology/view/colours";
 import { useOnline } from "~/topology/view/useOnline";
@@ -16,6 +16,7 @@ import { Skeleton } from "~/ui/Skeleton";
 import { Head, TableFrame, tableStyles as t } from "~/ui/Table";
 import { sentence } from "~/util/words";
 import styles from "./RoutesPage.module.css";
+import { SplitLists } from "./SplitLists";
 
 export default function RoutesPage() {
   const routes = useItems("routes");
@@ -62,6 +63,7 @@ export default function RoutesPage() {
             columns={[
               "Name",
               "Balancing",
+              "Through the VPN",
               "Inbounds",
               "Live",
               "Online",
@@ -75,6 +77,7 @@ export default function RoutesPage() {
           </tbody>
         </TableFrame>
       ) : null}
+      <SplitLists />
     </Page>
   );
 }
@@ -86,6 +89,7 @@ function Row(props: {
 }) {
   const { item, reason, onShow } = props;
   const { route } = item;
+  const list = useItem("split-lists", route.splitList);
   const online = useOnline(item.inbounds);
   return (
     <tr>
@@ -106,6 +110,9 @@ function Row(props: {
         </span>
       </td>
       <td data-label="Balancing">{sentence(route.algorithm)}</td>
+      <td data-label="Through the VPN">
+        {list ? `${route.split === "only" ? "Only" : "All but"} ${list.name}` : "Everything"}
+      </td>
       <td data-label="Inbounds" className={t["grow"]}>
         {item.inbounds.length === 0 ? (
           <span className={t["muted"]}>Empty: users do not see it</span>

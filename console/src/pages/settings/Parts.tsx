@@ -36,14 +36,17 @@ export function Parts<T extends Meta>(props: {
   /** The columns after the name. */
   columns: readonly Column<T>[];
   form: ComponentType<Ends>;
+  /** The form that a click on a name opens. */
+  editor?: ComponentType<{ item: T; onClose(): void }>;
   /** Keeps operators from changing them. */
   adminsOnly?: boolean;
   /** A confirmation dialog for removals. Without it, items are removed at once. */
   removal?: ComponentType<{ item: T; onClose(): void }>;
 }) {
-  const { title, columns, form: Form, removal: Removal } = props;
+  const { title, columns, form: Form, editor: Editor, removal: Removal } = props;
   const { items, error, again } = props.list;
   const [adding, setAdding] = useState(false);
+  const [editing, setEditing] = useState<T>();
   const [removing, setRemoving] = useState<T>();
   const reason = useWriteReason(props.adminsOnly ? "other" : "guests");
   const onClose = () => setAdding(false);
@@ -75,7 +78,19 @@ export function Parts<T extends Meta>(props: {
             <tbody>
               {items.map((item) => (
                 <tr key={item.id}>
-                  <td className={t["name"]}>{item.name}</td>
+                  <td className={t["name"]}>
+                    {Editor === undefined ? (
+                      item.name
+                    ) : (
+                      <button
+                        type="button"
+                        className={t["nameButton"]}
+                        onClick={() => setEditing(item)}
+                      >
+                        {item.name}
+                      </button>
+                    )}
+                  </td>
                   {columns.map(({ name, of }) => (
                     <td key={name} data-label={name}>
                       {of(item)}
@@ -102,6 +117,9 @@ export function Parts<T extends Meta>(props: {
       {adding ? <Form onClose={onClose} onDone={onDone} /> : null}
       {Removal !== undefined && removing !== undefined ? (
         <Removal item={removing} onClose={() => setRemoving(undefined)} />
+      ) : null}
+      {Editor !== undefined && editing !== undefined ? (
+        <Editor item={editing} onClose={() => setEditing(undefined)} />
       ) : null}
     </Card>
   );

@@ -2,7 +2,7 @@ import { useState } from "react";
 import { call } from "~/api/client";
 import type { BodyOf } from "~/api/operations";
 import { apiPath } from "~/api/paths";
-import type { PublicCertificate as Acme } from "~/api/types/cluster";
+import type { Node, PublicCertificate as Acme } from "~/api/types/cluster";
 import { useWriteReason } from "~/app/useWriteReason";
 import { FormDialog } from "~/forms/FormDialog";
 import { fieldError, useAction } from "~/forms/useAction";
@@ -49,14 +49,35 @@ export function PublicCertificate() {
   );
 }
 
-function AcmeForm({ saved, onClose }: { saved: Acme | undefined; onClose(): void }) {
+const isDnsName = (host: string) => /^[^:/\s]+\.[a-z][a-z0-9-]*$/i.test(host);
+
+/** Orders the masters' certificate. */
+export function AcmeForm(props: {
+  saved: Acme | undefined;
+  /** Also asks for this node's DNS name, and suggests `host` if that is one. */
+  naming?: { node: Node; host: string } | undefined;
+  onClose(): void;
+}) {
+  const { saved, naming, onClose } = props;
   const [fields, set] = useFields({
     email: saved?.email ?? "",
     directory: saved?.directory ?? "",
     agree: false,
+    name: naming && isDnsName(naming.host) ? naming.host : "",
   });
   const reason = useWriteReason();
-  const action = useAction(send, (_, body) => {
+  const name = fields.name.trim().toLowerCase();
+  const nameAndSend: typeof send = async (body, requestId) => {
+    if (body && naming && name !== naming.node.publicAddress) {
+      await call(apiPath("nodes/{node}", naming.node.id), {
+        method: "PATCH",
+        body: { publicAddress: name },
+      });
+    }
+    return send(body, requestId);
+  };
+  const unnamed = naming && !isDnsName(name) ? "Enter a DNS name." : undefined;
+  const action = useAction(nameAndSend, (_, body) => {
     showToast(body ? "The certificate is ordered" : "Masters use the cluster's own certificate");
     onClose();
   });
@@ -68,7 +89,7 @@ function AcmeForm({ saved, onClose }: { saved: Acme | undefined; onClose(): void
       submit="Order"
       action={action}
       fields={["email", "directory"]}
-      reason={agree ? undefined : "Accept the terms of service first."}
+      reason={agree ? unnamed : "Accept the terms of service first."}
       aside={
         saved ? (
           <Button look="danger" reason={reason} onClick={() => void action.run(undefined)}>
@@ -85,6 +106,15 @@ function AcmeForm({ saved, onClose }: { saved: Acme | undefined; onClose(): void
       }
       onClose={onClose}
     >
+      {naming ? (
+        <TextField
+          label="DNS name"
+          placeholder="vpn.example.org"
+          hint={`It must already point to ${naming.node.name}. It becomes that node's public address, in links and for its inbounds.`}
+          value={fields.name}
+          onChange={set("name")}
+        />
+      ) : null}
       <TextField
         label="Contact email"
         optional

@@ -1,11 +1,12 @@
 import { QrCode } from "lucide-react";
 import { memo } from "react";
 import type { User } from "~/api/types/vpn";
+import { useTimeZone } from "~/live/useTimeZone";
 import { IconButton } from "~/ui/IconButton";
 import { State } from "~/ui/State";
 import { tableStyles as t } from "~/ui/Table";
 import { cx } from "~/util/cx";
-import { day, exact, relative } from "~/util/time";
+import { inZone, relative } from "~/util/time";
 import { Usage } from "./Usage";
 import { UserMenu } from "./UserMenu";
 import type { UserVerb } from "./useUserVerbs";
@@ -49,7 +50,7 @@ export const UserRow = memo(function UserRow(props: {
       <td data-label="Used" className={styles["used"]}>
         <Usage user={user} />
       </td>
-      <td data-label="Last day" className={styles["expiry"]}>
+      <td data-label="Expires" className={styles["expiry"]}>
         <Expiry user={user} now={props.now} />
       </td>
       <td data-label="Online" className={styles["devices"]}>
@@ -73,14 +74,15 @@ export const UserRow = memo(function UserRow(props: {
 const SOON_MILLIS = 7 * 86_400_000;
 
 function Expiry(props: { user: User; now: number }) {
+  const zone = useTimeZone();
   const { expiresAt } = props.user;
   if (!expiresAt) {
     return <span className={t["muted"]}>Never</span>;
   }
   const left = Date.parse(expiresAt) - props.now;
   return (
-    <span title={exact(expiresAt)}>
-      {day(expiresAt)}
+    <span title={zone}>
+      {inZone(expiresAt, zone)}
       {left > 0 && left < SOON_MILLIS ? (
         <span className={styles["soon"]}> {relative(expiresAt, props.now)}</span>
       ) : null}

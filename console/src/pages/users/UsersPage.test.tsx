@@ -1,5 +1,5 @@
 import { describe } from "vitest";
-import { dialogOf, expect, row, test } from "~/test/app";
+import { choose, dialogOf, expect, row, test } from "~/test/app";
 
 const PAGE = "/clusters/self/users";
 
@@ -55,20 +55,48 @@ test("revoking gives another link", async ({ page, enter }) => {
   await expect(link).not.toHaveText(before);
 });
 
-test("a bulk change applies to many users and reports failures", async ({
+test("a bulk change is previewed, and spares a user who has changed since", async ({
   page,
   enter,
-  network,
+  cluster,
 }) => {
-  await enter(`${PAGE}?state=expired`);
-  await page.getByLabel("Select all").click();
-  await expect(page.getByText("2 users chosen")).toBeVisible();
-  network.refuseOnce("PATCH", "/v1/clusters/self/users/", 409, {
-    code: "conflict",
-    detail: "This is not allowed now.",
+  await cluster.api("POST", "users:bulk", {
+    action: "csv",
+    csv: "name,expiresAt\nbulk.a,2090-01-01\nbulk.b,2090-02-01",
   });
-  await page.getByRole("toolbar").getByRole("button", { name: "Disable" }).click();
-  await expect(page.getByText("1 user not disabled").first()).toBeVisible();
+  await cluster.api("PATCH", "/v1/clusters/self", { timeZone: "America/New_York" });
+  await enter(`${PAGE}?q=bulk.`);
+  await page.getByLabel("Select all").click();
+  await page.getByRole("toolbar").getByRole("button", { name: "Extend…" }).click();
+  await page.getByRole("button", { name: "Preview" }).click();
+  await expect(dialogOf(page)).toContainText("Expires: 2089-12-31 19:00 → 2090-01-30 19:00");
+  await cluster.api("PATCH", "users/bulk.b", { note: "meanwhile" });
+  await page.getByRole("button", { name: "Change 2 users" }).click();
+  await expect(dialogOf(page)).toContainText("1 of 2 users changed; 1 failed.");
+  await page.getByRole("button", { name: "Done" }).click();
+  await expect(row(page, "bulk.a")).toContainText("2090-01-30 19:00");
+});
+
+test("users are deleted by a filter", async ({ page, enter }) => {
+  await enter(`${PAGE}?state=expired`);
+  await page.getByRole("button", { name: "Many users" }).click();
+  await page.getByRole("menuitem", { name: "Change by filter…" }).click();
+  await page.getByLabel("Filter", { exact: true }).fill("status.state=expired");
+  await choose(page, "Action", "Delete");
+  await page.getByRole("button", { name: "Preview" }).click();
+  await page.getByRole("button", { name: "Delete 2 users" }).click();
+  await expect(page.getByText("No users match")).toBeVisible();
+});
+
+test("the link dialog warns of the certificate and orders one", async ({ page, enter }) => {
+  await enter(`${PAGE}?q=amelie`);
+  await page.getByRole("button", { name: "Link and QR code of amelie.laurent" }).click();
+  await page.getByRole("button", { name: "Get a free certificate…" }).click();
+  await page.getByLabel("DNS name").fill("vpn.example.org");
+  await page.getByLabel("ACME directory").fill("https://127.0.0.1:1/directory");
+  await page.getByRole("switch").click();
+  await page.getByRole("button", { name: "Order", exact: true }).click();
+  await expect(page.getByText("no publicly trusted certificate for vpn.example.org")).toBeVisible();
 });
 
 describe("a cluster without users", () => {

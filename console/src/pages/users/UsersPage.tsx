@@ -5,6 +5,7 @@ import type { User } from "~/api/types/vpn";
 import { useSession } from "~/app/session";
 import { useDialog } from "~/app/useDialog";
 import { useWriteReason } from "~/app/useWriteReason";
+import { useTimeZone } from "~/live/useTimeZone";
 import { Button } from "~/ui/Button";
 import { Empty } from "~/ui/Empty";
 import { Notice } from "~/ui/Notice";
@@ -15,18 +16,20 @@ import { Skeleton } from "~/ui/Skeleton";
 import { useParam } from "~/util/useParam";
 import { useSettled } from "~/util/useSettled";
 import { plural } from "~/util/words";
+import { BulkMenu } from "./BulkMenu";
 import { FILTERS, asFilter, countsOf, fits, matches } from "./filter";
 import styles from "./UsersPage.module.css";
 import { UsersTable } from "./UsersTable";
 import { useUsers } from "./useUsers";
-import { type UserVerb, useUserVerbs } from "./useUserVerbs";
+import { useUserVerbs } from "./useUserVerbs";
 
 const SETTLED_MILLIS = 250;
 
 export default function UsersPage() {
   const { ended, session } = useSession();
   const { show } = useDialog();
-  const { run, progress } = useUserVerbs();
+  const verb = useUserVerbs();
+  const zone = useTimeZone();
   const reason = useWriteReason("users");
   const [query, setQuery] = useParam("q", { replace: true });
   const [state, setState] = useParam("state", { replace: true });
@@ -49,10 +52,7 @@ export default function UsersPage() {
     (user: User, dialog: "edit-user" | "user-link") => show(dialog, user.id),
     [show],
   );
-  const verb = useCallback(
-    (users: readonly User[], what: UserVerb) => void run(users, what),
-    [run],
-  );
+
   const create = (
     <Button
       look="primary"
@@ -66,8 +66,13 @@ export default function UsersPage() {
   return (
     <Page
       title="Users"
-      text="Accounts of the VPN: each has one link for all servers."
-      actions={create}
+      text={`Accounts of the VPN: each has one link for all servers. Dates are in ${zone}.`}
+      actions={
+        <>
+          <BulkMenu reason={reason} />
+          {create}
+        </>
+      }
     >
       {users.error ? <Notice tone="bad">{asProblem(users.error).detail}</Notice> : null}
       {!synced && !users.error ? <Skeleton rows={8} /> : null}
@@ -98,7 +103,7 @@ export default function UsersPage() {
           users={found}
           reason={reason}
           secret={secret}
-          progress={progress}
+
           allLoaded={allLoaded}
           more={users.more}
           busy={users.busy}

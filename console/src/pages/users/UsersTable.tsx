@@ -21,13 +21,12 @@ export function UsersTable(props: {
   users: readonly User[];
   reason: string | undefined;
   secret: string | undefined;
-  progress: { done: number; of: number } | null;
   /** False if the list is paged by the server, in which case it keeps the server's order. */
   allLoaded: boolean;
   more: (() => void) | undefined;
   busy: boolean;
   onOpen(user: User, dialog: "edit-user" | "user-link"): void;
-  onVerb(users: readonly User[], verb: UserVerb): void;
+  onVerb(user: User, verb: UserVerb): void;
 }) {
   const { users, reason, allLoaded, more, onOpen, onVerb } = props;
   const now = useNow();
@@ -59,8 +58,7 @@ export function UsersTable(props: {
         <BulkBar
           users={chosen}
           reason={reason}
-          progress={props.progress}
-          onVerb={onVerb}
+
           onClear={() => setRowSelection({})}
         />
       ) : null}
@@ -133,7 +131,7 @@ export function UsersTable(props: {
               secret={props.secret}
               onChoose={row.getToggleSelectedHandler()}
               onOpen={onOpen}
-              onVerb={(user, verb) => onVerb([user], verb)}
+              onVerb={onVerb}
             />
           ))}
         </tbody>

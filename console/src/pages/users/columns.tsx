@@ -11,7 +11,7 @@ export const columns = helper.columns([
   helper.accessor("usedBytes", { id: "usedBytes", header: "Used", sortFn: "basic" }),
   helper.accessor((u) => (u.expiresAt ? Date.parse(u.expiresAt) : Infinity), {
     id: "expiresAt",
-    header: "Last day",
+    header: "Expires",
     sortFn: "basic",
   }),
   helper.accessor("online", { id: "online", header: "Online", sortFn: "basic" }),

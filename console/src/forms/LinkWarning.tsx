@@ -1,0 +1,32 @@
+import { useState } from "react";
+import { useWriteReason } from "~/app/useWriteReason";
+import { useItems } from "~/live/hooks";
+import { AcmeForm } from "~/pages/settings/PublicCertificate";
+import { Button } from "~/ui/Button";
+import { Notice } from "~/ui/Notice";
+
+/** Warns that apps will refuse a subscription link's certificate, and offers to order one. */
+export function LinkWarning(props: { warning: string; link: string }) {
+  const [ordering, setOrdering] = useState(false);
+  const reason = useWriteReason();
+  const acme = useItems("clusters").items.find((cluster) => cluster.self)?.acme;
+  const nodes = useItems("nodes").items;
+  const host = new URL(props.link).hostname.replace(/[[\]]/g, "");
+  const node =
+    nodes.find((each) => each.publicAddress === host) ??
+    nodes.find((each) => each.roles.includes("master"));
+  const ordered = acme?.names.includes(host) ? acme.problem || "One is ordered." : "";
+  return (
+    <>
+      <Notice tone="warn" title="Most apps will refuse this link.">
+        {props.warning} {ordered} Single links work without a certificate.
+      </Notice>
+      <Button reason={reason} onClick={() => setOrdering(true)}>
+        Get a free certificate…
+      </Button>
+      {ordering ? (
+        <AcmeForm saved={acme} naming={node && { node, host }} onClose={() => setOrdering(false)} />
+      ) : null}
+    </>
+  );
+}
