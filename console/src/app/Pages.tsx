@@ -15,6 +15,7 @@ const InstancesPage = lazy(() => import("~/pages/instances/InstancesPage"));
 const MapPage = lazy(() => import("~/pages/map/MapPage"));
 const NotificationsPage = lazy(() => import("~/pages/notifications/NotificationsPage"));
 const OperationsPage = lazy(() => import("~/pages/operations/OperationsPage"));
+const PanelsPage = lazy(() => import("~/pages/panels/PanelsPage"));
 const RoutesPage = lazy(() => import("~/pages/routes/RoutesPage"));
 const SettingsPage = lazy(() => import("~/pages/settings/SettingsPage"));
 const UsersPage = lazy(() => import("~/pages/users/UsersPage"));
@@ -38,7 +39,8 @@ export function Pages() {
       ) : null}
       <Route path="/clusters/self" element={<MapPage />} />
       <Route path="/clusters/self/inbounds" element={<InboundsPage />} />
-      <Route path="/clusters/self/routes" element={<RoutesPage />} />
+      <Route path="/clusters/self/panels" element={<PanelsPage />} />
+<Route path="/clusters/self/routes" element={<RoutesPage />} />
       <Route path="/clusters/self/users" element={<UsersPage />} />
       <Route path="/clusters/self/instances" element={<InstancesPage />} />
       <Route path="/clusters/self/instances/:id" element={<InstancePage />} />

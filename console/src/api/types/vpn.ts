@@ -11,3 +11,4 @@ export type SplitMode = api.Route["split"];
 export type Algorithm = api.Route["algorithm"];
 export type UserState = api.User["status"]["state"];
 export type UserLink = api.CheckedLinks;
+export type Panel = api.Panel;

@@ -1,5 +1,6 @@
 package dev.covey.agent.vpn.log;
 
+import dev.covey.wire.AccountNumbers;
 import dev.covey.model.disk.DurableFiles;
 import dev.covey.wire.v1.ConnectionReport;
 import dev.covey.wire.v1.SearchConnections;
@@ -79,7 +80,7 @@ public final class ConnectionLog {
         if (retention.containsKey(inbound)
                 && pending.size() < MAX_PENDING
                 && ConnectionLogSearch.isDestination(destination)) {
-            pending.putIfAbsent(new Visit(inbound, user, destination), now());
+            pending.putIfAbsent(new Visit(inbound, AccountNumbers.user(user), destination), now());
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.covey.agent.vpn.xray;
 
+import dev.covey.wire.AccountNumbers;
 import dev.covey.agent.platform.host.SocketDiag;
 import dev.covey.agent.platform.host.TcpFlow;
 import dev.covey.agent.vpn.driver.AddressLimiter;
@@ -30,7 +31,7 @@ final class AddressEnforcer {
 
     /** Checks a connection that is new or active. Thread-safe. */
     void check(TcpFlow flow, UserConnections.Owner owner) {
-        if (!limiter.admit(owner.user(), owner.inbound(), flow.remote().getAddress())) {
+        if (!limiter.admit(AccountNumbers.user(owner.user()), owner.inbound(), flow.remote().getAddress())) {
             killer.kill(flow);
         }
     }

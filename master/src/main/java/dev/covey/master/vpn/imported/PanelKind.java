@@ -1,5 +1,6 @@
 package dev.covey.master.vpn.imported;
 
+import dev.covey.runtime.store.StoreRow;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.LabelPatch;
@@ -145,13 +146,11 @@ public record PanelKind(StoreSealer seals) {
                 .forEach(user -> builder.update(user, user.spec().withImported(Optional.empty()))
                         .delete(PanelIndex.userRow(
                                 panel.id(), user.spec().imported().orElseThrow().id())));
-        if (builder.isEmpty()) {
-            String prefix = PanelIndex.prefix(panel.id());
-            change.resources().view().list(prefix, "", ROWS_A_STEP).forEach(row -> builder.delete(row.key()));
-            builder.expectUnchanged(prefix);
-        }
-        return builder.isEmpty()
-                ? change.delete(panel)
-                : change.plan("name " + panel.name()).partial();
-    }
+if (!builder.isEmpty()) { return change.plan("name " + panel.name()).partial(); }
+String prefix = PanelIndex.prefix(panel.id());
+List<StoreRow> rows = change.resources().view().list(prefix, "", ROWS_A_STEP);
+rows.forEach(row -> builder.delete(row.key()));
+builder.expectUnchanged(prefix);
+return rows.size() < ROWS_A_STEP ? change.delete(panel) : change.plan("name " + panel.name()).partial();
+}
 }
