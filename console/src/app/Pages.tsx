@@ -40,7 +40,7 @@ export function Pages() {
       <Route path="/clusters/self" element={<MapPage />} />
       <Route path="/clusters/self/inbounds" element={<InboundsPage />} />
       <Route path="/clusters/self/panels" element={<PanelsPage />} />
-<Route path="/clusters/self/routes" element={<RoutesPage />} />
+      <Route path="/clusters/self/routes" element={<RoutesPage />} />
       <Route path="/clusters/self/users" element={<UsersPage />} />
       <Route path="/clusters/self/instances" element={<InstancesPage />} />
       <Route path="/clusters/self/instances/:id" element={<InstancePage />} />

@@ -23,7 +23,7 @@ export const PLACES: ReadonlyMap<string, Place | null> = new Map([
   ),
   ...at("Users", `${MAP}/users`, "user"),
   ...at("Panels", `${MAP}/panels`, "panel"),
-...at("Instances", `${MAP}/instances`, "instance"),
+  ...at("Instances", `${MAP}/instances`, "instance"),
   ...at("Volumes", `${MAP}/volumes`, "volume"),
   ...at("Files", `${MAP}/files`, "config"),
   ...at("Firewall", `${MAP}/firewall`, "firewall"),

@@ -1,9 +1,17 @@
 import { expect, row, test } from "~/test/app";
 
-test("old links are retired, and their panel is switched off and deleted", async ({ page, enter, cluster }) => {
+test("old links are retired, and their panel is switched off and deleted", async ({
+  page,
+  enter,
+  cluster,
+}) => {
   await enter("/clusters/self/routes");
   await cluster.api("POST", "panels", { name: "old", software: "xui" });
-  await cluster.api("POST", "users/zoe-old:import", { panel: "old", id: "1", link: { token: "zoe" } });
+  await cluster.api("POST", "users/zoe-old:import", {
+    panel: "old",
+    id: "1",
+    link: { token: "zoe" },
+  });
   const open = async (name: string) => {
     await page.getByRole("button", { name: "Actions for old" }).click();
     await page.getByRole("menuitem", { name }).click();

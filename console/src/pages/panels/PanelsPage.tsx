@@ -15,7 +15,12 @@ import { Skeleton } from "~/ui/Skeleton";
 import { Head, TableFrame, tableStyles as t } from "~/ui/Table";
 import { DeletePanel, EditPanel, RetireLinks, RetireSecrets } from "./PanelDialogs";
 
-const DIALOGS = { edit: EditPanel, links: RetireLinks, secrets: RetireSecrets, delete: DeletePanel };
+const DIALOGS = {
+  edit: EditPanel,
+  links: RetireLinks,
+  secrets: RetireSecrets,
+  delete: DeletePanel,
+};
 type DialogName = keyof typeof DIALOGS;
 
 export default function PanelsPage() {
@@ -30,7 +35,10 @@ export default function PanelsPage() {
   }, [again, open, search]);
   const Dialog = open && DIALOGS[open.name];
   return (
-    <Page title="Panels" text="VPN panels that users came from. “In use” means in the last seven days.">
+    <Page
+      title="Panels"
+      text="VPN panels that users came from. “In use” means in the last seven days."
+    >
       {error ? <Notice tone="bad">{asProblem(error).detail}</Notice> : null}
       {items === undefined && !error ? <Skeleton rows={3} /> : null}
       {items?.length === 0 ? (
@@ -40,7 +48,16 @@ export default function PanelsPage() {
       ) : null}
       {items?.length ? (
         <TableFrame label="Panels">
-          <Head columns={["Name", "Addresses", "Users", "Old links", "Imported secrets", { name: "Actions", hidden: true }]} />
+          <Head
+            columns={[
+              "Name",
+              "Addresses",
+              "Users",
+              "Old links",
+              "Imported secrets",
+              { name: "Actions", hidden: true },
+            ]}
+          />
           <tbody>
             {items.map((panel) => (
               <Row key={panel.id} panel={panel} onOpen={(name) => setOpen({ name, panel })} />
@@ -54,7 +71,9 @@ export default function PanelsPage() {
 }
 
 function inUse(used: number, working: number): string {
-  return working === 0 ? "None left" : `${used.toLocaleString("en")} of ${working.toLocaleString("en")} in use`;
+  return working === 0
+    ? "None left"
+    : `${used.toLocaleString("en")} of ${working.toLocaleString("en")} in use`;
 }
 
 function Row(props: { panel: Panel; onOpen(name: DialogName): void }) {
@@ -67,7 +86,9 @@ function Row(props: { panel: Panel; onOpen(name: DialogName): void }) {
       <td className={t["name"]}>{panel.name}</td>
       <td data-label="Addresses" className={t["grow"]}>
         <div>
-          {panel.urls.map((url) => (<div key={url}>{url}</div>))}
+          {panel.urls.map((url) => (
+            <div key={url}>{url}</div>
+          ))}
           <div className={t["muted"]}>
             {panel.enabled ? `Answered by ${panel.nodes.join(", ") || "no node"}` : "Switched off"}
           </div>
@@ -77,11 +98,36 @@ function Row(props: { panel: Panel; onOpen(name: DialogName): void }) {
       <td data-label="Old links">{inUse(panel.linksInUse, panel.links)}</td>
       <td data-label="Imported secrets">{inUse(panel.secretsInUse, panel.secrets)}</td>
       <td className={t["actions"]}>
-        <Menu trigger={<IconButton name={`Actions for ${panel.name}`} icon={<EllipsisVertical size={15} />} />}>
-          <MenuItem icon={<Pencil size={14} />} reason={reason} onSelect={() => onOpen("edit")}>Edit…</MenuItem>
-          <MenuItem icon={<Unlink size={14} />} reason={unless(panel.links)} onSelect={() => onOpen("links")}>Retire old links…</MenuItem>
-          <MenuItem icon={<KeyRound size={14} />} reason={unless(panel.secrets)} onSelect={() => onOpen("secrets")}>Retire imported secrets…</MenuItem>
-          <MenuItem icon={<Trash2 size={14} />} danger reason={reason} onSelect={() => onOpen("delete")}>Delete…</MenuItem>
+        <Menu
+          trigger={
+            <IconButton name={`Actions for ${panel.name}`} icon={<EllipsisVertical size={15} />} />
+          }
+        >
+          <MenuItem icon={<Pencil size={14} />} reason={reason} onSelect={() => onOpen("edit")}>
+            Edit…
+          </MenuItem>
+          <MenuItem
+            icon={<Unlink size={14} />}
+            reason={unless(panel.links)}
+            onSelect={() => onOpen("links")}
+          >
+            Retire old links…
+          </MenuItem>
+          <MenuItem
+            icon={<KeyRound size={14} />}
+            reason={unless(panel.secrets)}
+            onSelect={() => onOpen("secrets")}
+          >
+            Retire imported secrets…
+          </MenuItem>
+          <MenuItem
+            icon={<Trash2 size={14} />}
+            danger
+            reason={reason}
+            onSelect={() => onOpen("delete")}
+          >
+            Delete…
+          </MenuItem>
         </Menu>
       </td>
     </tr>

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.covey.e2e.lab.LabHost;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -48,10 +49,15 @@ final class OldLinkChapter {
         String revoked = createUser("revoked");
         assertThat(link).startsWith("https://" + first.address() + ":8443/");
         aWorkerListensOnlyWhileALinkNamesIt(link);
+        String ofPanel = importUser();
         String oldServer = new VpnSubscriber(phone, link).worker();
 
         machines.swap(first, second);
         machines.swap(second, third);
+        VpnTestCluster.until("the former master answers a panel's link", () -> status(ofPanel) == 200);
+        machines.covey(third, "user revoke moved --yes");
+        assertThat(status(ofPanel)).isEqualTo(404);
+        machines.covey(third, "panel delete old --yes");
 
         // Only a refreshed profile works from here on.
         machines.covey(third, "inbound delete --yes " + VpnTestCluster.inbound(cluster.worker(oldServer)));
@@ -91,6 +97,17 @@ final class OldLinkChapter {
         machines.covey(first, "cluster update --subscription-urls '' --subscription-port 0");
         VpnTestCluster.until(
                 "the worker closes its ports", () -> publicPorts(third).isEmpty());
+    }
+
+    /** Returns a link that another panel has issued for the first master. */
+    private String importUser() {
+        String url = "http://%s:2096/sub".formatted(first.address());
+        machines.covey(first, "panel create old --software xui --link-url " + url);
+        InProcessCli.client(first)
+                .post(
+                        "/v1/clusters/self/users/moved:import",
+                        Map.of("panel", "old", "id", "1", "link", Map.of("token", "anna2")));
+        return url + "/anna2";
     }
 
     private static String publicPorts(LabHost host) {

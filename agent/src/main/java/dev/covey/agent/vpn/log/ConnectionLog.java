@@ -1,7 +1,7 @@
 package dev.covey.agent.vpn.log;
 
-import dev.covey.wire.AccountNumbers;
 import dev.covey.model.disk.DurableFiles;
+import dev.covey.wire.AccountNumbers;
 import dev.covey.wire.v1.ConnectionReport;
 import dev.covey.wire.v1.SearchConnections;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package dev.covey.agent.vpn.xray;
 
-import dev.covey.wire.AccountNumbers;
 import dev.covey.agent.platform.host.SocketDiag;
 import dev.covey.agent.platform.host.TcpFlow;
 import dev.covey.agent.vpn.driver.AddressLimiter;
+import dev.covey.wire.AccountNumbers;
 import java.io.IOException;
 import java.time.Duration;
 import org.slf4j.Logger;
@@ -31,7 +31,10 @@ final class AddressEnforcer {
 
     /** Checks a connection that is new or active. Thread-safe. */
     void check(TcpFlow flow, UserConnections.Owner owner) {
-        if (!limiter.admit(AccountNumbers.user(owner.user()), owner.inbound(), flow.remote().getAddress())) {
+        if (!limiter.admit(
+                AccountNumbers.user(owner.user()),
+                owner.inbound(),
+                flow.remote().getAddress())) {
             killer.kill(flow);
         }
     }

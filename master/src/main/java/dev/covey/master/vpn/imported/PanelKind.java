@@ -1,6 +1,5 @@
 package dev.covey.master.vpn.imported;
 
-import dev.covey.runtime.store.StoreRow;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.LabelPatch;
@@ -24,6 +23,7 @@ import dev.covey.pki.identity.CertificateFiles;
 import dev.covey.pki.identity.TlsCredentials;
 import dev.covey.pki.x509.PemCodec;
 import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.StoreRow;
 import java.util.List;
 import java.util.Optional;
 
@@ -146,11 +146,15 @@ public record PanelKind(StoreSealer seals) {
                 .forEach(user -> builder.update(user, user.spec().withImported(Optional.empty()))
                         .delete(PanelIndex.userRow(
                                 panel.id(), user.spec().imported().orElseThrow().id())));
-if (!builder.isEmpty()) { return change.plan("name " + panel.name()).partial(); }
-String prefix = PanelIndex.prefix(panel.id());
-List<StoreRow> rows = change.resources().view().list(prefix, "", ROWS_A_STEP);
-rows.forEach(row -> builder.delete(row.key()));
-builder.expectUnchanged(prefix);
-return rows.size() < ROWS_A_STEP ? change.delete(panel) : change.plan("name " + panel.name()).partial();
-}
+        if (!builder.isEmpty()) {
+            return change.plan("name " + panel.name()).partial();
+        }
+        String prefix = PanelIndex.prefix(panel.id());
+        List<StoreRow> rows = change.resources().view().list(prefix, "", ROWS_A_STEP);
+        rows.forEach(row -> builder.delete(row.key()));
+        builder.expectUnchanged(prefix);
+        return rows.size() < ROWS_A_STEP
+                ? change.delete(panel)
+                : change.plan("name " + panel.name()).partial();
+    }
 }

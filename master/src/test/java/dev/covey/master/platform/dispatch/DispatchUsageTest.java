@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.covey.master.cluster.membership.UsageMark;
 import dev.covey.master.vpn.history.TrafficHistory;
 import dev.covey.master.vpn.limits.UsageCounter;
+import dev.covey.model.ImportedAccount;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.Type;
@@ -13,6 +14,7 @@ import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.wire.AccountNumbers;
 import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.FromMaster.MessageCase;
 import dev.covey.wire.v1.UsageBatch;
@@ -60,6 +62,40 @@ class DispatchUsageTest {
         assertThat(bench.store.view().revision()).isEqualTo(before + 1);
         assertThat(agent.received.getLast().getUsage().getCommitted().getSeq()).isEqualTo(2);
         assertThat(UsageMark.of(bench.store.view(), "w1").bytes()).isEqualTo(150);
+    }
+
+    @Test
+    void anImportedSecretReachesOnlyItsRouteAndIsCountedAndCutWithItsUser() {
+        bench.seed.route("a").route("b").inbound("i1", "w1", "a").inbound("i2", "w2", "b");
+        bench.activeUser("u", 1);
+        FakeAgent agent = registered("w1");
+        FakeAgent other = registered("w2");
+        var secrets = new ImportedAccount.Part(
+                Optional.of(ResourceSeeder.sealed(
+                        "[{\"protocol\": \"trojan\", \"secret\": \"hush\", \"routes\": [\"a\"]}]")),
+                1,
+                0);
+        var account = new ImportedAccount("p", "7", 0, 0, "", secrets, secrets).withoutLink();
+        bench.seed.change(Type.USER, "u", user -> user.withImported(Optional.of(account)));
+        bench.settle();
+        assertThat(agent.items.toString()).contains("hush");
+        assertThat(other.items.toString()).doesNotContain("hush");
+
+        agent.usage("e1", 1, AccountNumbers.imported(1, 0), 100).usage("e1", 2, 1, 50);
+        live(agent, 11);
+        assertThat(counted(1)).isEqualTo(150);
+        assertThat(bench.store.view().get("x/panel/p/secret/1")).isPresent();
+
+        bench.status("u", UserStatus.State.LIMITED);
+        bench.settle();
+        assertThat(agent.items).containsOnlyKeys("inbound/i1");
+        bench.status("u", UserStatus.State.ACTIVE);
+        bench.settle();
+        assertThat(agent.items.toString()).contains("hush");
+        bench.seed.change(Type.USER, "u", user -> user.withImported(Optional.of(account.withoutSecrets())));
+        bench.settle();
+        assertThat(agent.items).containsOnlyKeys("inbound/i1", "user/1");
+        assertThat(agent.gaps).isZero();
     }
 
     /** Lets time pass with heartbeats, so that the session lasts. */

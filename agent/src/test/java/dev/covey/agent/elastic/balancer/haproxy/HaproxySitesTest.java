@@ -100,6 +100,26 @@ final class HaproxySitesTest {
     }
 
     @Test
+    void theNamesOfOldLinksArePassedOnEncrypted() throws Exception {
+        try (ServerSocket node = new ServerSocket(0)) {
+            node.setSoTimeout((int) BOUND.toMillis());
+            site("shop", one, "shop.example.org")
+                    .getSiteBuilder()
+                    .getOldLinksBuilder()
+                    .addHosts("*.example.org")
+                    .setPort(node.getLocalPort());
+            awaitMembers();
+            assertReaches(one, () -> secure("shop.example.org", "/"));
+            var _ = threads.submit(() -> SiteTestCertificate.shown(tls, "panel.example.org"));
+            try (Socket passed = node.accept()) {
+                assertThat(passed.getInputStream().read())
+                        .as("a TLS handshake record")
+                        .isEqualTo(22);
+            }
+        }
+    }
+
+    @Test
     void aSiteHasItsCertificateAndItsRedirect() throws Exception {
         BalancerItem.Builder shop = certified(site("shop", one, "shop.example.org"), "shop.example.org");
         shop.setAccount("print").addTrustedProxies("127.0.0.2");
