@@ -14,6 +14,7 @@ import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.Resource;
+import dev.covey.model.SharedPorts;
 import dev.covey.model.Type;
 import dev.covey.model.WayIn;
 import dev.covey.runtime.resource.Resources;
@@ -54,7 +55,19 @@ public record InboundAssignments(SecretUnsealer unsealer, Supplier<List<NodeAddr
                 .get(Type.INBOUND, id)
                 .filter(inbound -> inbound.spec().settings().enabled())
                 .map(inbound -> items(inbound, resources))
-                .orElse(List.of());
+                .orElse(List.of())
+                .stream()
+                .map(placed -> withOldLinks(placed, resources))
+                .toList();
+    }
+
+    private static PlacedItem withOldLinks(PlacedItem placed, Resources resources) {
+        Item.Builder item = placed.item().toBuilder();
+        // The sites behind an inbound pass old links on themselves, after their own names.
+        OldLinkPlanner.relay(resources, placed.node(), item.getInbound().getPort())
+                .filter(_ -> item.getInbound().getLocalPort() != SharedPorts.RELAY)
+                .ifPresent(item.getInboundBuilder()::setOldLinks);
+        return new PlacedItem(placed.node(), item.build(), placed.tags());
     }
 
     @Override

@@ -2,6 +2,8 @@ package dev.covey.master.vpn;
 
 import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.model.HostLiterals;
+import dev.covey.model.InboundListener;
+import dev.covey.model.InboundSettings;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
@@ -107,7 +109,7 @@ public record OldLinkPlanner(Resources resources, Resource<NodeSpec, NodeStatus>
 
     private Listener listener(PanelUrl url) {
         PortPlan ports = new PortPlan(resources, node, "");
-        if (!ports.isTaken(url.port())) {
+        if (!ports.isTaken(url.port()) || hasOnlyDisabledInbounds(url.port())) {
             // The oldest panel decides whether a port speaks TLS.
             return urls().filter(other -> other.port() == url.port())
                                     .findFirst()
@@ -131,14 +133,37 @@ public record OldLinkPlanner(Resources resources, Resource<NodeSpec, NodeStatus>
 
     /** Connections are told apart by their TLS server name, so nothing else on the port may have the URL's. */
     private boolean canRelay(PanelUrl url) {
-        boolean sites = url.port() == SharedPorts.TLS
+        List<List<String>> names =
+                inboundsOn(url.port(), true).map(InboundSettings::acceptedNames).toList();
+        boolean sites = hasSites(url.port());
+        return (sites || !names.isEmpty())
+                && !HostLiterals.isAddress(url.host())
+                && names.stream().noneMatch(each -> each.isEmpty() || each.contains(url.host()))
+                && !(sites
+                        && resources.list(Type.DOMAIN).stream()
+                                .anyMatch(domain ->
+                                        SiteAddress.parse(domain.name()).covers(url.host())));
+    }
+
+    private boolean hasOnlyDisabledInbounds(int port) {
+        return inboundsOn(port, false).findAny().isPresent()
+                && inboundsOn(port, true).findAny().isEmpty()
+                && !hasSites(port);
+    }
+
+    private Stream<InboundSettings> inboundsOn(int port, boolean enabled) {
+        return resources.list(Type.INBOUND).stream()
+                .filter(inbound -> inbound.spec().settings().enabled() == enabled)
+                .flatMap(inbound -> InboundListener.of(inbound.id(), inbound.spec()).stream())
+                .map(listener -> listener.spec().settings())
+                .filter(each -> each.node().equals(node.id()) && each.port() == port);
+    }
+
+    private boolean hasSites(int port) {
+        return port == SharedPorts.TLS
                 && resources.list(Type.LOAD_BALANCER).stream()
                         .map(Resource::spec)
                         .anyMatch(balancer -> balancer.node().equals(node.id())
                                 && balancer.site().ports().tls());
-        return sites
-                && !HostLiterals.isAddress(url.host())
-                && resources.list(Type.DOMAIN).stream()
-                        .noneMatch(domain -> SiteAddress.parse(domain.name()).covers(url.host()));
     }
 }

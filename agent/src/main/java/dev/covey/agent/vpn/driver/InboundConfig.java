@@ -8,6 +8,7 @@ import dev.covey.model.json.Json;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.wire.EndpointItems;
 import dev.covey.wire.v1.InboundItem;
+import dev.covey.wire.v1.LinkRelayItem;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,6 +25,7 @@ import java.util.Optional;
  * @param serverNames sorted; the masquerade host if none are given
  * @param certificate the chain in PEM; empty without TLS
  * @param placement where it listens, given the other inbounds on its port
+ * @param oldLinks the server names on its port that belong to the node's old subscription links
  */
 public record InboundConfig(
         String id,
@@ -38,7 +40,8 @@ public record InboundConfig(
         WayIn way,
         List<String> serverNames,
         String certificate,
-        ListenerPlacement placement) {
+        ListenerPlacement placement,
+        Optional<LinkRelayItem> oldLinks) {
 
     private static final int FINGERPRINT_LENGTH = 16;
 
@@ -79,7 +82,8 @@ public record InboundConfig(
                 WayIn.DEFAULT,
                 List.of(),
                 "",
-                ListenerPlacement.ALONE);
+                ListenerPlacement.ALONE,
+                Optional.empty());
     }
 
     public InboundConfig {
@@ -125,7 +129,8 @@ public record InboundConfig(
                 way,
                 item.getServerNamesList(),
                 item.getCertificate(),
-                ListenerPlacement.ALONE);
+                ListenerPlacement.ALONE,
+                Optional.of(item.getOldLinks()).filter(_ -> item.hasOldLinks()));
     }
 
     /** The masquerade site of an inbound with Reality. */
@@ -148,7 +153,8 @@ public record InboundConfig(
                 way,
                 serverNames,
                 certificate,
-                other);
+                other,
+                oldLinks);
     }
 
     /** Returns a short hash of all settings of the core's listener. */

@@ -83,6 +83,11 @@ public record PortLayout(int port, List<Group> groups) {
         }
     }
 
+    /** Whether a listener that reads server names has the public port. */
+    public boolean splits() {
+        return !groups.getFirst().address().isEmpty();
+    }
+
     /** Returns the layout of each port. */
     public static List<PortLayout> of(Collection<InboundConfig> inbounds) {
         Map<Integer, Map<List<String>, List<InboundConfig>>> ports = new TreeMap<>();
@@ -105,9 +110,14 @@ public record PortLayout(int port, List<Group> groups) {
     }
 
     private static List<Group> groups(Map<List<String>, List<InboundConfig>> byNames) {
+        // Reality already passes strangers to a relay that reads their server name. Other ways need a splitter for old
+        // links.
+        InboundConfig first = byNames.values().iterator().next().getFirst();
+        boolean alone = byNames.size() == 1
+                && (first.oldLinks().isEmpty()
+                        || (first.site().isPresent() && first.localSite().isEmpty()));
         return byNames.entrySet().stream()
-                .map(each -> new Group(
-                        byNames.size() == 1 ? "" : loopback(each.getKey().toString()), each.getValue()))
+                .map(each -> new Group(alone ? "" : loopback(each.getKey().toString()), each.getValue()))
                 .toList();
     }
 

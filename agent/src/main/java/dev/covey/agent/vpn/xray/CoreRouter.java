@@ -89,7 +89,7 @@ final class CoreRouter {
                     fronts.add(PortFronts.terminator(placed.get(), target(api, placed.get())));
                 }
             }
-            if (layout.groups().size() > 1) {
+            if (layout.splits()) {
                 fronts.add(PortFronts.splitter(layout.port()));
             }
         }

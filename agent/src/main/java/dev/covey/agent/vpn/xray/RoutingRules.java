@@ -1,6 +1,7 @@
 package dev.covey.agent.vpn.xray;
 
 import dev.covey.agent.vpn.driver.InboundConfig;
+import dev.covey.agent.vpn.driver.LocalSite;
 import dev.covey.agent.vpn.driver.PortLayout;
 import dev.covey.agent.vpn.egress.ChainPosition;
 import dev.covey.agent.vpn.egress.EgressFilter;
@@ -8,6 +9,7 @@ import dev.covey.agent.vpn.egress.EgressPolicy;
 import dev.covey.agent.vpn.egress.SpecialNetworks;
 import dev.covey.model.CidrBlock;
 import dev.covey.model.HostLiterals;
+import dev.covey.model.PanelUrl;
 import dev.covey.model.TrafficBlocklist;
 import dev.covey.model.WayIn;
 import dev.covey.wire.v1.NextHopItem;
@@ -67,7 +69,7 @@ final class RoutingRules {
     }
 
     private void splitByName(PortLayout layout) {
-        if (layout.groups().size() == 1) {
+        if (!layout.splits()) {
             return;
         }
         List<String> tag = List.of(PortFronts.splitterTag(layout.port()));
@@ -84,9 +86,26 @@ final class RoutingRules {
                     Map.of("inboundTag", tag, "domain", exactly(group.names().stream())),
                     use(PortFronts.toGroup(layout.port(), group)));
         }
+        toOldLinks(tag, layout.groups().getFirst().members().getFirst());
         add(
                 Map.of("inboundTag", tag),
                 use(PortFronts.toGroup(layout.port(), layout.groups().getFirst())));
+    }
+
+    private void toOldLinks(List<String> tag, InboundConfig inbound) {
+        inbound.oldLinks()
+                .ifPresent(links -> add(
+                        Map.of(
+                                "inboundTag",
+                                tag,
+                                "protocol",
+                                List.of("tls"),
+                                "domain",
+                                links.getHostsList().stream()
+                                        .map(host -> "regexp:" + PanelUrl.hostPattern(host))
+                                        .toList()),
+                        use(new CoreOutbound(
+                                "freedom", Map.of("redirect", LocalSite.HOST + ":" + links.getPort()), Map.of()))));
     }
 
     private static List<String> exactly(Stream<String> names) {
@@ -117,6 +136,9 @@ final class RoutingRules {
         add(
                 Map.of("inboundTag", tag, "protocol", tls, "domain", exactly(Stream.concat(Stream.of(host), names))),
                 BaseConfig.DIRECT);
+        inbounds.stream()
+                .filter(inbound -> inbound.site().equals(Optional.of(relay.site())))
+                .forEach(inbound -> toOldLinks(tag, inbound));
         if (HostLiterals.isAddress(host)) {
             add(Map.of("inboundTag", tag, "domain", List.of("regexp:.")), BaseConfig.BLOCK);
             add(Map.of("inboundTag", tag), BaseConfig.DIRECT);
