@@ -56,7 +56,8 @@ record UserTransition(UserSpec spec, UserStatus status, List<UserEvent> events) 
         long used = counter.used(offset);
 
         State state = State.of(settings, used, time);
-        boolean awaitsUse = settings.startsOnFirstUse() || (announces && traffic == 0 && used == 0);
+        boolean awaitsUse = settings.startsOnFirstUse()
+                || (announces && traffic == 0 && spec.imported().isEmpty());
         long limit = settings.dataLimitBytes();
         UserStatus status = new UserStatus(
                 state,
