@@ -28,7 +28,7 @@ final class FieldComparison {
                             each.getKey(), schema.field(each.getKey()), each.getValue(), actual.path(each.getKey())));
         }
         if (isEmpty(declared) || isEmpty(actual)) {
-            return isEmpty(declared) && isEmpty(actual);
+            return (isEmpty(declared) || FieldRules.meansNone(field, declared)) && isEmpty(actual);
         }
         if (declared.isArray()) {
             return declared.size() == actual.size()

@@ -3,6 +3,7 @@ package dev.covey.cli.apply;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
 
 /** What the OpenAPI document does not say about fields. A field's name means the same in every kind. */
 final class FieldRules {
@@ -23,6 +24,15 @@ final class FieldRules {
     /** Returns whether the API shows only that the field is set, or only its keys. */
     static boolean isSealed(String field) {
         return SEALED.contains(field);
+    }
+
+    /** Returns whether the API takes the value for none, and then leaves the field out. */
+    static boolean meansNone(String field, JsonNode value) {
+        return switch (field) {
+            case "reset" -> value.asString("").equals("never");
+            case "deviceLimit", "addressLimit", "holdSeconds" -> value.asLong(1) == 0;
+            default -> false;
+        };
     }
 
     /** Returns whether the order of the list matters. */

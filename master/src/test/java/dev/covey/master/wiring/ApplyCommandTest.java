@@ -237,6 +237,19 @@ final class ApplyCommandTest {
     }
 
     @Test
+    void aUsersPlanAndResellerAreDeclaredByName() throws IOException {
+        String sold = """
+                - {kind: user, name: fern, plan: basic, owner: rita, reset: never, deviceLimit: 0}
+                - {kind: plan, name: basic, reset: monthly, durationSeconds: 600, deviceLimit: 2}
+                - {kind: admin, name: rita, role: reseller, maxUsers: 5, password: {fromFile: secret}}
+                """;
+        apply(sold).succeeded();
+
+        assertThat(withoutWrite(sold).succeeded()).contains("0 created, 0 updated");
+        assertThat(cluster.covey("export").succeeded()).contains("plan: basic", "owner: rita", "maxUsers: 5");
+    }
+
+    @Test
     void anUpdateChangesTheDeclaredFieldsAndKeepsTheOthers() throws IOException {
         apply(EVERYTHING).succeeded();
         String changed = """

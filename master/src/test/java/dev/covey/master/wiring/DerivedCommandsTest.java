@@ -143,7 +143,7 @@ final class DerivedCommandsTest {
 
     @Test
     void aRefusalNamesTheOption() {
-        assertThat(tried("user create anna --note " + "x".repeat(1001)).err()).startsWith("covey: --note ");
+        assertThat(tried("user create anna --note " + "x".repeat(4001)).err()).startsWith("covey: --note ");
         assertThat(tried("flavor create tiny --memory 1K").err()).startsWith("covey: --memory ");
         assertThat(tried("user create anna --limit lots").err()).contains("'lots' is not a size");
         assertThat(tried(INBOUND + " --port 70000").err()).startsWith("covey: --port ");

@@ -224,8 +224,8 @@ final class HostileNamesTest {
     @Test
     void namesAndNotesHaveALimit() {
         assertThat(root.post(USERS, body("🦆".repeat(129), "")).text()).contains("1-128 characters");
-        assertThat(root.post(USERS, body("a", ",\"note\":\"%s\"".formatted("x".repeat(1001))))
+        assertThat(root.post(USERS, body("a", ",\"note\":\"%s\"".formatted("x".repeat(4001))))
                         .text())
-                .contains("0-1000 characters");
+                .contains("0-4000 characters");
     }
 }
