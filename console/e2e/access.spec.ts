@@ -13,6 +13,7 @@ const PAGES = [
   "/clusters/self/inbounds",
   "/clusters/self/routes",
   "/clusters/self/users",
+  "/clusters/self/plans",
   "/clusters/self/firewall",
   "/clusters/self/operations",
   "/clusters/self/notifications",

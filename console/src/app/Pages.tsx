@@ -4,6 +4,7 @@ import { linked } from "~/api/paths";
 import { FleetPage } from "~/pages/fleet/FleetPage";
 import { Empty } from "~/ui/Empty";
 import { FleetLink } from "./FleetLink";
+import { useSession } from "./session";
 
 const ElasticListPage = lazy(() => import("~/pages/elastic/ElasticListPage"));
 const ElasticPage = lazy(() => import("~/pages/elastic/ElasticPage"));
@@ -16,6 +17,7 @@ const MapPage = lazy(() => import("~/pages/map/MapPage"));
 const NotificationsPage = lazy(() => import("~/pages/notifications/NotificationsPage"));
 const OperationsPage = lazy(() => import("~/pages/operations/OperationsPage"));
 const PanelsPage = lazy(() => import("~/pages/panels/PanelsPage"));
+const PlansPage = lazy(() => import("~/pages/plans/PlansPage"));
 const RoutesPage = lazy(() => import("~/pages/routes/RoutesPage"));
 const SettingsPage = lazy(() => import("~/pages/settings/SettingsPage"));
 const UsersPage = lazy(() => import("~/pages/users/UsersPage"));
@@ -25,6 +27,16 @@ const VolumesPage = lazy(() => import("~/pages/volumes/VolumesPage"));
 
 /** The routes. Most pages are lazy-loaded. */
 export function Pages() {
+  if (useSession().session.reseller) {
+    return (
+      <Routes>
+        <Route path="/clusters/self/users" element={<UsersPage />} />
+        <Route path="/clusters/self/plans" element={<PlansPage />} />
+        <Route path="/settings/*" element={<SettingsPage />} />
+        <Route path="*" element={<Navigate to="/clusters/self/users" replace />} />
+      </Routes>
+    );
+  }
   return (
     <Routes>
       <Route
@@ -42,6 +54,7 @@ export function Pages() {
       <Route path="/clusters/self/panels" element={<PanelsPage />} />
       <Route path="/clusters/self/routes" element={<RoutesPage />} />
       <Route path="/clusters/self/users" element={<UsersPage />} />
+      <Route path="/clusters/self/plans" element={<PlansPage />} />
       <Route path="/clusters/self/instances" element={<InstancesPage />} />
       <Route path="/clusters/self/instances/:id" element={<InstancePage />} />
       <Route path="/clusters/self/backups" element={<BackupsPage />} />

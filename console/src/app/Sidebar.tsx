@@ -7,11 +7,13 @@ import { toneOf } from "~/ui/tone";
 import { cx } from "~/util/cx";
 import { AccountMenu } from "./AccountMenu";
 import { FleetLink } from "./FleetLink";
-import { CLUSTER, ELASTIC, FLEET, type NavEntry, SETTINGS } from "./nav";
+import { CLUSTER, ELASTIC, FLEET, type NavEntry, SETTINGS, SALES } from "./nav";
+import { useSession } from "./session";
 import styles from "./Sidebar.module.css";
 
 export function Sidebar(props: { onNavigate?: () => void }) {
   const self = useItems("clusters").items.find((c) => c.self);
+  const { reseller } = useSession().session;
   const stale = useStale();
   const entry = (each: NavEntry) => (
     <Entry key={each.to} entry={each} count={self && each.count?.(self.counts)} {...props} />
@@ -22,14 +24,18 @@ export function Sidebar(props: { onNavigate?: () => void }) {
         <Logo size={22} />
         Covey
       </div>
-      <ul className={styles["list"]}>
-        {linked === undefined ? [FLEET, ELASTIC].map(entry) : <Back />}
-      </ul>
-      <h2 className={styles["cluster"]}>
-        {self ? <Dot tone={stale ? "idle" : toneOf(self.status.state)} /> : null}
-        <span className={styles["clusterName"]}>{self?.name ?? "This cluster"}</span>
-      </h2>
-      <ul className={styles["list"]}>{CLUSTER.map(entry)}</ul>
+      {reseller ? null : (
+        <>
+          <ul className={styles["list"]}>
+            {linked === undefined ? [FLEET, ELASTIC].map(entry) : <Back />}
+          </ul>
+          <h2 className={styles["cluster"]}>
+            {self ? <Dot tone={stale ? "idle" : toneOf(self.status.state)} /> : null}
+            <span className={styles["clusterName"]}>{self?.name ?? "This cluster"}</span>
+          </h2>
+        </>
+      )}
+      <ul className={styles["list"]}>{(reseller ? SALES : CLUSTER).map(entry)}</ul>
       <ul className={cx(styles["list"], styles["last"])}>{entry(SETTINGS)}</ul>
       <AccountMenu />
     </nav>

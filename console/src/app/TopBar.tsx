@@ -5,11 +5,13 @@ import { NotificationsButton } from "~/pages/notifications/NotificationsButton";
 import { Dot, State } from "~/ui/State";
 import { FleetLink } from "./FleetLink";
 import { CLUSTER, ELASTIC, SETTINGS } from "./nav";
+import { useSession } from "./session";
 import styles from "./TopBar.module.css";
 
 export function TopBar(props: { menu: ReactNode }) {
   const self = useItems("clusters").items.find((c) => c.self);
   const { pathname } = useLocation();
+  const { reseller } = useSession().session;
   const stale = useStale();
   const here = [ELASTIC, ...CLUSTER, SETTINGS].findLast((e) => pathname.startsWith(e.to));
   const inCluster = pathname.startsWith("/clusters/");
@@ -17,7 +19,7 @@ export function TopBar(props: { menu: ReactNode }) {
     <header className={styles["bar"]}>
       {props.menu}
       <nav className={styles["crumbs"]} aria-label="Where you are">
-        <FleetLink className={styles["crumb"]}>Fleet</FleetLink>
+        <FleetLink className={styles["crumb"]}>{reseller ? "Home" : "Fleet"}</FleetLink>
         {inCluster && self ? (
           <>
             <Slash />
@@ -35,7 +37,7 @@ export function TopBar(props: { menu: ReactNode }) {
         ) : null}
       </nav>
       <LiveMark />
-      <NotificationsButton />
+      {reseller ? null : <NotificationsButton />}
     </header>
   );
 }

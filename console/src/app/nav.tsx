@@ -13,6 +13,7 @@ import {
   Settings,
   Shield,
   Split,
+  Tags,
   Users,
   Waypoints,
 } from "lucide-react";
@@ -29,11 +30,17 @@ export const FLEET: NavEntry = { to: "/", label: "Fleet", icon: LayoutGrid };
 
 export const ELASTIC: NavEntry = { to: "/elastic", label: "Clusters", icon: Boxes };
 
+/** The pages that resellers have too. */
+export const SALES: readonly NavEntry[] = [
+  { to: "/clusters/self/users", label: "Users", icon: Users, count: (c) => c.users },
+  { to: "/clusters/self/plans", label: "Plans", icon: Tags },
+];
+
 export const CLUSTER: readonly NavEntry[] = [
   { to: "/clusters/self", label: "Map", icon: Waypoints },
   { to: "/clusters/self/inbounds", label: "Inbounds", icon: DoorOpen, count: (c) => c.inbounds },
   { to: "/clusters/self/routes", label: "Routes", icon: Split, count: (c) => c.routes },
-  { to: "/clusters/self/users", label: "Users", icon: Users, count: (c) => c.users },
+  ...SALES,
   { to: "/clusters/self/panels", label: "Panels", icon: Import },
   { to: "/clusters/self/instances", label: "Instances", icon: Box },
   { to: "/clusters/self/volumes", label: "Volumes", icon: HardDrive },

@@ -13,9 +13,10 @@ import { useSession } from "./session";
  */
 export type WriteScope = "topology" | "operation" | "users" | "guests" | "form" | "other";
 
-const SCOPES_OF_ROLE: Record<"operator" | "support", readonly WriteScope[]> = {
+const SCOPES_OF_ROLE: Record<"operator" | "support" | "reseller", readonly WriteScope[]> = {
   operator: ["guests", "operation", "form"],
   support: ["users", "form"],
+  reseller: ["users", "form"],
 };
 
 /** Why such a write would be refused now, or undefined. Pass it as a button's `reason`. */

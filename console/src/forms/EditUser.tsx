@@ -6,7 +6,7 @@ import { useTimeZone } from "~/live/useTimeZone";
 import { FormDialog } from "./FormDialog";
 import { useEdit } from "./useEdit";
 import { useFields } from "./useFields";
-import { LIMIT_ERROR, limitOf, userPatch, valuesOf } from "./user";
+import { LIMIT_ERROR, limitOf, userPatch, valuesOf, takesPlan, shownFields } from "./user";
 import { UserFields } from "./UserFields";
 
 export default function EditUser(props: { item: User; onClose(): void }) {
@@ -18,6 +18,7 @@ export default function EditUser(props: { item: User; onClose(): void }) {
   const [limitError, setLimitError] = useState<string>();
   const edit = useEdit("users", item, apiPath("users/{user}", item.id), props.onClose);
 
+  const fromPlan = takesPlan(fields, before.plan);
   function submit() {
     const limit = limitOf(fields.limit);
     setLimitError(limit === undefined ? LIMIT_ERROR : undefined);
@@ -31,7 +32,7 @@ export default function EditUser(props: { item: User; onClose(): void }) {
       title={`Edit ${item.name}`}
       submit="Save"
       action={edit.action}
-      fields={["name", "dataLimitBytes", "expiresAt", "routes", "note"]}
+      fields={shownFields(fromPlan)}
       onSubmit={submit}
       onOverwrite={edit.overwrite}
       onClose={props.onClose}
@@ -39,6 +40,7 @@ export default function EditUser(props: { item: User; onClose(): void }) {
       <UserFields
         values={fields}
         set={set}
+        fromPlan={fromPlan}
         routes={routes}
         problem={edit.action.problem}
         limitError={limitError}

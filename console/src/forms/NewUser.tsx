@@ -6,9 +6,18 @@ import { useDialog } from "~/app/useDialog";
 import { useItems } from "~/live/hooks";
 import { useTimeZone } from "~/live/useTimeZone";
 import { FormDialog } from "./FormDialog";
+import { termsOf } from "./terms";
 import { useCreate } from "./useCreate";
 import { useFields } from "./useFields";
-import { LIMIT_ERROR, type UserValues, dateIn, limitOf, newUser } from "./user";
+import {
+  LIMIT_ERROR,
+  type UserValues,
+  dateIn,
+  limitOf,
+  newUser,
+  takesPlan,
+  shownFields,
+} from "./user";
 import { UserFields } from "./UserFields";
 
 export default function NewUser(props: { onClose(): void }) {
@@ -22,11 +31,16 @@ export default function NewUser(props: { onClose(): void }) {
     zone,
     routes: [],
     note: "",
+    plan: "",
+    owner: "",
+    holdDays: "",
+    ...termsOf(),
   });
   const [limitError, setLimitError] = useState<string>();
   const done = useCallback((user: User) => show("user-link", user.id), [show]);
   const action = useCreate("users", sender("POST", apiPath("users")), done);
 
+  const fromPlan = takesPlan(fields);
   function submit() {
     const limit = limitOf(fields.limit);
     setLimitError(limit === undefined ? LIMIT_ERROR : undefined);
@@ -40,13 +54,14 @@ export default function NewUser(props: { onClose(): void }) {
       title="New user"
       submit="Create user"
       action={action}
-      fields={["name", "dataLimitBytes", "expiresAt", "routes", "note"]}
+      fields={shownFields(fromPlan)}
       onSubmit={submit}
       onClose={props.onClose}
     >
       <UserFields
         values={{ ...fields, zone }}
         set={set}
+        fromPlan={fromPlan}
         routes={routes}
         problem={action.problem}
         limitError={limitError}

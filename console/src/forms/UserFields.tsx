@@ -1,19 +1,27 @@
+import { linked } from "~/api/paths";
 import type { ApiProblem } from "~/api/problem";
 import type { Route } from "~/api/types/vpn";
+import { useSession } from "~/app/session";
 import { FieldRow, TextArea, TextField } from "~/ui/Field";
 import { CheckList } from "~/ui/CheckList";
+import { PlanField, UserTerms, OwnerField } from "./PlanFields";
 import { fieldError } from "./useAction";
 import { QuickPicks } from "./QuickPicks";
 import { type UserValues, dateIn } from "./user";
 
-export function UserFields(props: {
+interface Props {
   values: UserValues;
   set: <K extends keyof UserValues>(name: K) => (value: UserValues[K]) => void;
   routes: readonly Route[];
   problem: ApiProblem | undefined;
   limitError: string | undefined;
-}) {
-  const { values, set, routes, problem, limitError } = props;
+  /** Hides the settings that a newly chosen plan supplies. */
+  fromPlan: boolean;
+}
+
+export function UserFields(props: Props) {
+  const { values, set, problem } = props;
+  const { session } = useSession();
   return (
     <>
       <TextField
@@ -24,6 +32,25 @@ export function UserFields(props: {
         onChange={set("name")}
         error={fieldError(problem, "name")}
       />
+      <PlanField {...props} />
+      {props.fromPlan ? null : <OwnSettings {...props} />}
+      {session.role === "admin" && linked === undefined ? <OwnerField {...props} /> : null}
+      <TextArea
+        label="Note"
+        optional
+        rows={2}
+        value={values.note}
+        onChange={set("note")}
+        error={fieldError(problem, "note")}
+      />
+    </>
+  );
+}
+
+function OwnSettings(props: Props) {
+  const { values, set, routes, problem, limitError } = props;
+  return (
+    <>
       <FieldRow>
         <div>
           <TextField
@@ -69,14 +96,7 @@ export function UserFields(props: {
         onChange={set("routes")}
         error={fieldError(problem, "routes")}
       />
-      <TextArea
-        label="Note"
-        optional
-        rows={2}
-        value={values.note}
-        onChange={set("note")}
-        error={fieldError(problem, "note")}
-      />
+      <UserTerms {...props} />
     </>
   );
 }

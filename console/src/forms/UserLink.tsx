@@ -36,7 +36,7 @@ export default function UserLink(props: { item: User; onClose(): void }) {
     >
       <DialogBody>
         <FieldStack>
-          {item.status.state === "active" ? null : (
+          {item.status.state === "active" || item.status.state === "onHold" ? null : (
             <Notice tone="warn">
               This user is {item.status.state}: their app shows the reason instead of servers.
             </Notice>

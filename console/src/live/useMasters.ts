@@ -23,7 +23,8 @@ export function useMasters(): Masters | undefined {
   const asked = useQuery({
     queryKey: ["masters", opened, nodes, newest],
     queryFn: ({ signal }) => call(apiPath("masters"), { signal }),
-    enabled: opened > 0,
+    // A reseller sees no nodes, and may not ask.
+    enabled: opened > 0 && items.length > 0,
     placeholderData: (before) => before,
     gcTime: 0,
     retry: false,

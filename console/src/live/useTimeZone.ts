@@ -1,6 +1,9 @@
+import { useSession } from "~/app/session";
 import { useItems } from "./hooks";
 
 /** The cluster's time zone, in which users' dates are shown and entered. */
 export function useTimeZone(): string {
-  return useItems("clusters").items.find((cluster) => cluster.self)?.timeZone ?? "UTC";
+  const { reseller } = useSession().session;
+  const self = useItems("clusters").items.find((cluster) => cluster.self);
+  return (reseller ?? self)?.timeZone ?? "UTC";
 }

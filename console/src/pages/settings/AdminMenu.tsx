@@ -1,4 +1,4 @@
-import { EllipsisVertical, KeyRound, ShieldCheck, Trash2 } from "lucide-react";
+import { EllipsisVertical, KeyRound, ShieldCheck, Trash2, Gauge } from "lucide-react";
 import { call, newRequestId } from "~/api/client";
 import { apiPath } from "~/api/paths";
 import { asProblem } from "~/api/problem";
@@ -13,6 +13,7 @@ export function AdminMenu(props: {
   me: string;
   reason: string | undefined;
   onDone(): void;
+  onQuota(): void;
   onPassword(password: string): void;
 }) {
   const { admin, me, onDone, onPassword } = props;
@@ -36,6 +37,11 @@ export function AdminMenu(props: {
         <IconButton name={`Actions for ${admin.name}`} icon={<EllipsisVertical size={15} />} />
       }
     >
+      {admin.role === "reseller" ? (
+        <MenuItem icon={<Gauge size={14} />} reason={reason} onSelect={props.onQuota}>
+          Set quota…
+        </MenuItem>
+      ) : null}
       {ROLE_CHOICES.filter((role) => role.value !== admin.role).map((role) => (
         <MenuItem
           key={role.value}

@@ -15,11 +15,13 @@ import { Oidc } from "./Oidc";
 import { Once } from "./Once";
 import styles from "./SettingsPage.module.css";
 import { useList } from "~/live/useList";
+import { EditQuota } from "./EditQuota";
 
 export function Administrators(props: { me: string }) {
   const { items, error, again } = useList(apiPath("/v1/admins"));
   const [adding, setAdding] = useState(false);
   const [secret, setSecret] = useState<{ name: string; password: string } | null>(null);
+  const [reseller, setReseller] = useState<Admin>();
   const reason = useWriteReason();
   return (
     <>
@@ -71,6 +73,7 @@ export function Administrators(props: { me: string }) {
                         me={props.me}
                         reason={reason}
                         onDone={again}
+                        onQuota={() => setReseller(admin)}
                         onPassword={(password) => setSecret({ name: admin.name, password })}
                       />
                     </td>
@@ -89,6 +92,16 @@ export function Administrators(props: { me: string }) {
               if (password !== undefined) {
                 setSecret({ name, password });
               }
+            }}
+          />
+        ) : null}
+        {reseller ? (
+          <EditQuota
+            admin={reseller}
+            onClose={() => setReseller(undefined)}
+            onDone={() => {
+              setReseller(undefined);
+              again();
             }}
           />
         ) : null}

@@ -68,6 +68,7 @@ function Form(props: { self: Cluster }) {
     name: self.name,
     profileTitle: self.profileTitle ?? "",
     supportUrl: self.supportUrl ?? "",
+    timeZone: self.timeZone ?? "",
     subscriptionUrls: (self.subscriptionUrls ?? []).join(", "),
     subscriptionPort: String(self.subscriptionPort || ""),
     consoleNetworks: (self.consoleNetworks ?? []).join(", "),
@@ -127,6 +128,13 @@ function Form(props: { self: Cluster }) {
           onChange={set("supportUrl")}
           error={fieldError(problem, "supportUrl")}
         />
+        <TextField
+          label="Time zone"
+          hint="For users’ dates and resets, such as Europe/Berlin."
+          value={fields.timeZone}
+          onChange={set("timeZone")}
+          error={fieldError(problem, "timeZone")}
+        />
         {EXPOSURE.map(({ key, ...text }) => (
           <TextField
             key={key}
@@ -166,6 +174,7 @@ function Form(props: { self: Cluster }) {
             "name",
             "profileTitle",
             "supportUrl",
+            "timeZone",
             ...EXPOSURE.map((field) => field.key),
             "guestAllowedNetworks",
             "electionTimeoutMillis",

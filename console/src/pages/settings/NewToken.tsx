@@ -71,7 +71,7 @@ export function NewToken(props: {
         <SelectField
           label="Role"
           value={fields.role}
-          choices={ROLE_CHOICES}
+          choices={ROLE_CHOICES.filter((role) => role.value !== "reseller")}
           onChange={set("role")}
           error={fieldError(action.problem, "role")}
         />

@@ -48,6 +48,14 @@ const TABS = ALL_TABS.filter((tab) => linked === undefined || !tab.own);
 export default function SettingsPage() {
   useTitle("Settings");
   const { session } = useSession();
+  if (session.reseller) {
+    return (
+      <div className={styles["page"]}>
+        <h1 className={styles["title"]}>Settings</h1>
+        <OwnLogin />
+      </div>
+    );
+  }
   return (
     <div className={styles["page"]}>
       <h1 className={styles["title"]}>Settings</h1>

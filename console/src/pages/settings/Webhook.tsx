@@ -76,8 +76,10 @@ function WebhookForm(props: { self: Cluster; onSecret(secret: string): void }) {
     url: string;
     severity: "alarm" | "warning" | "notice";
     audit: boolean;
+    users: boolean;
   }>({
     audit: self.webhook?.audit ?? false,
+    users: self.webhook?.users ?? false,
     url: "",
     severity: self.webhook?.severity ?? "warning",
   });
@@ -121,6 +123,11 @@ function WebhookForm(props: { self: Cluster; onSecret(secret: string): void }) {
         error={fieldError(action.problem, "severity")}
       />
       <Check label="Send the audit log too" checked={fields.audit} onChange={set("audit")} />
+      <Check
+        label="Notify a shop or a bot about users"
+        checked={fields.users}
+        onChange={set("users")}
+      />
       <FormProblem
         problem={action.problem ?? removal.problem}
         fields={["url", "severity"]}

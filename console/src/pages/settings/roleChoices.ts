@@ -6,4 +6,5 @@ export const ROLE_CHOICES: readonly Choice<Permission>[] = [
   { value: "operator", label: "Operator", hint: "Runs instances and elastic clusters" },
   { value: "support", label: "Support", hint: "Manages VPN users" },
   { value: "viewer", label: "Viewer", hint: "Sees everything and changes nothing" },
+  { value: "reseller", label: "Reseller", hint: "Sees and manages only their own users" },
 ];

@@ -1,12 +1,14 @@
 import { QrCode } from "lucide-react";
 import { memo } from "react";
 import type { User } from "~/api/types/vpn";
+import { DAY_SECONDS } from "~/forms/terms";
 import { useTimeZone } from "~/live/useTimeZone";
 import { IconButton } from "~/ui/IconButton";
 import { State } from "~/ui/State";
 import { tableStyles as t } from "~/ui/Table";
 import { cx } from "~/util/cx";
 import { inZone, relative } from "~/util/time";
+import { plural } from "~/util/words";
 import { Usage } from "./Usage";
 import { UserMenu } from "./UserMenu";
 import type { UserVerb } from "./useUserVerbs";
@@ -24,6 +26,7 @@ export const UserRow = memo(function UserRow(props: {
   onVerb(user: User, verb: UserVerb): void;
 }) {
   const { user, chosen, reason } = props;
+  const details = [user.planName, user.ownerName, user.note].filter(Boolean).join(" · ");
   return (
     <tr className={cx(styles["row"], chosen && styles["chosen"])}>
       <td className={styles["pick"]}>
@@ -42,7 +45,7 @@ export const UserRow = memo(function UserRow(props: {
         >
           {user.name}
         </button>
-        {user.note ? <span className={styles["note"]}>{user.note}</span> : null}
+        {details ? <span className={styles["note"]}>{details}</span> : null}
       </td>
       <td data-label="State" className={styles["state"]}>
         <State state={user.status.state} />
@@ -75,7 +78,10 @@ const SOON_MILLIS = 7 * 86_400_000;
 
 function Expiry(props: { user: User; now: number }) {
   const zone = useTimeZone();
-  const { expiresAt } = props.user;
+  const { expiresAt, holdSeconds } = props.user;
+  if (!expiresAt && holdSeconds) {
+    return <span>{plural(holdSeconds / DAY_SECONDS, "day")} from first use</span>;
+  }
   if (!expiresAt) {
     return <span className={t["muted"]}>Never</span>;
   }

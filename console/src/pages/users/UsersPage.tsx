@@ -18,6 +18,7 @@ import { useSettled } from "~/util/useSettled";
 import { plural } from "~/util/words";
 import { BulkMenu } from "./BulkMenu";
 import { FILTERS, asFilter, countsOf, fits, matches } from "./filter";
+import { QuotaNotice } from "./QuotaNotice";
 import styles from "./UsersPage.module.css";
 import { UsersTable } from "./UsersTable";
 import { useUsers } from "./useUsers";
@@ -45,7 +46,7 @@ export default function UsersPage() {
   );
   const some = allLoaded ? items.length > 0 : users.total > 0;
   const secret =
-    session.role === "admin" || session.role === "support"
+    session.role === "admin" || session.role === "support" || session.role === "reseller"
       ? undefined
       : `Links are secrets: ${session.role === "viewer" ? "a viewer" : "an operator"} does not see them.`;
   const open = useCallback(
@@ -74,6 +75,7 @@ export default function UsersPage() {
         </>
       }
     >
+      <QuotaNotice />
       {users.error ? <Notice tone="bad">{asProblem(users.error).detail}</Notice> : null}
       {!synced && !users.error ? <Skeleton rows={8} /> : null}
       {synced && !some ? (

@@ -30,9 +30,11 @@ export function fits(user: User, filter: UserFilter): boolean {
   return filter === "online" ? user.online > 0 : user.status.state === filter;
 }
 
-/** Every word of the query must occur in the name, the note or the id. */
+/** Every word of the query must occur in the name, note, plan, owner or id. */
 export function matches(user: User, query: string): boolean {
-  const text = `${user.name} ${user.note ?? ""} ${user.id}`.toLowerCase();
+  const text = [user.name, user.note, user.planName, user.ownerName, user.id]
+    .join(" ")
+    .toLowerCase();
   return query
     .toLowerCase()
     .split(/\s+/)

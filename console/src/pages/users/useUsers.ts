@@ -3,6 +3,7 @@ import { useEffect, useMemo } from "react";
 import { call } from "~/api/client";
 import { apiPath } from "~/api/paths";
 import type { User } from "~/api/types/vpn";
+import { useSession } from "~/app/session";
 import { useItems, useLive } from "~/live/hooks";
 import { useUsersStream } from "~/live/useUsersStream";
 
@@ -25,7 +26,7 @@ export interface Users {
 /** The users that match a search. With many users, the server does the search. */
 export function useUsers(searchText: string, onSignedOut: () => void): Users {
   const self = useItems("clusters").items.find((c) => c.self);
-  const total = self?.counts?.users;
+  const total = useSession().session.reseller?.owned.users ?? self?.counts?.users;
   const allLoaded = total !== undefined && total <= MOST_FOLLOWED;
   const pages = usePages(searchText, total !== undefined && !allLoaded);
   useUsersStream(allLoaded, onSignedOut);

@@ -69,7 +69,7 @@ final class ResellersTest {
 
     @Test
     void everyEndpointIsRefusedUnlessItIsListedHere() {
-        String open = "GET ~/(watch|time|(plans|routes)(/x)?)|.* ~/users(:bulk|/x.*)?|.* /v1/session.*";
+        String open = "GET ~/(watch|time|(plans|routes)(/x)?)|.* ~/users(:bulk|:csv|/x.*)?|.* /v1/session.*";
         new ResourceSeeder(fixture.store)
                 .create(
                         "x",
@@ -128,6 +128,7 @@ final class ResellersTest {
         rita.post(USERS, json("'name':'mine'"));
 
         assertThat(each(rita.get(USERS + "?sort=-usedBytes"), "name")).containsExactly("mine");
+        assertThat(rita.get(USERS + ":csv").text()).contains("mine").doesNotContain("theirs", "nobodys");
         assertThat(rita.patch(USERS + "/mine", json("'owner':null")).text()).contains("cannot be changed");
         assertThat(rita.post(USERS, json("'name':'gift','owner':'rob'")).text()).contains("cannot be changed");
         assertThat(root.delete("/v1/admins/rita").code()).isEqualTo("in_use");

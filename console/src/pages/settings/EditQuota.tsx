@@ -1,0 +1,58 @@
+import { sender } from "~/api/client";
+import { apiPath } from "~/api/paths";
+import type { Admin } from "~/api/schema";
+import { FormDialog } from "~/forms/FormDialog";
+import { numberOf, numberText } from "~/forms/terms";
+import { useAction, fieldError } from "~/forms/useAction";
+import { useFields, notANumber } from "~/forms/useFields";
+import { limitOf, limitText, LIMIT_ERROR } from "~/forms/user";
+import { TextField } from "~/ui/Field";
+import { bytes } from "~/util/bytes";
+import { plural } from "~/util/words";
+import type { Ends } from "./Parts";
+
+/** Changes what a reseller may hand out. */
+export function EditQuota(props: Ends & { admin: Admin }) {
+  const { admin } = props;
+  const [values, set] = useFields({
+    users: numberText(admin.maxUsers),
+    data: limitText(admin.maxDataBytes),
+  });
+  const action = useAction(sender("PATCH", apiPath("/v1/admins/{admin}", admin.id)), props.onDone);
+  const { problem } = action;
+  return (
+    <FormDialog
+      title={`Quota of ${admin.name}`}
+      description={
+        admin.owned &&
+        `They have ${plural(admin.owned.users, "user")} with ${bytes(admin.owned.dataBytes)}.`
+      }
+      submit="Save"
+      action={action}
+      fields={["maxUsers", "maxDataBytes"]}
+      onSubmit={() =>
+        void action.run({
+          maxUsers: numberOf(values.users),
+          maxDataBytes: limitOf(values.data) ?? notANumber(values.data),
+        })
+      }
+      onClose={props.onClose}
+    >
+      <TextField
+        label="Users"
+        inputMode="numeric"
+        placeholder="No limit"
+        value={values.users}
+        onChange={set("users")}
+        error={fieldError(problem, "maxUsers")}
+      />
+      <TextField
+        label="Sum of data limits"
+        placeholder="No limit"
+        value={values.data}
+        onChange={set("data")}
+        error={fieldError(problem, "maxDataBytes") && LIMIT_ERROR}
+      />
+    </FormDialog>
+  );
+}
