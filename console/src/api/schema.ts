@@ -26,6 +26,15 @@ export interface AddDomainRequest {
   key?: string | null;
 }
 
+export interface AddFallbackRequest {
+  protocol?: null | "vless" | "trojan" | "shadowsocks" | "vmess";
+  transport?: null | "tcp" | "xhttp" | "grpc" | "ws" | "httpupgrade";
+  security?: null | "reality" | "tls" | "none";
+  serverName?: string | null;
+  selfSigned?: boolean | null;
+  port?: number | null;
+}
+
 export interface AddMasterRequest {
   node: string;
 }
@@ -3185,6 +3194,9 @@ export interface Paths {
     GET: { answer: Route };
     PATCH: { query: { plan?: boolean }; body: UpdateRouteRequest; answer: Route };
     DELETE: { query: { plan?: boolean }; answer: undefined };
+  };
+  "routes/{route}:add-fallback": {
+    POST: { query: { plan?: boolean }; body: AddFallbackRequest; answer: Route };
   };
   "routes:bulk": {
     POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };

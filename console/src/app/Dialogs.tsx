@@ -56,6 +56,7 @@ const BalancerSettings = lazy(() => import("~/forms/BalancerSettings"));
 const AddDomain = lazy(() => import("~/forms/AddDomain"));
 const EditInbound = lazy(() => import("~/forms/EditInbound"));
 const EditNode = lazy(() => import("~/forms/EditNode"));
+const AddFallback = lazy(() => import("~/forms/AddFallback"));
 const EditRoute = lazy(() => import("~/forms/EditRoute"));
 const EditUser = lazy(() => import("~/forms/EditUser"));
 const UnlinkCluster = lazy(() => import("~/forms/UnlinkCluster"));
@@ -96,6 +97,7 @@ const ABOUT: Record<string, KindName> = {
   "edit-inbound": "inbounds",
   "delete-inbound": "inbounds",
   "edit-route": "routes",
+  "add-fallback": "routes",
   "delete-route": "routes",
   "edit-user": "users",
   "delete-user": "users",
@@ -120,6 +122,8 @@ function About(props: { open: OpenDialog; onClose(): void }) {
   switch (open.kind) {
     case "edit-inbound":
       return <EditInbound item={item as Kinds["inbounds"]} onClose={onClose} />;
+    case "add-fallback":
+      return <AddFallback item={item as Kinds["routes"]} onClose={onClose} />;
     case "edit-route":
       return <EditRoute item={item as Kinds["routes"]} onClose={onClose} />;
     case "edit-user":

@@ -37,6 +37,7 @@ export type DialogKind =
   | "delete-volume"
   | "new-route"
   | "edit-route"
+  | "add-fallback"
   | "delete-route"
   | "new-user"
   | "edit-user"

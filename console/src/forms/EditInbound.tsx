@@ -11,6 +11,8 @@ import { MasqueradeServer, serverFields, serverSettings } from "./MasqueradeServ
 import { PORT_ERROR, parsePort } from "./inbound";
 import { SiteProblem, isSiteProblem } from "./SiteProblem";
 import { SplitFields } from "./SplitFields";
+import { WayFields } from "./WayFields";
+import { WAY_FIELDS, wayChanges, wayValues } from "./way";
 import { fieldError } from "./useAction";
 import { useEdit } from "./useEdit";
 import { changed, useFields } from "./useFields";
@@ -32,6 +34,8 @@ export default function EditInbound(props: { item: Inbound; onClose(): void }) {
   const routes = useItems("routes").items;
   const [fields, set] = useFields(before);
   const [server, setServer] = useState(() => serverFields(item));
+  const [detailsBefore] = useState(() => wayValues(item));
+  const [details, setDetails] = useState(detailsBefore);
   const [portError, setPortError] = useState<string>();
   const edit = useEdit("inbounds", item, apiPath("inbounds/{inbound}", item.id), props.onClose);
   const { problem } = edit.action;
@@ -47,6 +51,7 @@ export default function EditInbound(props: { item: Inbound; onClose(): void }) {
       edit.save(
         {
           ...rest,
+          ...wayChanges(detailsBefore, details),
           ...(remote ? {} : serverSettings(server)),
           ...(allowedNetworks === undefined ? {} : { allowedNetworks: networks }),
           ...(changedPort === undefined ? {} : { port }),
@@ -61,10 +66,19 @@ export default function EditInbound(props: { item: Inbound; onClose(): void }) {
     <FormDialog
       scope="topology"
       title={`Edit ${item.name}`}
-      description={`Inbound on ${item.nodeName}`}
+      description={`${item.way} on ${item.nodeName}`}
       submit="Save"
       action={edit.action}
-      fields={["name", "port", "masquerade", "localPort", "splitList", "route", "allowedNetworks"]}
+      fields={[
+        ...WAY_FIELDS,
+        "name",
+        "port",
+        "masquerade",
+        "localPort",
+        "splitList",
+        "route",
+        "allowedNetworks",
+      ]}
       onSubmit={() => submit()}
       shown={isSiteProblem(problem)}
       onOverwrite={edit.overwrite}
@@ -85,13 +99,18 @@ export default function EditInbound(props: { item: Inbound; onClose(): void }) {
           error={portError ?? fieldError(problem, "port")}
         />
       </FieldRow>
-      <TextField
-        label="Masquerade site"
-        value={fields.masquerade}
-        onChange={set("masquerade")}
-        error={fieldError(problem, "masquerade")}
-      />
-      <MasqueradeServer value={server} problem={problem} onChange={setServer} />
+      {item.security === "reality" ? (
+        <>
+          <TextField
+            label="Masquerade site"
+            value={fields.masquerade}
+            onChange={set("masquerade")}
+            error={fieldError(problem, "masquerade")}
+          />
+          <MasqueradeServer value={server} problem={problem} onChange={setServer} />
+        </>
+      ) : null}
+      <WayFields way={item} value={details} problem={problem} onChange={setDetails} />
       <SiteProblem problem={problem} onForce={() => submit({ force: true })} />
       <SelectField
         label="Route"

@@ -10,6 +10,8 @@ import { Switch } from "~/ui/Switch";
 import { FormDialog } from "./FormDialog";
 import { MasqueradeServer, serverFields, serverSettings } from "./MasqueradeServer";
 import { PORT_ERROR, freePort, nodeReason, parsePort } from "./inbound";
+import { WayFields } from "./WayFields";
+import { DEFAULT_WAY, WAY_CHOICES, wayOf, WAY_FIELDS, wayChanges, wayValues } from "./way";
 import { fieldError } from "./useAction";
 import { SiteProblem, isSiteProblem } from "./SiteProblem";
 import { useCreate } from "./useCreate";
@@ -34,6 +36,10 @@ export default function NewInbound(props: { id: string; onClose(): void }) {
     blockTorrents: true,
   });
   const [server, setServer] = useState(() => serverFields());
+  const [wayLabel, setWayLabel] = useState(DEFAULT_WAY);
+  const [details, setDetails] = useState(() => wayValues());
+  const way = wayOf(wayLabel);
+  const reality = way.security === "reality";
   const [portError, setPortError] = useState<string>();
   const action = useCreate("inbounds", create, props.onClose);
   const free = useMemo(() => freePort(inbounds, fields.node), [inbounds, fields.node]);
@@ -45,10 +51,20 @@ export default function NewInbound(props: { id: string; onClose(): void }) {
     if (port !== undefined) {
       const { node, blockTorrents } = fields;
       const name = fields.name.trim();
-      const masquerade = fields.masquerade.trim();
+      const masquerade = reality ? fields.masquerade.trim() : "";
       const route = fields.route === NO_ROUTE ? undefined : fields.route;
       const served = server.servedBy === "internet" ? {} : serverSettings(server);
-      const body = { name, node, port, masquerade, route, blockTorrents, ...served };
+      const body = {
+        name,
+        node,
+        port,
+        masquerade,
+        route,
+        blockTorrents,
+        ...served,
+        ...way,
+        ...wayChanges(wayValues(), details),
+      };
       void action.run({ body, force });
     }
   }
@@ -59,10 +75,10 @@ export default function NewInbound(props: { id: string; onClose(): void }) {
     <FormDialog
       scope="topology"
       title="New inbound"
-      description="An entry point into the VPN on one worker: VLESS with Reality."
+      description="An entry point into the VPN on one worker."
       submit="Create inbound"
       action={action}
-      fields={["name", "node", "port", "masquerade", "localPort", "route"]}
+      fields={[...WAY_FIELDS, "name", "node", "port", "masquerade", "localPort", "route"]}
       reason={workers.length === 0 ? "There is no worker yet. Connect a server first." : undefined}
       onSubmit={() => submit()}
       shown={isSiteProblem(action.problem)}
@@ -98,15 +114,30 @@ export default function NewInbound(props: { id: string; onClose(): void }) {
           error={portError ?? fieldError(action.problem, "port")}
         />
       </FieldRow>
-      <TextField
-        label="Masquerade site"
-        hint="To a stranger the server looks like this site. It must speak TLS 1.3, and be near."
-        placeholder="www.example.org"
-        value={fields.masquerade}
-        onChange={set("masquerade")}
-        error={fieldError(action.problem, "masquerade")}
+      <SelectField
+        label="Way in"
+        value={wayLabel}
+        choices={WAY_CHOICES}
+        onChange={(label) => {
+          setWayLabel(label);
+          setDetails(wayValues());
+          setServer(serverFields());
+        }}
       />
-      <MasqueradeServer value={server} problem={action.problem} onChange={setServer} />
+      {reality ? (
+        <>
+          <TextField
+            label="Masquerade site"
+            hint="To a stranger the server looks like this site. It must speak TLS 1.3, and be near."
+            placeholder="www.example.org"
+            value={fields.masquerade}
+            onChange={set("masquerade")}
+            error={fieldError(action.problem, "masquerade")}
+          />
+          <MasqueradeServer value={server} problem={action.problem} onChange={setServer} />
+        </>
+      ) : null}
+      <WayFields way={way} value={details} problem={action.problem} onChange={setDetails} />
       <SiteProblem problem={action.problem} onForce={() => submit(true)} />
       <SelectField
         label="Route"

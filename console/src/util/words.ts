@@ -3,7 +3,6 @@ const SENTENCES: Readonly<Record<string, string>> = {
   AwaitingCode: "Awaiting code",
   leastLoaded: "Least loaded",
   roundRobin: "Round-robin",
-  vlessReality: "VLESS + Reality",
 };
 
 export function sentence(word: string): string {

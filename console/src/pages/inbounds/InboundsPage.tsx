@@ -68,7 +68,8 @@ export default function InboundsPage() {
               "State",
               "Server",
               "Route",
-              "Masquerade site",
+              "Way in",
+              "Site",
               "Online",
               { name: "Actions", hidden: true },
             ]}
@@ -110,7 +111,11 @@ function Row(props: { inbound: Inbound; menu: React.ReactNode; onOpen(): void })
         <span className={t["muted"]}>:{inbound.port}</span>
       </td>
       <td data-label="Route">{inbound.routeName || <span className={t["muted"]}>None</span>}</td>
-      <td data-label="Site">{inbound.masquerade}</td>
+      <td data-label="Way in">
+        {inbound.way}
+        {inbound.fallback ? <span className={t["muted"]}> · fallback</span> : null}
+      </td>
+      <td data-label="Site">{inbound.masquerade || inbound.serverNames[0]}</td>
       <td data-label="Online">{online.toLocaleString("en")}</td>
       <td className={t["actions"]}>
         <Menu
@@ -130,6 +135,8 @@ function Row(props: { inbound: Inbound; menu: React.ReactNode; onOpen(): void })
 
 function matches(inbound: Inbound, query: string): boolean {
   const { name, nodeName, routeName, masquerade } = inbound;
-  const text = [name, nodeName, routeName, masquerade].join(" ");
+  const text = [name, nodeName, routeName, masquerade, inbound.way, ...inbound.serverNames].join(
+    " ",
+  );
   return text.toLowerCase().includes(query.trim().toLowerCase());
 }

@@ -11,7 +11,6 @@ import { Menu } from "~/ui/Menu";
 import { Notice } from "~/ui/Notice";
 import { State } from "~/ui/State";
 import { day } from "~/util/time";
-import { sentence } from "~/util/words";
 import styles from "./panel.module.css";
 
 export function InboundPanel(props: { inbound: Inbound }) {
@@ -27,7 +26,7 @@ export function InboundPanel(props: { inbound: Inbound }) {
         <span>{inbound.name}</span>
         <State state={state} pill />
       </h2>
-      <p className={styles["sub"]}>{sentence(inbound.protocol)}</p>
+      <p className={styles["sub"]}>{inbound.way}</p>
       {why ? (
         <div className={styles["notices"]}>
           <Notice tone={state === "Failed" ? "bad" : state === "Unavailable" ? "warn" : "info"}>
@@ -70,21 +69,42 @@ export function InboundPanel(props: { inbound: Inbound }) {
           <Fact name="Route">{inbound.routeName || "None: no user is sent here"}</Fact>
           <Fact name="Users online">{online.toLocaleString("en")}</Fact>
           <Fact name="Port">{inbound.port}</Fact>
-          <Fact name="Masquerade site">{inbound.masquerade}</Fact>
+          {wayFacts(inbound).map(([name, value]) => (
+            <Fact key={name} name={name}>
+              {value}
+            </Fact>
+          ))}
           <Fact name="Torrents">{inbound.blockTorrents ? "Blocked" : "Allowed"}</Fact>
           <Fact name="Private networks">{inbound.allowedNetworks.join(", ") || "Blocked"}</Fact>
-          <Fact name="Short ids">
-            <span className={styles["mono"]}>{inbound.shortIds.join(", ")}</span>
-          </Fact>
-          <Fact name="Public key">
-            <span className={styles["row"]}>
-              <span className={`${styles["rowName"]} ${styles["mono"]}`}>{inbound.publicKey}</span>
-              <CopyButton text={inbound.publicKey} name="Copy public key" />
-            </span>
-          </Fact>
+          {inbound.security === "reality" ? (
+            <>
+              <Fact name="Short ids">
+                <span className={styles["mono"]}>{inbound.shortIds.join(", ")}</span>
+              </Fact>
+              <Fact name="Public key">
+                <span className={styles["row"]}>
+                  <span className={`${styles["rowName"]} ${styles["mono"]}`}>
+                    {inbound.publicKey}
+                  </span>
+                  <CopyButton text={inbound.publicKey} name="Copy public key" />
+                </span>
+              </Fact>
+            </>
+          ) : null}
           <Fact name="Created">{day(inbound.createdAt)}</Fact>
         </Facts>
       </section>
     </>
   );
+}
+
+function wayFacts(inbound: Inbound) {
+  return Object.entries({
+    "Masquerade site": inbound.masquerade,
+    "Server names": inbound.serverNames.join(", "),
+    Path: inbound.path,
+    Cipher: inbound.cipher,
+    "Advertised as": inbound.advertise.join(", "),
+    "Certificate until": inbound.certificateExpiresAt && day(inbound.certificateExpiresAt),
+  }).filter(([, value]) => value);
 }

@@ -141,6 +141,13 @@ function Row(props: {
             Edit…
           </MenuItem>
           <MenuItem
+            icon={<Plus size={14} />}
+            reason={reason}
+            onSelect={() => onShow("add-fallback", route.id)}
+          >
+            Add a fallback…
+          </MenuItem>
+          <MenuItem
             icon={<Trash2 size={14} />}
             danger
             reason={reason}

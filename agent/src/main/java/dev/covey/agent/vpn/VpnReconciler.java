@@ -13,6 +13,7 @@ import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.ItemStatus;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -195,7 +196,7 @@ public final class VpnReconciler implements StepLoop.Step {
                     .forEach(inbound -> placed.put(inbound.id(), inbound));
             driver.route(List.copyOf(placed.values()));
         }
-        for (Map.Entry<String, AssignedInbound> entry : table.inbounds().entrySet()) {
+        for (Map.Entry<String, AssignedInbound> entry : innerFirst()) {
             String key = INBOUND + entry.getKey();
             String why = refused.get(entry.getKey());
             if (why == null) {
@@ -205,6 +206,14 @@ public final class VpnReconciler implements StepLoop.Step {
         }
         dirtyInbounds = false;
         dirtyUsers.clear();
+    }
+
+    /** A listener must not pass connections on to one that is not open yet. */
+    private List<Map.Entry<String, AssignedInbound>> innerFirst() {
+        return table.inbounds().entrySet().stream()
+                .sorted(Comparator.comparing(entry -> placed.get(entry.getKey()) instanceof InboundConfig inbound
+                        && inbound.placement().handshakes()))
+                .toList();
     }
 
     /** Returns the invalid or unsupported inbounds with the reasons. They never reach the core. */

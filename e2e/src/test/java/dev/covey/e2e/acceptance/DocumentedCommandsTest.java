@@ -27,6 +27,7 @@ final class DocumentedCommandsTest {
             "README.md",
             "docs/vpn.md",
             "docs/split-tunnelling.md",
+            "docs/ways-in.md",
             "docs/users.md",
             "docs/traffic-and-devices.md",
             "docs/command-line.md",

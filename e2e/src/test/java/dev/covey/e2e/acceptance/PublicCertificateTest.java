@@ -45,7 +45,7 @@ final class PublicCertificateTest {
                 host.run("printf '10.77.0.1 one.example.org\\n"
                         + "10.77.0.2 two.example.org\\n"
                         + "10.77.0.2 new.example.org\\n"
-                        + "10.77.0.3 shop.example.org\\n"
+                        + "10.77.0.3 shop.example.org vpn.example.org\\n"
                         + "10.77.0.40 pebble\\n"
                         + "' >>/etc/hosts");
             }
@@ -70,6 +70,7 @@ final class PublicCertificateTest {
             machines.covey(one, "cert acme --off");
             bothShow("covey");
             aShopHasOneToo();
+            anInboundGetsOne("front", "vpn.example.org");
             theShopHasAName();
         }
 
@@ -93,6 +94,7 @@ final class PublicCertificateTest {
                     () -> one.exitOf(SHORT, "cd /var/lib/covey/pki && test -e acme.pem -a ! -e" + " acme-inherited.pem")
                             == 0);
             until("the worker is trusted", () -> service.exitOf(SHORT, fetch) == 0);
+            anInboundGetsOne("one", "one.example.org");
         }
 
         /** Nobody runs its instances here: who leads to them answers the service. */
@@ -122,6 +124,19 @@ final class PublicCertificateTest {
             until(
                     "it says what is wrong with the other",
                     () -> machines.covey(one, "cluster domain list shop").contains("has no address in DNS"));
+        }
+
+        /** The worker answers the challenge: through its sites if they hold port 80, otherwise by itself. */
+        private void anInboundGetsOne(String node, String name) {
+            machines.covey(
+                    two,
+                    "inbound create tls --node %s --port 9443 --transport ws --server-name %s --acme-directory %s"
+                            .formatted(node, name, PebbleServer.DIRECTORY));
+            until(
+                    "the inbound is trusted",
+                    () -> service.exitOf(
+                                    SHORT, "curl -s -m 15 --cacert /root/root.pem https://%s:9443/".formatted(name))
+                            == 0);
         }
 
         /** A real name server is told, and told again when it is gone. */

@@ -40,7 +40,7 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
     private static final String OPENED =
             "Warning: every user of this inbound can now reach {allowedNetworks} on all ports, from behind your firewall.";
     private static final String REFRESH =
-            "The VPN core keeps running and open connections stay. After a change of port or site,"
+            "The VPN core keeps running and open connections stay, except with gRPC and XHTTP. After this change,"
                     + " apps must refresh their subscription to open new ones.";
 
     private static final String HOP_PORTS =

@@ -78,7 +78,7 @@ public final class RouteKind {
                 .toList();
     }
 
-    private static List<Resource<InboundSpec, InboundStatus>> members(Resources resources, Resource<?, ?> route) {
+    static List<Resource<InboundSpec, InboundStatus>> members(Resources resources, Resource<?, ?> route) {
         return resources.list(Type.INBOUND).stream()
                 .filter(inbound -> inbound.spec().route().equals(route.id()))
                 .toList();

@@ -21,25 +21,37 @@ record WayDefaults(
     }
 
     WayIn.Security usualSecurity() {
-        boolean hasSite = !masquerade.orElse("").isEmpty();
-        boolean wantsTls = transport.filter(WayIn.Transport::upgrades).isPresent()
-                || (!hasSite && !serverNames.orElse(List.of()).isEmpty());
-        return switch (protocol.orElse(WayIn.Protocol.VLESS)) {
-            case VLESS -> wantsTls ? WayIn.Security.TLS : WayIn.Security.REALITY;
+        boolean hasSite = !masquerade.orElse("").isEmpty()
+                || serverNames.orElse(List.of()).isEmpty();
+        return security(protocol.orElse(WayIn.Protocol.VLESS), transport.orElse(WayIn.Transport.TCP), hasSite);
+    }
+
+    static WayIn.Security security(WayIn.Protocol protocol, WayIn.Transport transport, boolean hasSite) {
+        return switch (protocol) {
+            case VLESS -> hasSite && !transport.upgrades() ? WayIn.Security.REALITY : WayIn.Security.TLS;
             case TROJAN, VMESS -> WayIn.Security.TLS;
             case SHADOWSOCKS -> WayIn.Security.NONE;
         };
     }
 
     String usualCipher() {
-        return protocol.equals(Optional.of(WayIn.Protocol.SHADOWSOCKS)) ? WayIn.CIPHERS.getFirst() : "";
+        return protocol.map(WayDefaults::cipher).orElse("");
+    }
+
+    static String cipher(WayIn.Protocol protocol) {
+        return protocol == WayIn.Protocol.SHADOWSOCKS ? WayIn.CIPHERS.getFirst() : "";
     }
 
     /** A scanner cannot guess the path, because the cluster's id is random. */
     static String path(ObjectNode request, Resources resources) {
-        String word = Sha256Digests.hex(resources.ownCluster().map(Resource::id).orElse("") + request.path("name"))
-                .substring(0, 12);
-        return switch (of(request).transport().orElse(WayIn.Transport.TCP)) {
+        return path(
+                of(request).transport().orElse(WayIn.Transport.TCP),
+                resources.ownCluster().map(Resource::id).orElse("") + request.path("name"));
+    }
+
+    static String path(WayIn.Transport transport, String seed) {
+        String word = Sha256Digests.hex(seed).substring(0, 12);
+        return switch (transport) {
             case TCP -> "";
             case GRPC -> word;
             case XHTTP, WS, HTTPUPGRADE -> "/" + word;

@@ -81,6 +81,7 @@ import dev.covey.master.platform.server.ListenerPolicy;
 import dev.covey.master.platform.server.ListenerSet;
 import dev.covey.master.vpn.InboundKind;
 import dev.covey.master.vpn.PlanKind;
+import dev.covey.master.vpn.RouteFallbacks;
 import dev.covey.master.vpn.RouteKind;
 import dev.covey.master.vpn.UserKind;
 import dev.covey.master.vpn.UserLinkEndpoints;
@@ -496,7 +497,8 @@ public final class MasterApi implements AutoCloseable {
             all.addAll(kinds.of(
                     new InboundKind(trust.seals(), dependencies.outside().probe()).declare()));
             all.addAll(kinds.of(SplitListKind.declare()));
-            all.addAll(kinds.of(RouteKind.declare()));
+            all.addAll(
+                    kinds.of(new RouteFallbacks(InboundKind.withoutProbe(trust.seals())).addTo(RouteKind.declare())));
             all.addAll(kinds.of(PlanKind.declare()));
             all.addAll(new ConnectionLogEndpoints(
                             executor,

@@ -54,12 +54,18 @@ final class VpnApp implements AutoCloseable {
         JsonNode profile = Json.readTree(
                 format.write(entries, new SplitRouting(Map.of(entries.getFirst().name(), policy), Map.of())));
         Path file = Files.createTempFile(directory, "app", ".json");
-        ObjectNode config = Json.object();
-        List<String> command = switch (format) {
-            case XRAY -> xray(profile, config, file);
-            case MIHOMO -> mihomo(profile, config, file);
-            default -> singBox(profile, config, file);
-        };
+        boolean grouped = entries.getFirst() instanceof ProfileEntry.Server server
+                && !server.group().isEmpty();
+        ObjectNode config = grouped
+                ? whole(profile)
+                : switch (format) {
+                    case XRAY -> xray(profile);
+                    case MIHOMO -> mihomo(profile);
+                    default -> singBox(profile);
+                };
+        List<String> command = format == SubscriptionFormat.MIHOMO
+                ? List.of(program("COVEY_MIHOMO"), "-d", ".", "-f", file.toString())
+                : List.of(program("COVEY_" + format), "run", "-c", file.toString());
         Files.writeString(file, edit.apply(config.toString()));
         process = new ProcessBuilder(command)
                 .directory(directory.toFile())
@@ -76,7 +82,14 @@ final class VpnApp implements AutoCloseable {
         });
     }
 
-    private List<String> xray(JsonNode profile, ObjectNode config, Path file) {
+    /** A profile with a group runs as it is, behind the port with the empty name. */
+    private ObjectNode whole(JsonNode profile) {
+        String text = (profile.isArray() ? profile.get(0) : profile).toString();
+        return Json.readObject(Json.utf8(text.replaceFirst(":(10808|2080|7890)\\b", ":" + port(""))));
+    }
+
+    private ObjectNode xray(JsonNode profile) {
+        ObjectNode config = Json.object();
         for (JsonNode each : profile) {
             String name = each.path("remarks").asString();
             config.withArray("outbounds").add(((ObjectNode) each.at("/outbounds/0")).put("tag", name));
@@ -93,10 +106,11 @@ final class VpnApp implements AutoCloseable {
                     .put("inboundTag", name)
                     .put("outboundTag", name);
         }
-        return List.of(program("COVEY_XRAY"), "run", "-c", file.toString());
+        return config;
     }
 
-    private List<String> singBox(JsonNode profile, ObjectNode config, Path file) {
+    private ObjectNode singBox(JsonNode profile) {
+        ObjectNode config = Json.object();
         profile.path("outbounds")
                 .valueStream()
                 .filter(each -> each.has("server"))
@@ -114,10 +128,11 @@ final class VpnApp implements AutoCloseable {
                             .put("inbound", name)
                             .put("outbound", name);
                 });
-        return List.of(program("COVEY_SING_BOX"), "run", "-c", file.toString());
+        return config;
     }
 
-    private List<String> mihomo(JsonNode profile, ObjectNode config, Path file) {
+    private ObjectNode mihomo(JsonNode profile) {
+        ObjectNode config = Json.object();
         config.set("proxies", profile.path("proxies"));
         for (JsonNode each : profile.path("proxies")) {
             String name = each.path("name").asString();
@@ -130,7 +145,7 @@ final class VpnApp implements AutoCloseable {
                     .put("udp", true)
                     .put("proxy", name);
         }
-        return List.of(program("COVEY_MIHOMO"), "-d", ".", "-f", file.toString());
+        return config;
     }
 
     private int port(String server) {

@@ -3,6 +3,7 @@ package dev.covey.node.vpn;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.agent.vpn.driver.TrafficReading;
 import dev.covey.agent.vpn.driver.VpnDriver;
@@ -19,9 +20,11 @@ import dev.covey.wire.v1.ProbeRequest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.DatagramPacket;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketAddress;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +37,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
@@ -112,11 +116,11 @@ final class WaysInTest {
             forbidden.setSoTimeout(200);
             assertThat(echoes(forbidden, 1)).as("%s is filtered", server).isFalse();
             TrafficReading.Bytes counted = lab.counted(user);
+            assertThat(counted).as(server).isEqualTo(new TrafficReading.Bytes(BYTES + 100, BYTES + 100));
 
             long start = System.nanoTime();
             lab.driver.removeUsers(way, List.of(user));
-            own.setSoTimeout(500);
-            await(server).pollDelay(Duration.ZERO).atMost(LONG).until(() -> !echoes(own, 1));
+            awaitClosed(own);
             System.out.printf(
                     "%s %s: served %d each way, counted %s, cut in %d ms%n",
                     app.format, way, BYTES + 100, counted, (System.nanoTime() - start) / 1_000_000);
@@ -125,6 +129,35 @@ final class WaysInTest {
             assertThat(udp.receives(100)).as("%s gets no more UDP", server).isFalse();
             assertThat(echoes(other, 1)).as("the neighbor of %s", server).isTrue();
             assertThat(exchange(otherUdp, server)).isEqualTo(otherPeer);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"XRAY", "SING_BOX", "MIHOMO"})
+    void anAppFallsBackWhenTheFirstWayIsClosed(SubscriptionFormat format) throws Exception {
+        long user = 10L + format.ordinal();
+        var spare = (ProfileEntry.Server) lab.admit("grpc-reality", user);
+        var closed = new InboundEndpoint(
+                WaysFixture.HOST, 1, "a.test", spare.target().publicKey(), "ab");
+        List<ProfileEntry> group = List.of(
+                new ProfileEntry.Server("usual", closed, spare.account(), "eu"),
+                new ProfileEntry.Server("spare", spare.target(), spare.account(), "eu"));
+        HttpServer web = HttpServer.create(new InetSocketAddress(WaysFixture.HOST, 0), 0);
+        web.createContext("/", exchange -> exchange.sendResponseHeaders(204, -1));
+        web.start();
+        // Here the internet is on the loopback address, which profiles keep out of the VPN.
+        UnaryOperator<String> local = text -> text.replace(
+                        "https://www.gstatic.com",
+                        "http://127.0.0.1:" + web.getAddress().getPort())
+                .replace("127.0.0.0/8", "127.9.0.0/16");
+        try (VpnApp app = new VpnApp(format, group, directory, local)) {
+            await().atMost(LONG).ignoreExceptions().until(() -> {
+                try (Socket socket = connect(app, "")) {
+                    return echoes(socket, BYTES) && lab.counted(user).up() >= BYTES;
+                }
+            });
+        } finally {
+            web.stop(0);
         }
     }
 
@@ -138,7 +171,7 @@ final class WaysInTest {
                 try (Socket socket = connect(app, way + "/1")) {
                     assertThat(echoes(socket, 1)).isTrue();
                     lab.driver.removeUsers(way, List.of(1L));
-                    await().atMost(LONG).until(() -> !echoes(socket, 1));
+                    awaitClosed(socket);
                 }
             }
         }
@@ -271,6 +304,15 @@ final class WaysInTest {
         udp.send(lab.udpEcho.getLocalPort(), 100);
         assertThat(udp.receives(20_000)).as("UDP beside %s", server).isTrue();
         return lab.udpPeers.getLast();
+    }
+
+    /** A connection that only stalls fails with a time-out. */
+    private static void awaitClosed(Socket socket) throws IOException {
+        try {
+            assertThat(socket.getInputStream().read()).isNegative();
+        } catch (SocketException e) {
+            assertThat(e).hasMessageContaining("reset");
+        }
     }
 
     private static boolean echoes(Socket socket, int bytes) {
