@@ -30,6 +30,7 @@ public final class SecretSealer {
 
     private final Supplier<SealKeys> keys;
     private final RandomSource random;
+    private final GcmCipherPool ciphers = new GcmCipherPool();
 
     /** Seals with the current one of these keys and opens with all. */
     public SecretSealer(SealKeys keys, RandomSource random) {
@@ -54,7 +55,8 @@ public final class SecretSealer {
         SealKey key = keys.get().current();
         byte[] nonce = random.bytes(NONCE_BYTES);
         try {
-            byte[] sealed = cipher(Cipher.ENCRYPT_MODE, key, nonce, place).doFinal(secret);
+            byte[] sealed = ciphers.use(cipher ->
+                    prepare(cipher, Cipher.ENCRYPT_MODE, key, nonce, place).doFinal(secret));
             byte[] box = ByteBuffer.allocate(HEAD_BYTES + sealed.length)
                     .put(HexFormat.of().parseHex(key.id()))
                     .put(nonce)
@@ -77,7 +79,8 @@ public final class SecretSealer {
         SealKey key = keys.get().named(keyId(box)).orElseThrow(() -> refused(place));
         byte[] nonce = Arrays.copyOfRange(box, SealKey.ID_BYTES, HEAD_BYTES);
         try {
-            return cipher(Cipher.DECRYPT_MODE, key, nonce, place).doFinal(box, HEAD_BYTES, box.length - HEAD_BYTES);
+            return ciphers.use(cipher -> prepare(cipher, Cipher.DECRYPT_MODE, key, nonce, place)
+                    .doFinal(box, HEAD_BYTES, box.length - HEAD_BYTES));
         } catch (GeneralSecurityException e) {
             throw refused(place);
         }
@@ -107,8 +110,8 @@ public final class SecretSealer {
         return HexFormat.of().formatHex(box, 0, SealKey.ID_BYTES);
     }
 
-    private static Cipher cipher(int mode, SealKey key, byte[] nonce, String place) throws GeneralSecurityException {
-        Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+    private static Cipher prepare(Cipher cipher, int mode, SealKey key, byte[] nonce, String place)
+            throws GeneralSecurityException {
         cipher.init(mode, key.secret(), new GCMParameterSpec(TAG_BYTES * 8, nonce));
         cipher.updateAAD(("covey seal 1\0" + key.id() + "\0" + place).getBytes(StandardCharsets.UTF_8));
         return cipher;

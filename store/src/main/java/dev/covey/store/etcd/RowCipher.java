@@ -3,6 +3,7 @@ package dev.covey.store.etcd;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.pki.RandomSource;
+import dev.covey.pki.seal.GcmCipherPool;
 import dev.covey.pki.seal.SealKeys;
 import dev.covey.pki.seal.SealKeys.SealKey;
 import dev.covey.runtime.keyspace.Bytes;
@@ -46,6 +47,7 @@ public final class RowCipher {
 
     private final Supplier<Optional<SealKeys>> keys;
     private final RandomSource random;
+    private final GcmCipherPool ciphers = new GcmCipherPool();
 
     /**
      * Creates a cipher.
@@ -72,8 +74,8 @@ public final class RowCipher {
                 .array();
         int clear = clearBytes(row, stored);
         try {
-            cipher(Cipher.ENCRYPT_MODE, key, row, stored)
-                    .doFinal(stored, clear, HEAD_BYTES + value.length() - clear, stored, clear);
+            ciphers.use(cipher -> prepare(cipher, Cipher.ENCRYPT_MODE, key, row, stored)
+                    .doFinal(stored, clear, HEAD_BYTES + value.length() - clear, stored, clear));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every JDK has AES-GCM", e);
         }
@@ -111,11 +113,11 @@ public final class RowCipher {
                 .orElse(KeyValue.UNREADABLE);
     }
 
-    private static Bytes decrypt(SealKey key, Bytes row, byte[] stored) {
+    private Bytes decrypt(SealKey key, Bytes row, byte[] stored) {
         int clear = clearBytes(row, stored);
         try {
-            byte[] plain = cipher(Cipher.DECRYPT_MODE, key, row, stored)
-                    .doFinal(stored, clear, stored.length - Integer.BYTES - clear);
+            byte[] plain = ciphers.use(cipher -> prepare(cipher, Cipher.DECRYPT_MODE, key, row, stored)
+                    .doFinal(stored, clear, stored.length - Integer.BYTES - clear));
             return isForWitnesses(row) ? content(stored) : Bytes.wrap(plain);
         } catch (AEADBadTagException e) {
             return KeyValue.UNREADABLE;
@@ -124,9 +126,9 @@ public final class RowCipher {
         }
     }
 
-    /** Returns a cipher that has authenticated the row's key and the part of the value that is not encrypted. */
-    private static Cipher cipher(int mode, SealKey key, Bytes row, byte[] stored) throws GeneralSecurityException {
-        Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+    /** Initializes a cipher, and authenticates the row's key and the part of the value that is not encrypted. */
+    private static Cipher prepare(Cipher cipher, int mode, SealKey key, Bytes row, byte[] stored)
+            throws GeneralSecurityException {
         cipher.init(mode, key.secret(), new GCMParameterSpec(TAG_BYTES * 8, stored, SealKey.ID_BYTES, NONCE_BYTES));
         cipher.updateAAD(CONTEXT.shared());
         cipher.updateAAD(ByteBuffer.allocate(Integer.BYTES).putInt(row.length()).array());
