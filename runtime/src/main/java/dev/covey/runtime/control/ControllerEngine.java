@@ -188,10 +188,8 @@ public final class ControllerEngine implements StepLoop.Step {
     }
 
     private void changed(RowChange change, Resources resources) {
-        for (Controller controller : registry.controllers()) {
-            if (controller.inputs().stream().anyMatch(change.key()::startsWith)) {
-                controller.touched(change, resources).forEach(key -> touch(controller, key));
-            }
+        for (Controller controller : registry.readersOf(change.key())) {
+            controller.touched(change, resources).forEach(key -> touch(controller, key));
         }
     }
 

@@ -4,6 +4,7 @@ import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.runtime.store.CommitCondition;
 import dev.covey.runtime.store.RowMutation;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +12,10 @@ import java.util.Optional;
 
 /** The engine's set of controllers, which enforces unique names and a single writer per row. Immutable. */
 public final class ControllerRegistry {
+    private record Input(String prefix, Controller reader) {}
+
     private final List<Controller> controllers;
+    private final List<Input> inputs = new ArrayList<>();
 
     /**
      * Registers the controllers.
@@ -27,6 +31,7 @@ public final class ControllerRegistry {
                 throw new IllegalArgumentException("two controllers '" + controller.name() + "'");
             }
             controller.outputs().forEach(output -> claim(writers, output, controller));
+            controller.inputs().forEach(prefix -> inputs.add(new Input(prefix, controller)));
         }
     }
 
@@ -43,6 +48,17 @@ public final class ControllerRegistry {
     /** Returns all controllers in registration order. */
     public List<Controller> controllers() {
         return controllers;
+    }
+
+    /** Returns the controllers that have a row among their inputs, in registration order. */
+    List<Controller> readersOf(String row) {
+        List<Controller> readers = new ArrayList<>();
+        for (Input input : inputs) {
+            if (row.startsWith(input.prefix()) && !readers.contains(input.reader())) {
+                readers.add(input.reader());
+            }
+        }
+        return readers;
     }
 
     /** The controller with a name. */
