@@ -220,7 +220,7 @@ final class AgentSessionHandler {
                                 .nodeOf(new Key(Kind.INBOUND, inbound))
                                 .equals(Optional.of(session.node()))));
         context.barrier()
-                .then(
+                .thenAnswerHeartbeat(
                         session.key("heartbeat"),
                         () -> session.send(FromMaster.newBuilder().setHeartbeat(seen(session, heartbeat))));
     }

@@ -21,6 +21,12 @@ public final class LeadershipBarrier {
     /** Minimum interval between confirmations, so that thousands of agents share one. */
     private static final Duration APART = Duration.ofMillis(10);
 
+    /**
+     * The same while only heartbeats wait. Agents wait for twice the longest gap between answers, and at least 2.5 s,
+     * so up to 250 ms do not delay a failover.
+     */
+    private static final Duration HEARTBEATS_APART = Duration.ofMillis(200);
+
     private static final Duration OVERDUE = Duration.ofSeconds(1);
 
     private final Epoch epoch;
@@ -30,6 +36,7 @@ public final class LeadershipBarrier {
     private boolean asking;
     private OptionalLong unconfirmedSince = OptionalLong.empty();
     private long notBefore = Long.MIN_VALUE;
+    private long heartbeatsNotBefore = Long.MIN_VALUE;
 
     LeadershipBarrier(Epoch epoch, StoreLeadership leadership, DispatchMailbox mailbox) {
         this.epoch = epoch;
@@ -40,6 +47,16 @@ public final class LeadershipBarrier {
     /** Runs an action once leadership is confirmed. Replaces a pending action with the same key. */
     public void then(String key, Runnable what) {
         waiting.put(key, what);
+        heartbeatsNotBefore = Long.MIN_VALUE;
+    }
+
+    /** Like {@link #then}, for the answer to a heartbeat, which waits longer for others to share its confirmation. */
+    void thenAnswerHeartbeat(String key, Runnable answer) {
+        waiting.put(key, answer);
+    }
+
+    private long nextAt() {
+        return Math.max(notBefore, heartbeatsNotBefore);
     }
 
     /** Cancels pending actions whose keys start with a prefix. */
@@ -49,12 +66,13 @@ public final class LeadershipBarrier {
 
     /** Starts a confirmation if any action is pending. */
     void begin(long nanos) {
-        if (asking || isIdle() || nanos < notBefore) {
+        if (asking || isIdle() || nanos < nextAt()) {
             return;
         }
         asking = true;
         unconfirmedSince = OptionalLong.of(unconfirmedSince.orElse(nanos));
         notBefore = nanos + APART.toNanos();
+        heartbeatsNotBefore = nanos + HEARTBEATS_APART.toNanos();
         Map<String, Runnable> asked = new LinkedHashMap<>(waiting);
         waiting.clear();
         leadership.confirm().whenComplete((ok, failure) -> mailbox.post(() -> ended(asked, failure == null, nanos)));
@@ -92,6 +110,6 @@ public final class LeadershipBarrier {
 
     /** How long until a confirmation can begin; empty if nothing waits or one is under way. */
     Optional<Duration> due(long nanos) {
-        return asking || isIdle() ? Optional.empty() : Optional.of(Duration.ofNanos(Math.max(0, notBefore - nanos)));
+        return asking || isIdle() ? Optional.empty() : Optional.of(Duration.ofNanos(Math.max(0, nextAt() - nanos)));
     }
 }
