@@ -35,7 +35,8 @@ export async function drag(page: Page, inbound: string, target: string): Promise
     await page.mouse.move(to.x - 30, to.y + 10, { steps: 8 });
     const held = await page.locator(".react-flow__connection").count();
     if (held > 0) {
-      await page.mouse.move(to.x + to.width / 2, to.y + to.height / 2, { steps: 4 });
+      // The map may have moved since the target was measured.
+      await page.locator(target).hover({ force: true });
     }
     await page.mouse.up();
     if (held > 0) {
