@@ -28,6 +28,7 @@ final class DocumentedCommandsTest {
             "docs/vpn.md",
             "docs/split-tunnelling.md",
             "docs/ways-in.md",
+            "docs/abuse.md",
             "docs/users.md",
             "docs/traffic-and-devices.md",
             "docs/command-line.md",
