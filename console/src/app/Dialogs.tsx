@@ -1,4 +1,4 @@
-import { type ComponentType, type LazyExoticComponent, Suspense, lazy } from "react";
+import { type ComponentType, Suspense, lazy } from "react";
 import { apiPath, clusterPath } from "~/api/paths";
 import { RemoveDialog } from "~/forms/RemoveDialog";
 import { RemoveNode } from "~/forms/RemoveNode";
@@ -6,7 +6,7 @@ import { useItem } from "~/live/hooks";
 import type { KindName, Kinds } from "~/live/store";
 import type { OpenDialog } from "./useDialog";
 
-type Form<P> = LazyExoticComponent<ComponentType<P & { onClose(): void }>>;
+type Form<P> = ComponentType<P & { onClose(): void }>;
 
 const PLAIN: Record<string, Form<{ id: string }>> = {
   connect: lazy(() => import("~/forms/ConnectServer")),
@@ -14,6 +14,8 @@ const PLAIN: Record<string, Form<{ id: string }>> = {
   "link-cluster": lazy(() => import("~/forms/LinkCluster")),
   join: lazy(() => import("~/forms/AddNode")),
   "new-inbound": lazy(() => import("~/forms/NewInbound")),
+  "inbound-rules": about("inbounds", () => import("~/forms/InboundRules")),
+  "inbound-connections": about("inbounds", () => import("~/forms/SearchConnections")),
   "new-elastic": lazy(() => import("~/forms/NewElastic")),
   "new-instance": lazy(() => import("~/forms/NewInstance")),
   traffic: lazy(() => import("~/pages/users/TrafficDialog")),

@@ -18,6 +18,8 @@ export type DialogKind =
   | "forget-cluster"
   | "join"
   | "new-inbound"
+  | "inbound-rules"
+  | "inbound-connections"
   | "edit-inbound"
   | "delete-inbound"
   | "new-instance"

@@ -7,6 +7,7 @@ import { SelectField } from "~/ui/SelectField";
 import { Notice } from "~/ui/Notice";
 import { Switch } from "~/ui/Switch";
 import { FormDialog } from "./FormDialog";
+import { HOP_FIELDS, HopFields, hopChanges, hopFields } from "./HopFields";
 import { MasqueradeServer, serverFields, serverSettings } from "./MasqueradeServer";
 import { PORT_ERROR, parsePort } from "./inbound";
 import { SiteProblem, isSiteProblem } from "./SiteProblem";
@@ -36,6 +37,8 @@ export default function EditInbound(props: { item: Inbound; onClose(): void }) {
   const [server, setServer] = useState(() => serverFields(item));
   const [detailsBefore] = useState(() => wayValues(item));
   const [details, setDetails] = useState(detailsBefore);
+  const [hopsBefore] = useState(() => hopFields(item));
+  const [hops, setHops] = useState(hopsBefore);
   const [portError, setPortError] = useState<string>();
   const edit = useEdit("inbounds", item, apiPath("inbounds/{inbound}", item.id), props.onClose);
   const { problem } = edit.action;
@@ -51,6 +54,7 @@ export default function EditInbound(props: { item: Inbound; onClose(): void }) {
       edit.save(
         {
           ...rest,
+          ...hopChanges(hopsBefore, hops),
           ...wayChanges(detailsBefore, details),
           ...(remote ? {} : serverSettings(server)),
           ...(allowedNetworks === undefined ? {} : { allowedNetworks: networks }),
@@ -70,6 +74,7 @@ export default function EditInbound(props: { item: Inbound; onClose(): void }) {
       submit="Save"
       action={edit.action}
       fields={[
+        ...HOP_FIELDS,
         ...WAY_FIELDS,
         "name",
         "port",
@@ -111,6 +116,7 @@ export default function EditInbound(props: { item: Inbound; onClose(): void }) {
         </>
       ) : null}
       <WayFields way={item} value={details} problem={problem} onChange={setDetails} />
+      <HopFields entry={item.node} value={hops} problem={problem} onChange={setHops} />
       <SiteProblem problem={problem} onForce={() => submit({ force: true })} />
       <SelectField
         label="Route"

@@ -8,6 +8,7 @@ import { SelectField } from "~/ui/SelectField";
 import { Notice } from "~/ui/Notice";
 import { Switch } from "~/ui/Switch";
 import { FormDialog } from "./FormDialog";
+import { HOP_FIELDS, HopFields, hopChanges, hopFields } from "./HopFields";
 import { MasqueradeServer, serverFields, serverSettings } from "./MasqueradeServer";
 import { PORT_ERROR, freePort, nodeReason, parsePort } from "./inbound";
 import { WayFields } from "./WayFields";
@@ -40,6 +41,7 @@ export default function NewInbound(props: { id: string; onClose(): void }) {
   const [details, setDetails] = useState(() => wayValues());
   const way = wayOf(wayLabel);
   const reality = way.security === "reality";
+  const [hops, setHops] = useState(() => hopFields());
   const [portError, setPortError] = useState<string>();
   const action = useCreate("inbounds", create, props.onClose);
   const free = useMemo(() => freePort(inbounds, fields.node), [inbounds, fields.node]);
@@ -63,6 +65,7 @@ export default function NewInbound(props: { id: string; onClose(): void }) {
         blockTorrents,
         ...served,
         ...way,
+        ...hopChanges(hopFields(), hops),
         ...wayChanges(wayValues(), details),
       };
       void action.run({ body, force });
@@ -78,7 +81,7 @@ export default function NewInbound(props: { id: string; onClose(): void }) {
       description="An entry point into the VPN on one worker."
       submit="Create inbound"
       action={action}
-      fields={[...WAY_FIELDS, "name", "node", "port", "masquerade", "localPort", "route"]}
+      fields={[...HOP_FIELDS, ...WAY_FIELDS, "name", "node", "port", "masquerade", "localPort", "route"]}
       reason={workers.length === 0 ? "There is no worker yet. Connect a server first." : undefined}
       onSubmit={() => submit()}
       shown={isSiteProblem(action.problem)}
@@ -138,6 +141,7 @@ export default function NewInbound(props: { id: string; onClose(): void }) {
         </>
       ) : null}
       <WayFields way={way} value={details} problem={action.problem} onChange={setDetails} />
+      <HopFields entry={fields.node} value={hops} problem={action.problem} onChange={setHops} />
       <SiteProblem problem={action.problem} onForce={() => submit(true)} />
       <SelectField
         label="Route"

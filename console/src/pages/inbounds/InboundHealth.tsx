@@ -6,6 +6,8 @@ const LABELS: Record<InboundReason, string> = {
   noData: "No data from server",
   unreachable: "Unreachable from your servers",
   masqueradeDown: "Masquerade site unavailable",
+  hopBroken: "A hop is broken",
+  hopDrained: "A hop is out of service",
   suspect: "Active, but probes fail",
 };
 

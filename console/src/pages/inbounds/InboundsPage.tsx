@@ -109,6 +109,7 @@ function Row(props: { inbound: Inbound; menu: React.ReactNode; onOpen(): void })
       <td data-label="Server">
         {inbound.nodeName}
         <span className={t["muted"]}>:{inbound.port}</span>
+        {inbound.hopNames.map((name) => ` → ${name}`)}
       </td>
       <td data-label="Route">{inbound.routeName || <span className={t["muted"]}>None</span>}</td>
       <td data-label="Way in">
@@ -135,7 +136,7 @@ function Row(props: { inbound: Inbound; menu: React.ReactNode; onOpen(): void })
 
 function matches(inbound: Inbound, query: string): boolean {
   const { name, nodeName, routeName, masquerade } = inbound;
-  const text = [name, nodeName, routeName, masquerade, inbound.way, ...inbound.serverNames].join(
+  const text = [name, ...inbound.hopNames, nodeName, routeName, masquerade, inbound.way, ...inbound.serverNames].join(
     " ",
   );
   return text.toLowerCase().includes(query.trim().toLowerCase());

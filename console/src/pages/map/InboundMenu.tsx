@@ -1,4 +1,4 @@
-import { CornerUpRight, Pencil, Trash2, Unplug } from "lucide-react";
+import { CornerUpRight, Pencil, Search, ShieldBan, Trash2, Unplug } from "lucide-react";
 import type { Inbound, Route } from "~/api/types/vpn";
 import { useDialog } from "~/app/useDialog";
 import { MenuGroup, MenuItem, MenuLine } from "~/ui/Menu";
@@ -40,6 +40,20 @@ export function InboundMenu(props: {
         onSelect={() => show("edit-inbound", inbound.id)}
       >
         Edit…
+      </MenuItem>
+      <MenuItem
+        icon={<ShieldBan size={14} />}
+        reason={reason}
+        onSelect={() => show("inbound-rules", inbound.id)}
+      >
+        Abuse controls…
+      </MenuItem>
+      <MenuItem
+        icon={<Search size={14} />}
+        reason={inbound.connectionLogSeconds === 0 ? "It keeps no log" : reason}
+        onSelect={() => show("inbound-connections", inbound.id)}
+      >
+        Search the connection log…
       </MenuItem>
       <MenuItem
         icon={<Trash2 size={14} />}

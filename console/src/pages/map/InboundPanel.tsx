@@ -10,7 +10,7 @@ import { Fact, Facts } from "~/ui/Facts";
 import { Menu } from "~/ui/Menu";
 import { Notice } from "~/ui/Notice";
 import { State } from "~/ui/State";
-import { day } from "~/util/time";
+import { day, span } from "~/util/time";
 import styles from "./panel.module.css";
 
 export function InboundPanel(props: { inbound: Inbound }) {
@@ -66,6 +66,11 @@ export function InboundPanel(props: { inbound: Inbound }) {
               {inbound.nodeName}
             </button>
           </Fact>
+          {inbound.hops.map((hop, at) => (
+            <Fact key={hop} name={`Hop ${at + 2}`}>
+              {inbound.hopNames[at]}, port {inbound.hopPorts[at]}
+            </Fact>
+          ))}
           <Fact name="Route">{inbound.routeName || "None: no user is sent here"}</Fact>
           <Fact name="Users online">{online.toLocaleString("en")}</Fact>
           <Fact name="Port">{inbound.port}</Fact>
@@ -75,6 +80,12 @@ export function InboundPanel(props: { inbound: Inbound }) {
             </Fact>
           ))}
           <Fact name="Torrents">{inbound.blockTorrents ? "Blocked" : "Allowed"}</Fact>
+          <Fact name="Blocked ports">
+            {[...(inbound.allowSmtp ? [] : ["25"]), ...inbound.blockedPorts].join(", ") || "None"}
+          </Fact>
+          <Fact name="Connection log">
+            {inbound.connectionLogSeconds === 0 ? "Off" : span(inbound.connectionLogSeconds)}
+          </Fact>
           <Fact name="Private networks">{inbound.allowedNetworks.join(", ") || "Blocked"}</Fact>
           {inbound.security === "reality" ? (
             <>

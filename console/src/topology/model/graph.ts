@@ -1,10 +1,12 @@
 import type { Node } from "~/api/types/cluster";
 import type { Inbound, Route } from "~/api/types/vpn";
+import { type Hop, hopsOf } from "./hops";
 
 /** A worker and its inbounds: one card on the map. */
 export interface Worker {
   node: Node;
   inbounds: readonly Inbound[];
+  hops: readonly Hop[];
 }
 
 export interface RouteItem {
@@ -32,13 +34,18 @@ export function topologyOf(
   routes: readonly Route[],
 ): Topology {
   const byNode = groupBy(inbounds, (i) => i.node);
+  const hops = groupBy(inbounds.flatMap(hopsOf), (hop) => hop.node);
   const byRoute = groupBy(inbounds, (i) => i.route);
   const known = new Set(routes.map((r) => r.id));
   return {
     masters: nodes.filter((n) => n.roles.includes("master") || n.roles.includes("witness")),
     workers: nodes
       .filter((n) => n.roles.includes("worker"))
-      .map((node) => ({ node, inbounds: byNode.get(node.id) ?? [] })),
+      .map((node) => ({
+        node,
+        inbounds: byNode.get(node.id) ?? [],
+        hops: hops.get(node.id) ?? [],
+      })),
     routes: routes.map((route) => routeItem(route, colourOf(routes, route), byRoute)),
     loose: inbounds.filter((i) => i.route === "" || !known.has(i.route)),
   };

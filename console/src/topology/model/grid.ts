@@ -39,7 +39,7 @@ export function placeWorkers(workers: readonly Worker[], columns: number, left: 
   for (let first = 0; first < workers.length; first += columns) {
     const row = workers.slice(first, first + columns);
     row.forEach((worker, at) => {
-      const height = workerHeight(worker.inbounds.length);
+      const height = workerHeight(worker.inbounds.length + worker.hops.length);
       boxes.set(worker.node.id, { x: left + at * pitch, y, width: SIZE.worker.width, height });
       bottom = Math.max(bottom, y + height);
     });

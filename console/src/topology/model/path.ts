@@ -21,3 +21,9 @@ export function detourPath(from: Point, to: Point, via: Detour): string {
     `C${via.exit + bend} ${via.alley} ${to.x - bend} ${to.y} ${to.x} ${to.y}`,
   ].join("");
 }
+
+/** The SVG path from one hop to the next. Both ends are on the left edge of a card. */
+export function hopPath(from: Point, to: Point): string {
+  const bend = Math.min(72, 28 + Math.abs(to.y - from.y) / 8);
+  return `M${from.x} ${from.y}C${from.x - bend} ${from.y} ${to.x - bend} ${to.y} ${to.x} ${to.y}m-6 -4l6 4l-6 4`;
+}

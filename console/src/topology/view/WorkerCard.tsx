@@ -8,14 +8,19 @@ import { sentence } from "~/util/words";
 import type { Worker } from "../model/graph";
 import styles from "./Card.module.css";
 import { Figures, Online } from "./Figures";
+import { HopRow } from "./HopRow";
 import type { CardProps } from "./MasterCard";
 import { nodeState } from "./nodeState";
 
 /** A worker's card: its state, metrics and inbounds. */
 export function WorkerCard(
-  props: CardProps & { worker: Worker; children(inbound: Inbound): ReactNode },
+  props: CardProps & {
+    worker: Worker;
+    anchors?(inbound: Inbound): ReactNode;
+    children(inbound: Inbound): ReactNode;
+  },
 ) {
-  const { node, inbounds } = props.worker;
+  const { node, inbounds, hops } = props.worker;
   const { word, tone } = nodeState(node, useStale());
   const plain = word === "Ready";
   return (
@@ -36,12 +41,17 @@ export function WorkerCard(
       <div className={styles["figures"]}>
         <Figures node={node.id} />
       </div>
-      {inbounds.length === 0 ? (
+      {inbounds.length + hops.length === 0 ? (
         <p className={styles["bare"]}>No inbound yet: it carries no traffic</p>
       ) : (
         <ul className={styles["inbounds"]}>
           {inbounds.map((inbound) => (
             <li key={inbound.id}>{props.children(inbound)}</li>
+          ))}
+          {hops.map((hop) => (
+            <li key={hop.inbound.id}>
+              <HopRow hop={hop}>{props.anchors?.(hop.inbound)}</HopRow>
+            </li>
           ))}
         </ul>
       )}

@@ -16,7 +16,8 @@ export type HeadingFlow = FlowNode<{ title: string; text: string }, "heading">;
 export type AnyFlow = MasterFlow | WorkerFlow | RouteFlow | LooseFlow | HeadingFlow;
 export type LineFlow = Edge<{ line: Line; faded: boolean; via: Detour | undefined }, "line">;
 export type ControlFlow = Edge<{ lost: boolean }, "control">;
-export type AnyEdge = LineFlow | ControlFlow;
+export type HopFlow = Edge<{ colour: number | undefined; live: boolean; faded: boolean }, "hop">;
+export type AnyEdge = LineFlow | HopFlow | ControlFlow;
 
 export const LOOSE = "loose";
 
@@ -77,7 +78,37 @@ export function flowEdges(topology: Topology, layout: Layout, choice: Choice | n
     data: { line, faded: !belongs(line, choice), via: layout.detours.get(line.inbound) },
   }));
   // With several columns, the lines from the master would run behind cards.
-  return layout.columns > 1 ? lines : [...controlEdges(topology), ...lines];
+  const control = layout.columns > 1 ? [] : controlEdges(topology);
+  return [...control, ...lines, ...hopEdges(topology, choice)];
+}
+
+/** One line to each later hop of a chain. Those of a selected inbound lie above the cards. */
+function hopEdges(topology: Topology, choice: Choice | null): HopFlow[] {
+  const workers = new Set(topology.workers.map((w) => w.node.id));
+  return topology.workers
+    .flatMap((w) => w.hops)
+    .filter((hop) => workers.has(hop.from))
+    .map(({ inbound, from, node, number }) => ({
+      id: `hop:${inbound.id}:${number}`,
+      type: "hop",
+      source: workerId(from),
+      sourceHandle: chainHandle(inbound.id),
+      target: workerId(node),
+      targetHandle: chainHandle(inbound.id),
+      focusable: false,
+      zIndex: choice?.id === inbound.id ? 1 : 0,
+      data: {
+        colour: topology.routes.find((r) => r.route.id === inbound.route)?.colour,
+        live: inbound.status.state === "Active",
+        faded:
+          choice !== null &&
+          ![inbound.id, inbound.route, inbound.node, ...inbound.hops].includes(choice.id),
+      },
+    }));
+}
+
+export function chainHandle(inbound: string): string {
+  return `chain:${inbound}`;
 }
 
 function controlEdges(topology: Topology): ControlFlow[] {

@@ -7,9 +7,9 @@ import {
 import { useHistory } from "~/live/hooks";
 import { cx } from "~/util/cx";
 import { thickness } from "../model/edges";
-import { detourPath } from "../model/path";
+import { detourPath, hopPath } from "../model/path";
 import { colourVar } from "./colours";
-import type { LineFlow, ControlFlow } from "./flow";
+import type { LineFlow, HopFlow, ControlFlow } from "./flow";
 import styles from "./flow.module.css";
 
 function LineEdge(props: EdgeProps<LineFlow>) {
@@ -38,6 +38,22 @@ function LineEdge(props: EdgeProps<LineFlow>) {
       style={{
         stroke: colourVar(data.line.colour),
         strokeWidth: thickness(sample?.online ?? 0),
+      }}
+    />
+  );
+}
+
+function HopEdge(props: EdgeProps<HopFlow>) {
+  const { colour, faded, live } = props.data ?? {};
+  return (
+    <BaseEdge
+      id={props.id}
+      path={hopPath({ x: props.sourceX, y: props.sourceY }, { x: props.targetX, y: props.targetY })}
+      interactionWidth={0}
+      className={cx(styles["line"], faded && styles["faded"], !live && styles["dead"])}
+      style={{
+        stroke: colour === undefined ? "var(--idle-dot)" : colourVar(colour),
+        strokeWidth: 1.75,
       }}
     />
   );
@@ -75,4 +91,4 @@ export function DragLine(props: ConnectionLineComponentProps) {
   );
 }
 
-export const edgeTypes = { line: LineEdge, control: ControlEdge };
+export const edgeTypes = { line: LineEdge, hop: HopEdge, control: ControlEdge };

@@ -8,6 +8,7 @@ import {
   type MasterFlow,
   type RouteFlow,
   type WorkerFlow,
+  chainHandle,
   routeId,
 } from "./flow";
 import styles from "./flow.module.css";
@@ -59,6 +60,7 @@ function WorkerNode({ data }: NodeProps<WorkerFlow>) {
       />
       <WorkerCard
         worker={data.worker}
+        anchors={chainAnchors}
         selected={choice?.kind === "node" && choice.id === node.id}
         onSelect={() => choose({ kind: "node", id: node.id })}
       >
@@ -73,14 +75,17 @@ function WorkerNode({ data }: NodeProps<WorkerFlow>) {
               onSelect={select}
               menu={menuOf(inbound)}
               grip={
-                <Handle
-                  id={inbound.id}
-                  type="source"
-                  position={Position.Right}
-                  className={styles["grip"]}
-                  isConnectable={reason === undefined}
-                  onClick={select}
-                />
+                <>
+                  {inbound.hops.length > 0 ? chainAnchors(inbound) : null}
+                  <Handle
+                    id={inbound.id}
+                    type="source"
+                    position={Position.Right}
+                    className={styles["grip"]}
+                    isConnectable={reason === undefined}
+                    onClick={select}
+                  />
+                </>
               }
             />
           );
@@ -88,6 +93,20 @@ function WorkerNode({ data }: NodeProps<WorkerFlow>) {
       </WorkerCard>
     </>
   );
+}
+
+/** Where the lines of a chain meet a row. */
+function chainAnchors(inbound: { id: string }) {
+  return (["source", "target"] as const).map((type) => (
+    <Handle
+      key={type}
+      id={chainHandle(inbound.id)}
+      type={type}
+      position={Position.Left}
+      className={styles["anchor"]}
+      isConnectable={false}
+    />
+  ));
 }
 
 function RouteNode({ data }: NodeProps<RouteFlow>) {

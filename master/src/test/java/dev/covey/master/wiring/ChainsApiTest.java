@@ -24,10 +24,9 @@ final class ChainsApiTest {
                 .node("b", NodeRole.WORKER)
                 .node("c", NodeRole.WORKER)
                 .node("m", NodeRole.MASTER);
-        assertThat(create("'name':'chain','node':'master-1','hops':['c','b']")
-                        .json()
-                        .path("hopNames"))
-                .hasToString("[\"c\",\"b\"]");
+        JsonNode chain =
+                create("'name':'chain','node':'master-1','hops':['c','b']").json();
+        assertThat(chain.path("hopNames")).as(chain.toString()).hasToString("[\"c\",\"b\"]");
     }
 
     @AfterEach
