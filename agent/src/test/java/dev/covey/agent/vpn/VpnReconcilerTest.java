@@ -1,5 +1,7 @@
 package dev.covey.agent.vpn;
 
+import dev.covey.wire.v1.ChainItem;
+import dev.covey.agent.vpn.driver.VpnDriver;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.agent.platform.desired.DesiredState;
@@ -78,7 +80,23 @@ final class VpnReconcilerTest {
     }
 
     @Test
-    void changingOneUserMakesOneDriverCallAndTouchesNoOtherUser() {
+    void aLaterHopAndAnEntryThatHasLostAHopAdmitNoUser() {
+Item.Builder entry = inbound("a", 443, "").toBuilder();
+Item.Builder hop = inbound("b-hop2", 444, "").toBuilder();
+hop.getInboundBuilder().getEgressBuilder().getChainBuilder().setCredential("previous");
+want(entry.build(), hop.build(), user(1));
+step();
+entry.getInboundBuilder().getEgressBuilder().setChain(ChainItem.getDefaultInstance());
+want(entry.build());
+step();
+want(user(2));
+step();
+
+assertThat(vpn.users).isEqualTo(Map.of("a", Map.of(), "b-hop2", Map.of(VpnDriver.HOP_USER, "previous")));
+}
+
+@Test
+void changingOneUserMakesOneDriverCallAndTouchesNoOtherUser() {
         want(inbound("a", 443, "r1"), user(1), user(2, "r1"));
         step();
         vpn.takeCalls();
