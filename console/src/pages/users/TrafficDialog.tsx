@@ -49,7 +49,7 @@ export default function TrafficDialog(props: { item?: User; onClose(): void }) {
           {data ? (
             <>
               <TrafficBars traffic={data} />
-              <Segments
+              <Segments<Group>
                 label="Group by"
                 value={group}
                 choices={groups.map((value) => ({

@@ -1,4 +1,4 @@
-import { Plus, Users } from "lucide-react";
+import { ChartColumn, Plus, Users } from "lucide-react";
 import { useCallback, useMemo } from "react";
 import { asProblem } from "~/api/problem";
 import type { User } from "~/api/types/vpn";
@@ -70,6 +70,13 @@ export default function UsersPage() {
       text={`Accounts of the VPN: each has one link for all servers. Dates are in ${zone}.`}
       actions={
         <>
+          <Button
+            icon={<ChartColumn size={15} />}
+            reason={session.role === "reseller" ? "Open it from a user's menu." : undefined}
+            onClick={() => show("traffic")}
+          >
+            Traffic
+          </Button>
           <BulkMenu reason={reason} />
           {create}
         </>
