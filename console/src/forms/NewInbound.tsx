@@ -81,7 +81,16 @@ export default function NewInbound(props: { id: string; onClose(): void }) {
       description="An entry point into the VPN on one worker."
       submit="Create inbound"
       action={action}
-      fields={[...HOP_FIELDS, ...WAY_FIELDS, "name", "node", "port", "masquerade", "localPort", "route"]}
+      fields={[
+        ...HOP_FIELDS,
+        ...WAY_FIELDS,
+        "name",
+        "node",
+        "port",
+        "masquerade",
+        "localPort",
+        "route",
+      ]}
       reason={workers.length === 0 ? "There is no worker yet. Connect a server first." : undefined}
       onSubmit={() => submit()}
       shown={isSiteProblem(action.problem)}

@@ -136,8 +136,14 @@ function Row(props: { inbound: Inbound; menu: React.ReactNode; onOpen(): void })
 
 function matches(inbound: Inbound, query: string): boolean {
   const { name, nodeName, routeName, masquerade } = inbound;
-  const text = [name, ...inbound.hopNames, nodeName, routeName, masquerade, inbound.way, ...inbound.serverNames].join(
-    " ",
-  );
+  const text = [
+    name,
+    ...inbound.hopNames,
+    nodeName,
+    routeName,
+    masquerade,
+    inbound.way,
+    ...inbound.serverNames,
+  ].join(" ");
   return text.toLowerCase().includes(query.trim().toLowerCase());
 }

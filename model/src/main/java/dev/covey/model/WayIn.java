@@ -122,7 +122,7 @@ public record WayIn(Protocol protocol, Transport transport, Security security, S
     /** Whether the core can take the account. A wrong one could break the inbound for all its users. */
     public boolean accepts(VpnAccount account) {
         boolean flowFits = account.flow().isEmpty() || account.flow().equals(flow());
-        boolean cipherFits = usesUdpPort() && legacy()
+        boolean cipherFits = (usesUdpPort() && legacy())
                 ? CIPHERS.contains(account.cipher()) && !account.cipher().startsWith("2022")
                 : account.cipher().equals(cipher);
         boolean secretFits = switch (protocol) {

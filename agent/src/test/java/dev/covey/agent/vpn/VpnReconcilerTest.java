@@ -1,16 +1,16 @@
 package dev.covey.agent.vpn;
 
-import dev.covey.wire.v1.ChainItem;
-import dev.covey.agent.vpn.driver.VpnDriver;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.desired.DesiredStateStore;
 import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.agent.platform.time.ClusterTimeEstimate;
+import dev.covey.agent.vpn.driver.VpnDriver;
 import dev.covey.runtime.time.FakeClock;
 import dev.covey.wire.SetHash;
 import dev.covey.wire.UserCredentials;
+import dev.covey.wire.v1.ChainItem;
 import dev.covey.wire.v1.InboundItem;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.ItemStatus;
@@ -81,22 +81,22 @@ final class VpnReconcilerTest {
 
     @Test
     void aLaterHopAndAnEntryThatHasLostAHopAdmitNoUser() {
-Item.Builder entry = inbound("a", 443, "").toBuilder();
-Item.Builder hop = inbound("b-hop2", 444, "").toBuilder();
-hop.getInboundBuilder().getEgressBuilder().getChainBuilder().setCredential("previous");
-want(entry.build(), hop.build(), user(1));
-step();
-entry.getInboundBuilder().getEgressBuilder().setChain(ChainItem.getDefaultInstance());
-want(entry.build());
-step();
-want(user(2));
-step();
+        Item.Builder entry = inbound("a", 443, "").toBuilder();
+        Item.Builder hop = inbound("b-hop2", 444, "").toBuilder();
+        hop.getInboundBuilder().getEgressBuilder().getChainBuilder().setCredential("previous");
+        want(entry.build(), hop.build(), user(1));
+        step();
+        entry.getInboundBuilder().getEgressBuilder().setChain(ChainItem.getDefaultInstance());
+        want(entry.build());
+        step();
+        want(user(2));
+        step();
 
-assertThat(vpn.users).isEqualTo(Map.of("a", Map.of(), "b-hop2", Map.of(VpnDriver.HOP_USER, "previous")));
-}
+        assertThat(vpn.users).isEqualTo(Map.of("a", Map.of(), "b-hop2", Map.of(VpnDriver.HOP_USER, "previous")));
+    }
 
-@Test
-void changingOneUserMakesOneDriverCallAndTouchesNoOtherUser() {
+    @Test
+    void changingOneUserMakesOneDriverCallAndTouchesNoOtherUser() {
         want(inbound("a", 443, "r1"), user(1), user(2, "r1"));
         step();
         vpn.takeCalls();

@@ -157,7 +157,8 @@ final class DerivedCommandsTest {
         assertThat(covey(INBOUND + " --route europe --block-torrents --allow-network 10.20.0.0/16,10.30.0.0/16"))
                 .contains("on node 'master-1', port 8446.", "can now reach 10.20.0.0/16, 10.30.0.0/16")
                 .doesNotContain("refresh");
-        assertThat(lines("inbound list").getFirst()).isEqualTo("NAME NODE PORT ROUTE MASQUERADE STATE ONLINE WHY");
+        assertThat(lines("inbound list").getFirst())
+                .isEqualTo("NAME NODE HOPS PORT ROUTE WAY MASQUERADE STATE ONLINE WHY");
         assertThat(covey("inbound update front --no-probes")).doesNotContain("refresh");
         assertThat(lines("inbound show front")).contains("Route europe", "BitTorrent blocked", "Probes off");
 

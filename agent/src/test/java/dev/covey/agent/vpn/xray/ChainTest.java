@@ -1,10 +1,5 @@
 package dev.covey.agent.vpn.xray;
 
-import dev.covey.wire.EndpointItems;
-import dev.covey.model.InboundEndpoint;
-import dev.covey.wire.v1.InboundItem;
-import dev.covey.model.WayIn;
-import dev.covey.wire.XrayOutbound;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -12,11 +7,16 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.covey.agent.vpn.driver.InboundConfig;
 import dev.covey.agent.vpn.driver.TrafficReading.Bytes;
 import dev.covey.agent.vpn.driver.VpnDriver;
-import dev.covey.wire.v1.EgressItem;
-import java.io.IOException;
+import dev.covey.model.InboundEndpoint;
+import dev.covey.model.WayIn;
 import dev.covey.model.WayIn.Protocol;
-import dev.covey.model.WayIn.Transport;
 import dev.covey.model.WayIn.Security;
+import dev.covey.model.WayIn.Transport;
+import dev.covey.wire.EndpointItems;
+import dev.covey.wire.XrayOutbound;
+import dev.covey.wire.v1.EgressItem;
+import dev.covey.wire.v1.InboundItem;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -31,12 +31,12 @@ final class ChainTest extends XrayFixture {
 
     private static final String LINK = "33333333-3333-4333-8333-333333333333";
     private static final String OPEN_AT_ENTRY = "127.0.0.2";
-private static final String SERVER_KEY = "A".repeat(22) + "==";
-private static final List<WayIn> OTHER_WAYS = List.of(
-new WayIn(Protocol.VLESS, Transport.XHTTP, Security.REALITY, "/x", ""),
-new WayIn(Protocol.TROJAN, Transport.GRPC, Security.REALITY, "x", ""),
-new WayIn(Protocol.VMESS, Transport.WS, Security.NONE, "/x", ""),
-new WayIn(Protocol.SHADOWSOCKS, Transport.TCP, Security.NONE, "", "2022-blake3-aes-128-gcm"));
+    private static final String SERVER_KEY = "A".repeat(22) + "==";
+    private static final List<WayIn> OTHER_WAYS = List.of(
+            new WayIn(Protocol.VLESS, Transport.XHTTP, Security.REALITY, "/x", ""),
+            new WayIn(Protocol.TROJAN, Transport.GRPC, Security.REALITY, "x", ""),
+            new WayIn(Protocol.VMESS, Transport.WS, Security.NONE, "/x", ""),
+            new WayIn(Protocol.SHADOWSOCKS, Transport.TCP, Security.NONE, "", "2022-blake3-aes-128-gcm"));
 
     private final InetAddress server = AbuseTest.ownLoopbackAddress();
     private final List<VpnDriver> hops = new ArrayList<>();
@@ -64,7 +64,9 @@ new WayIn(Protocol.SHADOWSOCKS, Transport.TCP, Security.NONE, "", "2022-blake3-a
             await().atMost(LONG).until(() -> counted(2).equals(new Bytes(1_000_000, 1_000_000)));
             theExitFiltersTcpAndUdp(two);
             tlsIsCountedWhileItFlowsAndIsCut(one, "a", 1);
-for (WayIn way : OTHER_WAYS) { canBeTheEntry(way, middle); }
+            for (WayIn way : OTHER_WAYS) {
+                canBeTheEntry(way, middle);
+            }
             assertThat(hops)
                     .allSatisfy(
                             hop -> assertThat(hop.read().orElseThrow().users()).isEmpty());
@@ -89,21 +91,32 @@ for (WayIn way : OTHER_WAYS) { canBeTheEntry(way, middle); }
     }
 
     private void canBeTheEntry(WayIn way, InboundConfig next) throws Exception {
-boolean reality = way.security() == Security.REALITY;
-long user = 10L + OTHER_WAYS.indexOf(way);
-InboundConfig entry = InboundConfig.of(InboundItem.newBuilder().setId("way-" + user).setProtocol("way").setWay(EndpointItems.item(way)).setPort(RealCore.freePort()).setMasqueradeHost("localhost").setMasqueradePort(lab.site().port())
-.setPrivateKey(reality ? keys.privateKey() : SERVER_KEY).addShortIds("ab12").setBlockTorrents(true).setEgress(towards(next)).build());
-driver.open(entry, Map.of(user, ONE));
-InboundEndpoint to = new InboundEndpoint("127.0.0.1", entry.port(), way, "localhost", "", reality ? keys.publicKey() : SERVER_KEY, "ab12", "");
-try (VpnClient client = VpnClient.withOutbound(xray, directory, XrayOutbound.of(to, way.account(ONE)));
- UdpSession udp = new UdpSession(client, new InetSocketAddress(server, 0))) {
-assertThat(udp.passes(new byte[100])).as(way.title()).isTrue();
-tlsIsCountedWhileItFlowsAndIsCut(client, entry.id(), user);
-}
-driver.close(entry.id());
-}
+        boolean reality = way.security() == Security.REALITY;
+        long user = 10L + OTHER_WAYS.indexOf(way);
+        InboundConfig entry = InboundConfig.of(InboundItem.newBuilder()
+                .setId("way-" + user)
+                .setProtocol("way")
+                .setWay(EndpointItems.item(way))
+                .setPort(RealCore.freePort())
+                .setMasqueradeHost("localhost")
+                .setMasqueradePort(lab.site().port())
+                .setPrivateKey(reality ? keys.privateKey() : SERVER_KEY)
+                .addShortIds("ab12")
+                .setBlockTorrents(true)
+                .setEgress(towards(next))
+                .build());
+        driver.open(entry, Map.of(user, ONE));
+        InboundEndpoint to = new InboundEndpoint(
+                "127.0.0.1", entry.port(), way, "localhost", "", reality ? keys.publicKey() : SERVER_KEY, "ab12", "");
+        try (VpnClient client = VpnClient.withOutbound(xray, directory, XrayOutbound.of(to, way.account(ONE)));
+                UdpSession udp = new UdpSession(client, new InetSocketAddress(server, 0))) {
+            assertThat(udp.passes(new byte[100])).as(way.title()).isTrue();
+            tlsIsCountedWhileItFlowsAndIsCut(client, entry.id(), user);
+        }
+        driver.close(entry.id());
+    }
 
-private void theExitFiltersTcpAndUdp(VpnClient client) throws IOException {
+    private void theExitFiltersTcpAndUdp(VpnClient client) throws IOException {
         assertNothingLeavesAtTheEntry(client);
         try (UdpSession udp = new UdpSession(client, new InetSocketAddress(server, 443))) {
             assertThat(udp.passes(new byte[1200])).as("QUIC's port").isTrue();

@@ -61,15 +61,16 @@ final class VpnClient implements AutoCloseable {
     }
 
     /** Starts Xray with this one outbound. */
-static VpnClient withOutbound(Path binary, Path directory, Object outbound) throws IOException {
-int socks = RealCore.freePort();
-Object inbound = Map.of("listen", "127.0.0.1", "port", socks, "protocol", "socks", "settings", Map.of("udp", true));
-Path config = Files.createTempFile(directory, "client", ".json");
-Files.write(config, Json.bytes(Map.of("inbounds", List.of(inbound), "outbounds", List.of(outbound))));
-return new VpnClient(List.of(binary.toString(), "run", "-config", config.toString()), socks);
-}
+    static VpnClient withOutbound(Path binary, Path directory, Object outbound) throws IOException {
+        int socks = RealCore.freePort();
+        Object inbound =
+                Map.of("listen", "127.0.0.1", "port", socks, "protocol", "socks", "settings", Map.of("udp", true));
+        Path config = Files.createTempFile(directory, "client", ".json");
+        Files.write(config, Json.bytes(Map.of("inbounds", List.of(inbound), "outbounds", List.of(outbound))));
+        return new VpnClient(List.of(binary.toString(), "run", "-config", config.toString()), socks);
+    }
 
-int socksPort() {
+    int socksPort() {
         return socks;
     }
 
