@@ -24,7 +24,6 @@ test("a Trojan inbound is created and its route gets a fallback", async ({ page,
   await page.getByRole("button", { name: "Create inbound" }).click();
   await expect(page.getByText("is required for TLS")).toBeVisible();
   await page.getByLabel("Domain", { exact: true }).fill("vpn.example.org");
-  await page.screenshot({ path: "/tmp/w/a.png" });
   await page.getByText("Another certificate").click();
   await page.getByRole("switch", { name: "Self-signed" }).click();
   await page.getByRole("button", { name: "Create inbound" }).click();
@@ -35,7 +34,6 @@ test("a Trojan inbound is created and its route gets a fallback", async ({ page,
   await page.getByRole("button", { name: `Actions for ${route}` }).click();
   await page.getByRole("menuitem", { name: "Add a fallback" }).click();
   await choose(page, "Way in", "Shadowsocks");
-  await page.screenshot({ path: "/tmp/w/b.png" });
   await page.getByRole("button", { name: "Add fallback" }).click();
-  await expect(page.getByText("Troy (shadowsocks)")).toBeVisible();
+  await expect(page.getByText("Frankfurt 1 (shadowsocks)")).toBeVisible();
 });

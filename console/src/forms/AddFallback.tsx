@@ -22,7 +22,7 @@ export default function AddFallback(props: { item: Route; onClose(): void }) {
     <FormDialog
       scope="topology"
       title={`Add a fallback to ${props.item.name}`}
-      description="Each inbound gets a second way in, on the same port where possible. Apps with a sing-box, Mihomo or Xray profile switch by themselves; others show one more line."
+      description="Each of its servers gets a second way in, on the same port where possible. Apps with a sing-box, Mihomo or Xray profile switch by themselves; others show one more line."
       submit="Add fallback"
       action={action}
       fields={["serverName"]}

@@ -211,7 +211,8 @@ public final class VpnReconciler implements StepLoop.Step {
     /** A listener must not pass connections on to one that is not open yet. */
     private List<Map.Entry<String, AssignedInbound>> innerFirst() {
         return table.inbounds().entrySet().stream()
-                .sorted(Comparator.comparing(entry -> placed.containsKey(entry.getKey()) && placed.get(entry.getKey()).placement().handshakes()))
+                .sorted(Comparator.comparing(entry -> placed.containsKey(entry.getKey())
+                        && placed.get(entry.getKey()).placement().handshakes()))
                 .toList();
     }
 

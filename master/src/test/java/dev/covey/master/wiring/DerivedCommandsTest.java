@@ -171,6 +171,20 @@ final class DerivedCommandsTest {
     }
 
     @Test
+    void waysInAreChosenWithOptions() {
+        covey("route create europe");
+        covey(INBOUND + " --route europe --no-enabled");
+        assertThat(covey("route add-fallback europe")).contains("has a fallback");
+        String shared = " --node master-1 --port 8446 --server-name vpn.example.org";
+        covey("inbound create troy --protocol trojan --self-signed" + shared);
+        covey("inbound create cdn --transport ws" + shared);
+        covey("inbound update cdn --advertise cdn.example.org:443 --advertise 192.0.2.7:443?sni=cdn.example.org");
+        assertThat(covey("inbound list")).contains("front (grpc)", "Trojan + TLS", "VLESS + WebSocket + TLS");
+        assertThat(tried("inbound create x --node master-1 --protocol trojan").err())
+                .contains("--server-name is required for TLS");
+    }
+
+    @Test
     void aFlagReachesTheApiForOneResourceAndForSeveral() {
         cluster.fixture.site = SiteProbe.Finding.UNREACHABLE;
         assertThat(tried(INBOUND).err()).contains("not reachable");

@@ -92,7 +92,7 @@ public record PortLayout(int port, List<Group> groups) {
     public static List<PortLayout> of(Collection<InboundConfig> inbounds) {
         Map<Integer, Map<List<String>, List<InboundConfig>>> ports = new TreeMap<>();
         inbounds.stream()
-                .sorted(Comparator.comparing(PortLayout::rank).thenComparing(InboundConfig::id))
+                .sorted(Comparator.comparingInt(PortLayout::rank).thenComparing(InboundConfig::id))
                 .forEach(each -> ports.computeIfAbsent(each.port(), _ -> new LinkedHashMap<>())
                         .computeIfAbsent(each.serverNames(), _ -> new ArrayList<>())
                         .add(each));

@@ -138,7 +138,8 @@ public final class RecordSchemas {
                 .withCustomDefinitionProvider((type, _) -> special(type, root));
         config.forFields()
                 .withIgnoreCheck(field -> field.getRawMember().getDeclaringClass() != root
-                        && field.getAnnotation(Setting.class) != null && field.getAnnotation(Setting.class).writeOnly())
+                        && field.getAnnotation(Setting.class) != null
+                        && field.getAnnotation(Setting.class).writeOnly())
                 .withPropertyNameOverrideResolver(field -> Optional.ofNullable(field.getAnnotation(JsonProperty.class))
                         .map(JsonProperty::value)
                         .orElse(null))
