@@ -8,6 +8,7 @@ import dev.covey.runtime.store.PendingChanges;
 import dev.covey.runtime.store.StoreRow;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Caches decoded resources by row revision, so that large lists decode only what changed. It takes a fixed share of the
@@ -26,6 +27,12 @@ public final class ResourceCache {
     private final long maxBytes;
     private long usedBytes;
 
+    /** A write's result is read by each of its checks in turn, before it has a revision. */
+    private record Uncommitted(
+            StoreRow row, Optional<StoreRow> status, Resource<ResourceSpec, ResourceStatus> resource) {}
+
+    private volatile @Nullable Uncommitted lastUncommitted;
+
     /** Creates an empty cache. */
     public ResourceCache() {
         this(Runtime.getRuntime().maxMemory() / HEAP_SHARE);
@@ -38,7 +45,12 @@ public final class ResourceCache {
     Resource<ResourceSpec, ResourceStatus> read(Key key, StoreRow row, Optional<StoreRow> status) {
         long statusRevision = status.map(StoreRow::modRevision).orElse(0L);
         if (row.modRevision() == PendingChanges.REVISION || statusRevision == PendingChanges.REVISION) {
-            return Resources.decode(key, row, status);
+            Uncommitted last = lastUncommitted;
+            if (last == null || !last.row().equals(row) || !last.status().equals(status)) {
+                last = new Uncommitted(row, status, Resources.decode(key, row, status));
+                lastUncommitted = last;
+            }
+            return last.resource();
         }
         Entry entry = entries.get(key);
         if (entry != null && entry.spec() == row.modRevision() && entry.status() == statusRevision) {

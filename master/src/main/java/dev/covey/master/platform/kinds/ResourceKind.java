@@ -27,6 +27,7 @@ import dev.covey.model.Type;
 import dev.covey.model.ValueFormat;
 import dev.covey.runtime.resource.Resources;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +50,7 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
     private final Class<? extends Record> view;
     private final Map<String, KindWrite> writes = new LinkedHashMap<>();
     private final Map<String, Class<? extends Record>> requests = new LinkedHashMap<>();
+    private final Map<String, Function<WriteRequest, Command>> parts = new HashMap<>();
     private final List<Option> switches = new ArrayList<>();
     private final List<Note> notes = new ArrayList<>();
     private final List<Reference<S, T>> references = new ArrayList<>();
@@ -303,6 +305,11 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
         return write(verb).command().apply(request);
     }
 
+    /** Returns a write for use within another of its writes, whose result is then checked only once, as a whole. */
+    public Command part(String verb, WriteRequest request) {
+        return Objects.requireNonNull(parts.get(verb), verb).apply(request);
+    }
+
     /** Returns the kind that it declares. */
     public Kind kind() {
         return type.kind();
@@ -321,6 +328,7 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
         int status = verb.name().equals(KindWrite.CREATE) ? 201 : deletes ? 204 : 200;
         var response = deletes ? EndpointDoc.Payload.NONE : EndpointDoc.Payload.of(view);
         var doc = new EndpointDoc(type.kind().plural(), verb.summary(), request, status, response).with(flags);
+        parts.put(verb.name(), command);
         writes.put(
                 verb.name(),
                 new KindWrite(verb, doc, write -> guarded(write, checked(deletes, write, command.apply(write)))));

@@ -69,12 +69,12 @@ final class UserImport {
         ObjectNode settings = changedSettings(digests);
         Resource<UserSpec, UserStatus> user;
         if (known.isEmpty()) {
-            user = write(users.command("create", WriteRequest.of("", settings.put("name", name))));
+            user = write(users.part("create", WriteRequest.of("", settings.put("name", name))));
             rows.put(idRow, Json.utf8(user.id()));
         } else {
             user = settings.isEmpty()
                     ? known.get()
-                    : write(users.command("update", WriteRequest.of(known.get().id(), settings)));
+                    : write(users.part("update", WriteRequest.of(known.get().id(), settings)));
         }
         List<DeviceInfo> devices =
                 devices().filter(device -> !digests.contains(device.id())).toList();

@@ -5,12 +5,12 @@ import dev.covey.wire.AccountNumbers;
 import dev.covey.wire.SetHash;
 import dev.covey.wire.v1.ImportedSecretItem;
 import dev.covey.wire.v1.Item;
+import dev.covey.wire.v1.UserItem;
 import java.util.ArrayList;
 import java.util.List;
 
 /** An imported secret of a user who may connect. Only the workers of its routes get it. */
-record ImportedAssignment(
-        UserAssignment user, long number, AccessGroupKey access, ImportedSecretItem secret, SetHash hash)
+record ImportedAssignment(UserItem user, long number, AccessGroupKey access, ImportedSecretItem secret, SetHash hash)
         implements AccountAssignment {
     /**
      * Returns the accounts on those routes that the user may still use.
@@ -20,6 +20,8 @@ record ImportedAssignment(
     static List<ImportedAssignment> of(UserAssignment user, List<ImportedSecret> secrets, long version) {
         List<String> allowed = user.access().routes();
         List<ImportedAssignment> accounts = new ArrayList<>();
+        UserItem own =
+                user.item("").getUser().toBuilder().clearNodeKey().clearRoutes().build();
         long slot = version * ImportedSecret.MAX_PER_USER;
         for (ImportedSecret secret : secrets) {
             long number = AccountNumbers.imported(user.number(), slot++);
@@ -29,20 +31,18 @@ record ImportedAssignment(
                     .toList());
             if (!access.routes().isEmpty()) {
                 ImportedSecretItem sent = secret.toItem();
-                accounts.add(new ImportedAssignment(
-                        user, number, access, sent, SetHash.of(item(user, number, access, sent))));
+                accounts.add(
+                        new ImportedAssignment(own, number, access, sent, SetHash.of(item(own, number, access, sent))));
             }
         }
         return List.copyOf(accounts);
     }
 
-    private static Item item(UserAssignment user, long number, AccessGroupKey access, ImportedSecretItem secret) {
+    private static Item item(UserItem user, long number, AccessGroupKey access, ImportedSecretItem secret) {
         return Item.newBuilder()
                 .setKey(UserAssignment.key(number))
-                .setUser(user.item("").getUser().toBuilder()
+                .setUser(user.toBuilder()
                         .setNumber(number)
-                        .clearNodeKey()
-                        .clearRoutes()
                         .addAllRoutes(access.routes())
                         .setImported(secret))
                 .build();

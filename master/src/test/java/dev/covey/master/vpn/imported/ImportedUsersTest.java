@@ -163,7 +163,7 @@ final class ImportedUsersTest {
         assertThat(fixture.store.view().list("x/panel/")).isEmpty();
     }
 
-    /** Gives panels a URL whose port is still in use, frees the port, and waits until the master has it. */
+    /** Gives panels a URL whose port was in use until now, and waits until the master has it. */
     private static TestApiClient takeOver(Consumer<String> configure) throws IOException {
         String url;
         try (ServerSocket panel = new ServerSocket(0)) {
