@@ -20,6 +20,7 @@
     <module>master</module>
     <module>agent</module>
     <module>cli</module>
+    <module>importer</module>
     <module>simulation</module>
     <module>node</module>
     <module>e2e</module>
@@ -48,6 +49,7 @@
     <picocli.version>4.7.7</picocli.version>
     <fastcsv.version>4.1.0</fastcsv.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
+    <sqlite-jdbc.version>3.54.1.0</sqlite-jdbc.version>
     <httpcore.version>5.4.4</httpcore.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.6</logback.version>
@@ -78,6 +80,7 @@
       <dependency><groupId>dev.covey</groupId><artifactId>covey-master</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       <dependency><groupId>dev.covey</groupId><artifactId>covey-agent</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.covey</groupId><artifactId>covey-cli</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.covey</groupId><artifactId>covey-importer</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.covey</groupId><artifactId>covey-node</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.covey</groupId><artifactId>covey-node</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
 

@@ -16,6 +16,7 @@
     <dependency><groupId>dev.covey</groupId><artifactId>covey-master</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-agent</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-cli</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.covey</groupId><artifactId>covey-importer</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-node</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-node</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-runtime</artifactId><type>test-jar</type><scope>test</scope></dependency>

@@ -17,6 +17,7 @@
     <dependency><groupId>dev.covey</groupId><artifactId>covey-wire</artifactId></dependency>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-master</artifactId></dependency>
     <dependency><groupId>dev.covey</groupId><artifactId>covey-agent</artifactId></dependency>
+    <dependency><groupId>dev.covey</groupId><artifactId>covey-importer</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>jul-to-slf4j</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>

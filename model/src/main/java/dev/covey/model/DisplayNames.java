@@ -18,6 +18,19 @@ public final class DisplayNames {
         return Normalizer.normalize(name, Normalizer.Form.NFC);
     }
 
+    /** Returns the closest valid name to a text from another program. */
+    public static String sanitized(String text) {
+        int[] printable = normalized(text)
+                .strip()
+                .codePoints()
+                .map(c -> isPrintable(c) ? c : '_')
+                .toArray();
+        String name = prefix(new String(printable, 0, printable.length), MAX_LENGTH);
+        return name.codePoints().anyMatch(DisplayNames::isVisible) && !name.equals(".") && !name.equals("..")
+                ? name
+                : "unnamed";
+    }
+
     /** Returns the start of a text: at most this many code points, without trailing blanks. */
     public static String prefix(String text, int codePoints) {
         return text.codePointCount(0, text.length()) <= codePoints

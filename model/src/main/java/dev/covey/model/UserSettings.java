@@ -53,9 +53,9 @@ public record UserSettings(
         Optional<Integer> addressLimit) {
 
     /** The longest duration of an account: 100 years. */
-    static final long MAX_SECONDS = 36_525L * 86_400;
+    public static final long MAX_SECONDS = 36_525L * 86_400;
 
-    static final int MAX_DEVICES = 1000;
+    public static final int MAX_DEVICES = 1000;
 
     public UserSettings {
         FieldChecks.range("dataLimitBytes", dataLimitBytes, 0, Long.MAX_VALUE);

@@ -7,6 +7,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.core.util.JsonRecyclerPools;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
@@ -60,6 +61,17 @@ public final class Json {
         }
     }
 
+    /** Initialized at first use. */
+    private static final class Commented {
+        static final JsonFactory LENIENT = FACTORY.rebuild()
+                .enable(
+                        JsonReadFeature.ALLOW_JAVA_COMMENTS,
+                        JsonReadFeature.ALLOW_YAML_COMMENTS,
+                        JsonReadFeature.ALLOW_TRAILING_COMMA)
+                .disable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                .build();
+    }
+
     private Json() {}
 
     /** Serializes a value to UTF-8 JSON. */
@@ -105,6 +117,11 @@ public final class Json {
     /** Converts an untrusted tree to a record, rejecting unknown and missing fields. */
     public static <T> T readStrict(JsonNode tree, Class<T> type) {
         return unwrap(() -> Mappers.STRICT.treeToValue(tree, type));
+    }
+
+    /** Parses another program's hand-written JSON, which may have comments, trailing commas and repeated fields. */
+    public static JsonNode readCommented(byte[] json) {
+        return unwrap(() -> TreeParser.parse(Commented.LENIENT, json));
     }
 
     /** Parses an untrusted JSON object. */

@@ -1,0 +1,34 @@
+package dev.covey.importer.panel;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Where and how a panel answers subscription links.
+ *
+ * @param urls what stands before a token, without a closing slash; the host {@code *} if the panel does not know its
+ *     own
+ * @param formats for those of the URLs that always serve one format, Covey's name of it
+ * @param secrets the keys that sign tokens
+ * @param certificateFile the panel's path of its HTTPS certificate; empty for none
+ * @param title the name that apps show; empty for none
+ */
+public record PanelLinks(
+        List<String> urls,
+        Map<String, String> formats,
+        List<String> secrets,
+        String certificateFile,
+        String keyFile,
+        String title) {
+    /** Joins an origin and a path, each with or without slashes at its ends. */
+    static String url(String origin, String path) {
+        String base = origin.contains("://") ? origin : "https://" + origin;
+        return (base.replaceAll("/+$", "") + "/" + path.replaceAll("^/+", "")).replaceAll("/+$", "");
+    }
+
+    /** Omits the secrets. */
+    @Override
+    public String toString() {
+        return "PanelLinks" + urls;
+    }
+}
