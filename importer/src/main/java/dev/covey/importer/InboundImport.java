@@ -1,0 +1,192 @@
+package dev.covey.importer;
+
+import static dev.covey.importer.ImportClient.ID_LABEL;
+import static dev.covey.importer.ImportClient.PANEL_LABEL;
+import static dev.covey.importer.ImportClient.VERSION_LABEL;
+import static dev.covey.importer.ImportClient.digest;
+import static dev.covey.importer.ImportClient.label;
+import static dev.covey.importer.ImportClient.name;
+
+import dev.covey.importer.panel.ImportNote;
+import dev.covey.importer.panel.PanelFiles;
+import dev.covey.importer.panel.PanelInbound;
+import dev.covey.model.FieldChecks;
+import dev.covey.model.ImportReport.ImportOutcome;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.WayIn;
+import dev.covey.model.json.Json;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Creates a panel's inbounds on workers, and updates those that the panel has changed since the last import. */
+final class InboundImport {
+    final List<ImportEntry> entries = new ArrayList<>();
+    final List<ImportNote> notes = new ArrayList<>();
+    final List<JsonNode> nodes;
+    final List<JsonNode> workers;
+
+    private final ImportClient client;
+    private final ImportOptions options;
+    private final FreeNames names = new FreeNames();
+    private final List<JsonNode> imported;
+    private final List<ImportClient.Write> creations = new ArrayList<>();
+    private final List<ImportClient.Write> updates = new ArrayList<>();
+
+    /** Where the users of one of the panel's inbounds go. */
+    record Target(String route, WayIn way) {}
+
+    /** Reads the cluster and chooses the workers; writes nothing. */
+    InboundImport(ImportClient client, ImportOptions options) {
+        this.client = client;
+        this.options = options;
+        List<JsonNode> all = client.list("inbounds");
+        all.forEach(inbound -> names.reserve(name(inbound)));
+        imported = all.stream()
+                .filter(inbound -> label(inbound, PANEL_LABEL).equals(options.name()))
+                .toList();
+        nodes = client.list("nodes");
+        workers = chooseWorkers();
+    }
+
+    private List<JsonNode> chooseWorkers() {
+        List<JsonNode> able = nodes.stream()
+                .filter(node -> has(node, "roles", "worker") && has(node, "purposes", "vpn"))
+                .toList();
+        String choices = able.stream()
+                .limit(10)
+                .map(ImportClient::name)
+                .collect(Collectors.joining(", ", "one of the VPN workers (", ")"));
+        if (!options.nodes().isEmpty()) {
+            return options.nodes().stream()
+                    .map(wanted -> able.stream()
+                            .filter(node -> name(node).equals(wanted)
+                                    || node.path("id").asString("").equals(wanted))
+                            .findFirst()
+                            .orElseThrow(() -> new ProblemException(new Problem.Invalid("node", choices, wanted))))
+                    .distinct()
+                    .toList();
+        }
+        FieldChecks.require(!imported.isEmpty() || able.size() == 1, "node", "is required: name " + choices + ".");
+        return imported.isEmpty() ? able : nodesOf(imported);
+    }
+
+    static boolean has(JsonNode node, String field, String value) {
+        return node.path(field).valueStream().anyMatch(each -> each.asString("").equals(value));
+    }
+
+    static String address(JsonNode node) {
+        return node.path("publicAddress").asString("");
+    }
+
+    private List<JsonNode> nodesOf(List<JsonNode> inbounds) {
+        return nodes.stream().filter(node -> on(node, inbounds).isPresent()).toList();
+    }
+
+    private static Optional<JsonNode> on(JsonNode node, List<JsonNode> inbounds) {
+        return inbounds.stream()
+                .filter(inbound -> inbound.path("node").equals(node.path("id")))
+                .findFirst();
+    }
+
+    /**
+     * Returns the targets by {@link PanelInbound#id}. An inbound that the cluster refuses has one too, so that its
+     * users are ready when a later import creates it.
+     */
+    Map<String, Target> run(List<PanelInbound> inbounds, PanelFiles files, RouteImport routes, boolean enabled) {
+        Map<String, Target> targets = new HashMap<>();
+        for (PanelInbound inbound : inbounds) {
+            var translator = new InboundTranslator(inbound, files);
+            Optional<String> obstacle = translator.obstacle();
+            if (obstacle.isPresent()) {
+                entries.add(new ImportEntry(
+                        inbound.name(),
+                        translator.summary(),
+                        ImportOutcome.SKIPPED,
+                        List.of(ImportNote.dropped(obstacle.get()))));
+            } else {
+                String route = routes.of(inbound);
+                targets.put(inbound.id(), new Target(route, translator.way()));
+                // A plan has not created the route.
+                place(
+                        inbound,
+                        routes.idOf(inbound),
+                        translator,
+                        Json.object().put("route", client.plan() ? "" : route).put("enabled", enabled));
+            }
+        }
+        List<String> current = inbounds.stream().map(routes::idOf).toList();
+        imported.stream()
+                .filter(inbound -> !current.contains(label(inbound, ID_LABEL)))
+                .forEach(inbound -> notes.add(ImportNote.changed(
+                        "The panel no longer has the inbound '%s'. You can delete it.".formatted(name(inbound)))));
+        client.bulk("inbounds", "update", updates.stream());
+        client.bulk("inbounds", "create", creations.stream());
+        return targets;
+    }
+
+    private void place(PanelInbound inbound, String id, InboundTranslator translator, ObjectNode atCreation) {
+        List<JsonNode> copies = imported.stream()
+                .filter(each -> label(each, ID_LABEL).equals(id))
+                .toList();
+        boolean wanted = (copies.isEmpty() || !options.nodes().isEmpty())
+                && (options.inbounds().isEmpty() || options.inbounds().contains(inbound.name()));
+        List<JsonNode> places = nodes.stream()
+                .filter(node -> on(node, copies).isPresent() || (wanted && workers.contains(node)))
+                .toList();
+        for (JsonNode worker : places) {
+            List<ImportNote> own = new ArrayList<>();
+            ObjectNode body = translator.settings(address(worker), hosts(inbound, worker, places), own);
+            String version = digest(body);
+            body.putObject("labels")
+                    .put(PANEL_LABEL, options.name())
+                    .put(ID_LABEL, id)
+                    .put(VERSION_LABEL, version);
+            Optional<JsonNode> old = on(worker, copies);
+            var entry = new ImportEntry(
+                    old.map(ImportClient::name).orElseGet(() -> names.claim(inbound.name(), name(worker))),
+                    translator.summary() + " on " + name(worker),
+                    old.isEmpty() ? ImportOutcome.NEW : ImportOutcome.UPDATED,
+                    own);
+            entries.add(entry);
+            if (old.isEmpty()) {
+                creations.add(new ImportClient.Write(
+                        entry.name, body.put("node", name(worker)).setAll(atCreation), entry::record));
+            } else if (label(old.get(), VERSION_LABEL).equals(version)) {
+                entry.outcome = ImportOutcome.UNCHANGED;
+            } else {
+                List<String> same = body.propertyNames().stream()
+                        .filter(field -> body.path(field).equals(old.get().path(field)))
+                        .toList();
+                updates.add(new ImportClient.Write(entry.name, body.without(same), entry::record));
+            }
+        }
+    }
+
+    /** Covey's own credentials are valid on one worker, so among several each advertises only its own address. */
+    private List<PanelInbound.Host> hosts(PanelInbound inbound, JsonNode worker, List<JsonNode> places) {
+        for (PanelInbound.Host host : inbound.hosts()) {
+            if (places.stream().noneMatch(node -> isAt(host, node))) {
+                notes.add(ImportNote.changed(
+                        places.size() == 1
+                                ? "Server lines name %s, which must lead to the worker '%s'."
+                                        .formatted(host.address(), name(worker))
+                                : "Cached server lines name %s, which must lead to one of the workers. New lines name the workers."
+                                        .formatted(host.address())));
+            }
+        }
+        return inbound.hosts().stream()
+                .filter(host -> places.size() == 1 || isAt(host, worker))
+                .toList();
+    }
+
+    private static boolean isAt(PanelInbound.Host host, JsonNode node) {
+        return host.address().isEmpty() || host.address().equalsIgnoreCase(address(node));
+    }
+}

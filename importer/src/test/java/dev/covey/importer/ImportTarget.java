@@ -1,0 +1,90 @@
+package dev.covey.importer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.covey.cli.client.ApiClient;
+import dev.covey.cli.client.ApiTarget;
+import dev.covey.importer.panel.PanelFiles;
+import dev.covey.master.platform.server.EmbeddedHttpServer;
+import dev.covey.master.platform.server.HttpLimits;
+import dev.covey.master.wiring.ApiFixture;
+import dev.covey.master.wiring.MasterApi;
+import dev.covey.model.ImportReport;
+import dev.covey.model.NodePorts;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.Type;
+import dev.covey.model.json.Json;
+import dev.covey.runtime.resource.ResourceSeeder;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+
+/** A master's real API on a store in memory, with one worker whose own ports are out of the panels' way. */
+final class ImportTarget implements AutoCloseable {
+    final ApiFixture fixture = new ApiFixture();
+    final ApiClient api;
+    final String linkOrigin;
+    private final MasterApi master;
+
+    ImportTarget(Path directory) throws IOException {
+        fixture.time.step(Duration.between(fixture.time.instant(), PanelSample.RECORDED));
+        new ResourceSeeder(fixture.store)
+                .change(
+                        Type.NODE,
+                        ApiFixture.NODE,
+                        node -> Json.read(Json.tree(node).set("ports", Json.tree(NodePorts.at(9440))), NodeSpec.class));
+        Optional<Path> socket = Optional.of(directory.resolve("api.sock"));
+        master = new MasterApi(
+                fixture.dependencies(),
+                new EmbeddedHttpServer.Listen("127.0.0.1", 0, Optional.empty(), HttpLimits.PUBLIC),
+                socket);
+        api = new ApiClient(new ApiTarget("https://127.0.0.1:1", ApiFixture.ROOT, Optional.empty(), socket));
+        try (ServerSocket free = new ServerSocket(0)) {
+            linkOrigin = "http://127.0.0.1:" + free.getLocalPort();
+        }
+    }
+
+    ImportReport plan(PanelSample sample, Path database) {
+        long before = revision();
+        ImportReport plan = run(
+                sample, database, new ImportOptions("old", List.of(), List.of(), List.of(), Optional.empty(), true));
+        assertThat(revision()).isEqualTo(before);
+        return plan;
+    }
+
+    /** Imports with the panel's paths on a free port, and checks that the plan has foretold the result. */
+    ImportReport apply(PanelSample sample, Path database) {
+        ImportReport plan = plan(sample, database);
+        List<String> urls = plan.urls().stream()
+                .map(url -> url.replaceFirst("^\\w+://[^/]+", linkOrigin))
+                .distinct()
+                .toList();
+        ImportReport result =
+                run(sample, database, new ImportOptions("old", List.of(), List.of(), urls, Optional.empty(), false));
+        assertThat(result.inbounds()).isEqualTo(plan.inbounds());
+        assertThat(result.users()).containsExactlyElementsOf(plan.users());
+        return result;
+    }
+
+    ImportReport run(PanelSample sample, Path database, ImportOptions options) {
+        return new PanelImport(sample.panel, PanelFiles.at(database), options).run(api, sample.read(database));
+    }
+
+    JsonNode get(String plural, String name) {
+        return api.get(ImportClient.path(plural, name)).json();
+    }
+
+    long revision() {
+        return fixture.store.view().revision();
+    }
+
+    @Override
+    public void close() {
+        master.close();
+        fixture.close();
+    }
+}

@@ -1,0 +1,176 @@
+package dev.covey.importer;
+
+import static dev.covey.importer.ImportClient.SELF;
+import static dev.covey.importer.PanelSample.MARZBAN;
+import static dev.covey.importer.PanelSample.XUI_2;
+import static dev.covey.importer.PanelSample.XUI_3;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.covey.model.ImportReport;
+import dev.covey.model.ImportReport.ImportItem;
+import dev.covey.model.ImportReport.ImportOutcome;
+import dev.covey.model.NodeRole;
+import dev.covey.runtime.resource.ResourceSeeder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+final class PanelImportTest {
+    private final Path directory;
+    private final ImportTarget cluster;
+
+    PanelImportTest(@TempDir Path directory) throws IOException {
+        this.directory = directory;
+        cluster = new ImportTarget(directory);
+    }
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    @Test
+    void aRepeatedImportBringsWhatIsNewAndKeepsWhatWasEdited() throws IOException, SQLException {
+        Path file = MARZBAN.copyTo(directory);
+        cluster.apply(MARZBAN, file);
+        cluster.api.patch(SELF + "/users/ben_50", Map.of("name", "ben", "note", "edited"));
+        cluster.api.patch(ImportClient.path("inbounds", "VMess Websocket"), Map.of("name", "ws", "port", 8081));
+        cluster.api.delete(SELF + "/users/abc");
+        new PanelSwitch(cluster.api, "old").set(false);
+        PanelSample.change(file, """
+                UPDATE users SET used_traffic = 500, expire = NULL WHERE username = 'ben_50';
+                DELETE FROM users WHERE username = 'anna';
+                INSERT INTO users (username, status) VALUES ('late', 'active');
+                UPDATE hosts SET address = 'new.example.com' WHERE address = 'fi.example.com'
+                """);
+
+        ImportReport report = cluster.apply(MARZBAN, file);
+
+        assertThat(changes(report.users()))
+                .containsExactlyInAnyOrder("UPDATED ben", "UPDATED anna", "NEW late", "SKIPPED abc");
+        assertThat(changes(report.inbounds())).containsExactly("UPDATED VLESS TCP REALITY");
+        JsonNode ben = cluster.get("users", "ben");
+        assertThat(ben.path("usedBytes").asLong()).isEqualTo(500);
+        assertThat(ben.path("note").asString()).isEqualTo("edited");
+        assertThat(ben.hasNonNull("expiresAt")).isFalse();
+        assertThat(cluster.get("inbounds", "ws").path("port").asInt()).isEqualTo(8081);
+        assertThat(cluster.get("inbounds", "ws").path("enabled").asBoolean()).isFalse();
+        assertThat(cluster.get("users", "anna").path("enabled").asBoolean()).isFalse();
+        cluster.apply(MARZBAN, MARZBAN.database());
+        assertThat(cluster.get("users", "anna").path("enabled").asBoolean()).isTrue();
+    }
+
+    @Test
+    void whatTheClusterAlreadyHasIsLeftAlone() {
+        cluster.api.post(SELF + "/users", Map.of("name", "anna"));
+        cluster.api.post("/v1/admins", Map.of("name", "reseller1", "role", "admin"));
+        cluster.api.post(
+                SELF + "/inbounds", Map.of("name", "own", "node", "m1", "port", 8080, "masquerade", "a.example"));
+
+        ImportReport report = cluster.apply(MARZBAN, MARZBAN.database());
+
+        assertThat(changes(report.inbounds())).contains("REFUSED VMess Websocket");
+        assertThat(changes(report.users())).contains("NEW anna (old)", "NEW Anna");
+        assertThat(cluster.get("users", "sold_one").hasNonNull("owner")).isFalse();
+        cluster.api.delete(SELF + "/inbounds/own");
+        assertThat(changes(cluster.apply(MARZBAN, MARZBAN.database()).inbounds()))
+                .containsExactly("NEW VMess Websocket");
+    }
+
+    @Test
+    void aSecondInstallationNeedsItsOwnName() {
+        cluster.apply(XUI_2, XUI_2.database());
+        new ResourceSeeder(cluster.fixture.store).node("w2", NodeRole.WORKER);
+        assertThatThrownBy(() -> cluster.run(XUI_3, XUI_3.database(), options("old")))
+                .hasMessageContaining("another installation");
+        assertThatThrownBy(() -> cluster.run(XUI_3, XUI_3.database(), options("second")))
+                .hasMessageContaining("node is required");
+        assertThat(changes(cluster.run(XUI_3, XUI_3.database(), options("second", "w2"))
+                        .users()))
+                .contains("NEW anna (second)")
+                .allMatch(change -> change.startsWith("NEW"));
+    }
+
+    @Test
+    void aSecondWorkerGetsTheSameKeysAndItsOwnAddress() {
+        cluster.apply(MARZBAN, MARZBAN.database());
+        new ResourceSeeder(cluster.fixture.store).node("w2", NodeRole.WORKER);
+        cluster.api.patch(SELF + "/nodes/w2", Map.of("publicAddress", "fi.example.com"));
+        ImportReport report = cluster.run(MARZBAN, MARZBAN.database(), options("old", "w2"));
+        assertThat(report.hasRefusals()).as(report::toString).isFalse();
+        JsonNode first = cluster.get("inbounds", "VLESS TCP REALITY");
+        JsonNode second = cluster.get("inbounds", "VLESS TCP REALITY (w2)");
+        assertThat(List.of("publicKey", "shortIds", "route"))
+                .allMatch(field -> first.required(field).equals(second.path(field)));
+        assertThat(first.path("advertise")).isEmpty();
+        assertThat(second.path("advertise")).hasToString("[\"fi.example.com\"]");
+    }
+
+    @Test
+    void oddUsersComeOverWithANote() throws IOException, SQLException {
+        Path file = MARZBAN.copyTo(directory);
+        PanelSample.change(file, """
+                UPDATE users SET username = ' a' || char(27) || '[2J', note = hex(zeroblob(3000)) WHERE id = 1;
+                UPDATE proxies SET settings = (SELECT settings FROM proxies WHERE id = 1) WHERE id = 2;
+                UPDATE proxies SET settings = '{}' WHERE id = 3;
+                UPDATE users SET used_traffic = 1.5, expire = 9999999999 WHERE id = 4;
+                UPDATE users SET expire = 1798256445779 WHERE id = 5;
+                UPDATE users SET on_hold_expire_duration = 99999999999 WHERE status = 'on_hold'
+                """);
+        ImportReport report = cluster.apply(MARZBAN, file);
+        assertThat(report.totals().created()).isEqualTo(43);
+        assertThat(String.join("\n", ImportReportText.lines(report)))
+                .contains("a_[2J", "4,000 characters", "has the same secret", "is not valid for its inbound")
+                .doesNotContain("\033");
+    }
+
+    @Test
+    void fallbacksShareThePortAndUnknownTransportsAreNamed() throws IOException {
+        Path file = MARZBAN.copyTo(directory);
+        Files.writeString(directory.resolve("xray_config.json"), """
+                {"inbounds": [ # as in Marzban's documentation
+                  {"tag": "Trojan TCP TLS", "protocol": "trojan", "port": "443",
+                   "settings": {"fallbacks": [{"path": "/vl", "dest": "@ws"}]}, "streamSettings": {"security": "tls"}},
+                  {"tag": "VLESS WS TLS", "protocol": "vless", "listen": "@ws",
+                   "streamSettings": {"network": "ws", "wsSettings": {"path": "vl?ed=2048"}}},
+                  {"tag": "grpc", "protocol": "vless", "port": 2, "streamSettings": {"network": "grpc",
+                   "security": "reality", "realitySettings": {"dest": 4000, "xver": 1, "serverNames": ["a.example"],
+                   "shortIds": [""], "privateKey": "oObbo2FxafZJ9NrlKCZ5aXTLg3gdeJn_CUjRduNMZXE"}}},
+                  {"tag": "kcp", "protocol": "vmess", "port": 3, "streamSettings": {"network": "kcp"}}]}
+                """);
+        ImportReport report = cluster.apply(MARZBAN, file);
+        assertThat(changes(report.inbounds()))
+                .as(report::toString)
+                .containsExactly("NEW Trojan TCP TLS", "NEW VLESS WS TLS", "NEW grpc", "SKIPPED kcp");
+        assertThat(cluster.get("inbounds", "VLESS WS TLS").toString())
+                .contains("\"port\":443", "\"security\":\"tls\"", "\"path\":\"/vl\"");
+        assertThat(cluster.get("inbounds", "grpc").toString()).contains("\"localPort\":4000", "\"path\":\"\"");
+    }
+
+    @Test
+    void thePlanFlagsMergedClientsAndLostInbounds() {
+        assertThat(ImportReportText.lines(cluster.plan(XUI_2, XUI_2.database())))
+                .anyMatch(line -> line.contains("4 users: Several clients share a subId"));
+        assertThat(changes(cluster.plan(XUI_3, XUI_3.database()).inbounds())).contains("SKIPPED Hysteria2");
+    }
+
+    private static ImportOptions options(String name, String... nodes) {
+        return new ImportOptions(name, List.of(nodes), List.of(), List.of(), Optional.of(false), false);
+    }
+
+    private static List<String> changes(List<ImportItem> items) {
+        return items.stream()
+                .filter(item -> item.outcome() != ImportOutcome.UNCHANGED)
+                .map(item -> item.outcome() + " " + item.name())
+                .toList();
+    }
+}
