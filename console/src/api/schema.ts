@@ -1202,6 +1202,42 @@ export interface ImportProgress {
   arrived: number;
 }
 
+export interface ImportRun {
+  running: boolean;
+  report: {
+    name: string;
+    planned: boolean;
+    started: boolean;
+    urls: string[];
+    totals: {
+      asTheyAre: number;
+      changed: number;
+      incomplete: number;
+      created: number;
+      updated: number;
+      refused: number;
+    };
+    notes: {
+      lost: boolean;
+      text: string;
+      users: number;
+    }[];
+    inbounds: {
+      name: string;
+      detail: string;
+      outcome: "new" | "updated" | "unchanged" | "skipped" | "refused";
+      notes: string[];
+    }[];
+    users: {
+      name: string;
+      detail: string;
+      outcome: "new" | "updated" | "unchanged" | "skipped" | "refused";
+      notes: string[];
+    }[];
+  } | null;
+  error: string;
+}
+
 export interface ImportUserRequest {
   panel: string;
   id: string;
@@ -2034,6 +2070,16 @@ export interface RunCommandRequest {
   command: string[];
   columns?: number | null;
   rows?: number | null;
+}
+
+export interface RunImportRequest {
+  software: string;
+  apply: boolean;
+  name?: string | null;
+  nodes?: string[] | null;
+  urls?: string[] | null;
+  start?: boolean | null;
+  anyVersion?: boolean | null;
 }
 
 export interface SaveInstancesRequest {
@@ -3332,6 +3378,16 @@ export interface Paths {
   };
   "/sub/{token}": {
     GET: { query: { format?: string; route?: string }; answer: Blob };
+  };
+  "imports/{upload}/files/{file}": {
+    PUT: { query: { offset?: number }; body: Blob; answer: undefined };
+  };
+  "imports/{upload}:run": {
+    POST: { body: RunImportRequest; answer: undefined };
+  };
+  "imports/{upload}": {
+    GET: { answer: ImportRun };
+    DELETE: { answer: undefined };
   };
   "config-files": {
     GET: { query: { path?: string }; answer: ConfigFiles };

@@ -12,3 +12,4 @@ export type Algorithm = api.Route["algorithm"];
 export type UserState = api.User["status"]["state"];
 export type UserLink = api.CheckedLinks;
 export type Panel = api.Panel;
+export type ImportReport = NonNullable<api.ImportRun["report"]>;

@@ -19,7 +19,7 @@ final class CommandListRenderer {
             new Group("Instances", "instance image volume pool flavor network keypair secret loadbalancer cloud"),
             new Group(
                     "Administration",
-                    "apply export config admin oidc token audit syslog backup cert mail webhook operation operations"),
+                    "apply export import config admin oidc token audit syslog backup cert mail webhook operation operations"),
             new Group(
                     "This machine",
                     "up create join server doctor reconnect leave uninstall login logout" + " completion help"));

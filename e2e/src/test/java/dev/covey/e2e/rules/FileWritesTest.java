@@ -32,7 +32,7 @@ final class FileWritesTest {
                     ContainerRoots CloudInitSeed RootDiskExporter VolumeMounts
                     ConfigFileTools ConfigWriter FetchedBackup ReleaseKeyring StoreDirectory
                     HostMonitor ConfinedDisk IdentityEraser
-                    DiskWatchdog
+                    DiskWatchdog SqliteReader ImportProcess
                     """,
             "sockets, locks, logs and other files that end with a process",
             """

@@ -33,6 +33,7 @@ final class LibraryFenceTest {
                 fence("tools.jackson.databind.cfg.", 1, "model.json"),
                 fence("com.fasterxml.jackson.", ANY, "model.json", "master"),
                 fence("org.snakeyaml.", 2, "cli.apply", "cli.output"),
+                fence("org.sqlite.", 1, "importer.database"),
                 fence("io.grpc.", ANY, "wire", "store", "agent.vpn.xray"),
                 fence(
                         "com.google.protobuf.",

@@ -11,6 +11,7 @@ import dev.covey.master.platform.auth.LocalRoot;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.vpn.SiteProbe;
+import dev.covey.master.vpn.uploads.ImportUploads;
 import dev.covey.pki.identity.MasterKeys;
 import dev.covey.pki.password.PasswordHasher;
 import dev.covey.pki.x509.TrustBundle;
@@ -24,6 +25,7 @@ import dev.covey.runtime.store.Store;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
@@ -87,6 +89,7 @@ public record ApiDependencies(String self, Machine machine, State state, Trust t
      * @param broker sends interactive requests to workers
      * @param dnsPorts rejects a port on which this master cannot serve DNS
      * @param routes tells at which of their addresses this master reaches the other members
+     * @param importer takes the console's uploads of other panels' files
      */
     public record External(
             ServerProvisioner provisioner,
@@ -97,5 +100,6 @@ public record ApiDependencies(String self, Machine machine, State state, Trust t
             HostAddresses host,
             NodeRequestBroker broker,
             IntConsumer dnsPorts,
-            MemberProber.AddressChoice routes) {}
+            MemberProber.AddressChoice routes,
+            Optional<ImportUploads> importer) {}
 }

@@ -105,6 +105,7 @@ import dev.covey.master.vpn.subscription.SubscriptionRoute;
 import dev.covey.master.vpn.subscription.SubscriptionService;
 import dev.covey.master.vpn.subscription.choice.RoutingSnapshotCache;
 import dev.covey.master.vpn.subscription.relay.SubscriptionRelayEndpoints;
+import dev.covey.master.vpn.uploads.ImportUploadEndpoints;
 import dev.covey.model.HostPort;
 import dev.covey.pki.token.BearerTokens;
 import dev.covey.pki.x509.X509Fingerprint;
@@ -522,6 +523,8 @@ public final class MasterApi implements AutoCloseable {
             all.add(linkUses.endpoint());
             var relay = new SubscriptionRelayEndpoints(reader, subscriptions);
             all.addAll(relay.endpoints());
+            all.addAll(
+                    new ImportUploadEndpoints(executor, dependencies.outside().importer()).endpoints());
             return all;
         }
 

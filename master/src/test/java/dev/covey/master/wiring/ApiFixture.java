@@ -207,7 +207,8 @@ public final class ApiFixture implements AutoCloseable {
                         host,
                         nodeRequests(),
                         _ -> {},
-                        (_, link, _) -> link.address()));
+                        (_, link, _) -> link.address(),
+                        Optional.empty()));
     }
 
     private NodeRequestBroker nodeRequests() {

@@ -1,5 +1,6 @@
 package dev.covey.node.command;
 
+import dev.covey.node.imports.ImportCommands;
 import dev.covey.node.upgrade.LocalUpgradeCommand;
 import dev.covey.node.upgrade.SwitchVersionCommand;
 import java.util.Map;
@@ -28,6 +29,7 @@ public final class NodeCommandLine {
         commands.computeIfPresent("config", (_, config) -> () -> config.get().addSubcommand(new ConfigMountCommand()));
         commands.computeIfPresent("firewall", (_, firewall) -> () -> LocalFirewallCommands.addTo(firewall.get()));
         commands.computeIfPresent("node", (_, node) -> () -> node(node.get()));
+        commands.put("import", ImportCommands::create);
         commands.put("reconnect", () -> new CommandLine(new ReconnectCommand()));
         commands.put("doctor", () -> new CommandLine(new DoctorCommand()));
         commands.put("leave", () -> new CommandLine(new LeaveCommand()));

@@ -61,6 +61,7 @@ import dev.covey.model.ProblemException;
 import dev.covey.node.bundle.PackageBuilder;
 import dev.covey.node.contact.PendingAddresses;
 import dev.covey.node.directory.NodeFile;
+import dev.covey.node.imports.ImportProcess;
 import dev.covey.node.upgrade.SignedReleases;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.pki.identity.TlsCredentials;
@@ -138,6 +139,7 @@ final class MasterComponent implements MemberComponent {
     private final ProvisioningComponent provisioning;
     private final KernelHostAddresses addresses;
     private final ZoneServer zone;
+    private final ImportProcess importer;
 
     /** Starts all components; closes the started ones if a later one fails. */
     static MasterComponent start(NodeContext context, MasterLinks links, Path home) {
@@ -176,6 +178,8 @@ final class MasterComponent implements MemberComponent {
                 new PackageBuilder(home, context.directory().root().resolve("package")),
                 SignedReleases.ofMaster(context.directory(), context.clock()),
                 context.clock());
+        importer =
+                new ImportProcess(home.resolve("bin/covey"), context.directory().root(), context.tasks());
         addresses = new KernelHostAddresses(node.listen());
         zone = stack.add(new ZoneServer(store, node.nodeId(), context.tasks(), context.clock()));
         new StoreInitializer(context, store).initializeOnce();
@@ -403,7 +407,8 @@ final class MasterComponent implements MemberComponent {
                         addresses,
                         broker,
                         zone::check,
-                        links::host));
+                        links::host,
+                        Optional.of(importer)));
     }
 
     private NodeHttpsClient forwardingClient(Duration connectTimeout) {
@@ -467,6 +472,7 @@ final class MasterComponent implements MemberComponent {
         provisioning.stop();
         SecretFile.delete(context.directory().local());
         api.close();
+        importer.close();
         answers.close();
         zone.close();
         agents.close();

@@ -87,7 +87,8 @@ final class SimulatedApi {
                         HostAddresses.FIXED,
                         guests.map(ServedGuests::broker).orElseGet(() -> broker(store, ids, tasks)),
                         _ -> {},
-                        (_, link, _) -> link.address()));
+                        (_, link, _) -> link.address(),
+                        Optional.empty()));
         var listen = new EmbeddedHttpServer.Listen("127.0.0.1", 0, Optional.empty(), HttpLimits.PUBLIC);
         return new MasterApi(dependencies, listen, Optional.empty());
     }

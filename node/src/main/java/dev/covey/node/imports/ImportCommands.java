@@ -1,0 +1,86 @@
+package dev.covey.node.imports;
+
+import dev.covey.cli.client.CliException;
+import dev.covey.cli.client.ExitCode;
+import dev.covey.cli.command.GlobalOptions;
+import dev.covey.importer.PanelSwitch;
+import dev.covey.importer.panel.SourcePanel;
+import dev.covey.model.json.Json;
+import dev.covey.runtime.task.TaskRunner;
+import dev.covey.runtime.time.Clock;
+import java.time.Duration;
+import java.util.stream.Collectors;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** The {@code covey import} commands. */
+@Command(
+        name = "import",
+        description = {
+            "Imports users and inbounds from another VPN panel.",
+            "Old links and cached server lines keep working. Repeating an import changes only what is new."
+        })
+public final class ImportCommands {
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+    private static final String NAME = "The panel's name in Covey.";
+
+    private ImportCommands() {}
+
+    /** Returns the group, with one command for each panel. */
+    public static CommandLine create() {
+        CommandLine group = new CommandLine(new ImportCommands());
+        for (SourcePanel panel : SourcePanel.values()) {
+            CommandLine command = new CommandLine(new PanelImportCommand(panel));
+            command.getCommandSpec()
+                    .usageMessage()
+                    .description("Imports the database of %s, and never writes to it.".formatted(panel.word()));
+            group.addSubcommand(panel.word(), command);
+        }
+        return group;
+    }
+
+    @Command(description = "Starts a panel's inbounds and old links, and waits for the inbounds.")
+    void start(@Mixin GlobalOptions options, @Parameters(paramLabel = "PANEL", description = NAME) String name) {
+        var panel = new PanelSwitch(options.client(), name);
+        panel.set(true);
+        awaitActive(panel);
+        options.output()
+                .done(
+                        Json.object().put("name", name).put("started", true),
+                        "The inbounds are active, and the old links are on.");
+    }
+
+    @Command(description = "Stops a panel's inbounds and old links, which frees their ports.")
+    void stop(@Mixin GlobalOptions options, @Parameters(paramLabel = "PANEL", description = NAME) String name) {
+        new PanelSwitch(options.client(), name).set(false);
+        options.output()
+                .done(
+                        Json.object().put("name", name).put("started", false),
+                        "The nodes release the ports within seconds. The users stay.");
+    }
+
+    private static void awaitActive(PanelSwitch panel) {
+        Clock clock = Clock.system();
+        long startedAt = clock.nanos();
+        for (String waiting = inactive(panel); !waiting.isEmpty(); waiting = inactive(panel)) {
+            if (clock.since(startedAt).compareTo(START_TIMEOUT) > 0) {
+                throw new CliException(
+                        ExitCode.FAILED, "Covey keeps trying, but not all inbounds are active: " + waiting);
+            }
+            TaskRunner.pause(POLL_INTERVAL);
+        }
+    }
+
+    private static String inactive(PanelSwitch panel) {
+        return panel.inbounds().stream()
+                .filter(inbound -> !inbound.at("/status/state").asString("").equals("Active"))
+                .map(inbound -> "'%s' (%s)"
+                        .formatted(
+                                inbound.path("name").asString(""),
+                                inbound.at("/status/why").asString("")))
+                .collect(Collectors.joining(", "));
+    }
+}
