@@ -20,6 +20,7 @@ const PLAIN: Record<string, Form<{ id: string }>> = {
   "new-instance": lazy(() => import("~/forms/NewInstance")),
   traffic: lazy(() => import("~/pages/users/TrafficDialog")),
   "new-volume": lazy(() => import("~/pages/volumes/NewVolume")),
+  "import-panel": lazy(() => import("~/forms/ImportPanel")),
   "new-route": lazy(() => import("~/forms/NewRoute")),
   "new-user": lazy(() => import("~/forms/NewUser")),
 };

@@ -37,6 +37,7 @@ export type DialogKind =
   | "snapshot-volume"
   | "replicate-volume"
   | "delete-volume"
+  | "import-panel"
   | "new-route"
   | "edit-route"
   | "add-fallback"

@@ -4,8 +4,10 @@ import { useLocation } from "react-router";
 import { apiPath } from "~/api/paths";
 import { asProblem } from "~/api/problem";
 import type { Panel } from "~/api/types/vpn";
+import { useDialog } from "~/app/useDialog";
 import { useWriteReason } from "~/app/useWriteReason";
 import { useList } from "~/live/useList";
+import { Button } from "~/ui/Button";
 import { Empty } from "~/ui/Empty";
 import { IconButton } from "~/ui/IconButton";
 import { Menu, MenuItem } from "~/ui/Menu";
@@ -34,15 +36,28 @@ export default function PanelsPage() {
     }
   }, [again, open, search]);
   const Dialog = open && DIALOGS[open.name];
+  const { show } = useDialog();
+  const reason = useWriteReason("topology");
+  const upload = (
+    <Button
+      look="primary"
+      icon={<Import size={15} />}
+      reason={reason}
+      onClick={() => show("import-panel")}
+    >
+      Import a panel
+    </Button>
+  );
   return (
     <Page
+      actions={upload}
       title="Panels"
       text="VPN panels that users came from. “In use” means in the last seven days."
     >
       {error ? <Notice tone="bad">{asProblem(error).detail}</Notice> : null}
       {items === undefined && !error ? <Skeleton rows={3} /> : null}
       {items?.length === 0 ? (
-        <Empty title="No panel imported" icon={<Import size={18} />}>
+        <Empty title="No panel imported" icon={<Import size={18} />} action={upload}>
           Users of Marzban, PasarGuard, Remnawave and 3x-ui keep their links and server lines.
         </Empty>
       ) : null}
