@@ -76,6 +76,7 @@ affected_by_path() {
             tools/test/generated-client/*) echo GeneratedClientTest ;;
             tools/test/linearizability/*) echo HistoryCheckerTest LinearizabilityTest ;;
             docs/*/*) ;;
+            docs/coming-from-a-vpn-panel.md) echo DocumentedCommandsTest PanelMoveTest ;;
             docs/upgrading.md) echo DocumentedCommandsTest UpgradeTest UpgradeUnderLoadTest ;;
             README.md | docs/*.md)
                 echo DocumentedCommandsTest ProxmoxProblemsTest StableAddressTest

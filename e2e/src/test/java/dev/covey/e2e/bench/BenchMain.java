@@ -21,6 +21,7 @@ public final class BenchMain {
             "balancer",
             "vpn",
             "files",
+            "import",
             "migration");
 
     /** Parts of benchmarks that can also run alone. */
@@ -94,6 +95,7 @@ public final class BenchMain {
             case "scheduler" -> new SchedulerBench(report).run();
 
             case "files" -> new ConfigFilesBench(report).run();
+            case "import" -> ImportBench.run(report);
             case "migration" -> new MigrationBench(report).run();
             case "start" -> new StartBench(report).run();
             case "scale" -> {
