@@ -32,9 +32,9 @@ final class UdpSessions {
     private static final Duration DROP_FOR = Duration.ofMinutes(4);
 
     private static final String TABLE = """
-        table inet %1$s
-        delete table inet %1$s
-        table inet %1$s {
+        table inet $table
+        delete table inet $table
+        table inet $table {
           set v4 { type ipv4_addr . inet_service . inet_service; flags timeout; }
           set v6 { type ipv6_addr . inet_service . inet_service; flags timeout; }
           chain input {
@@ -110,7 +110,7 @@ final class UdpSessions {
         dropped.values().removeIf(cut -> secondsLeft(cut) < 2);
         try {
             String table = table(core);
-            StringBuilder text = new StringBuilder(TABLE.formatted(table));
+            StringBuilder text = new StringBuilder(TABLE.replace("$table", table));
             dropped.forEach((session, cut) -> text.append("add element inet %s %s { %s . %s . %s timeout %ss }\n"
                     .formatted(
                             table,
