@@ -20,6 +20,7 @@ import dev.covey.wire.v1.ProbeRequest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.DatagramPacket;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -37,6 +38,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -57,6 +59,7 @@ final class WaysInTest {
     private static final Duration LONG = Duration.ofSeconds(30);
     private static final int BYTES = 50_000;
 
+    private final AtomicLong nextUser = new AtomicLong(100);
     private Path directory;
     private WaysFixture lab;
 
@@ -82,7 +85,7 @@ final class WaysInTest {
         Map<String, Long> users = new TreeMap<>();
         List<ProfileEntry> entries = new ArrayList<>();
         for (String way : lab.specs.keySet()) {
-            long user = 100L * format.ordinal() + entries.size();
+            long user = nextUser.getAndAdd(2);
             users.put(way, user);
             entries.addAll(List.of(lab.admit(way, user), lab.admit(way, user + 1)));
         }
@@ -135,14 +138,14 @@ final class WaysInTest {
     @ParameterizedTest
     @EnumSource(names = {"XRAY", "SING_BOX", "MIHOMO"})
     void anAppFallsBackWhenTheFirstWayIsClosed(SubscriptionFormat format) throws Exception {
-        long user = 10L + format.ordinal();
+        long user = nextUser.getAndIncrement();
         var spare = (ProfileEntry.Server) lab.admit("grpc-reality", user);
         var closed = new InboundEndpoint(
                 WaysFixture.HOST, 1, "a.test", spare.target().publicKey(), "ab");
         List<ProfileEntry> group = List.of(
                 new ProfileEntry.Server("usual", closed, spare.account(), "eu"),
                 new ProfileEntry.Server("spare", spare.target(), spare.account(), "eu"));
-        HttpServer web = HttpServer.create(new InetSocketAddress(WaysFixture.HOST, 0), 0);
+        HttpServer web = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         web.createContext("/", exchange -> exchange.sendResponseHeaders(204, -1));
         web.start();
         // Here the internet is on the loopback address, which profiles keep out of the VPN.
@@ -211,7 +214,7 @@ final class WaysInTest {
                         directory,
                         text -> text.replace(":" + port, ":" + relay.getLocalPort()));
                 Socket socket = connect(app, "ss-128/7");
-                Socket core = new Socket(WaysFixture.HOST, port)) {
+                Socket core = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.getOutputStream().write(1);
             InputStream client = relay.accept().getInputStream();
             long before = received("ss-128");
