@@ -1,13 +1,11 @@
 package dev.covey.master.vpn.history;
 
-import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.CodedOutputStream;
 import dev.covey.master.vpn.limits.UsageCounter;
 import dev.covey.runtime.keyspace.KeyValue;
 import dev.covey.runtime.store.RowMutation;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;
@@ -58,47 +56,54 @@ public final class TrafficTable {
 
     /** Writes varints: the position, then for each node its id, a count, and four numbers for each user. */
     byte[] encode() {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        CodedOutputStream out = CodedOutputStream.newInstance(bytes);
-        try {
-            out.writeUInt64NoTag(position);
-            for (var node : new TreeMap<>(entries().collect(Collectors.groupingBy(Entry::node))).entrySet()) {
-                out.writeStringNoTag(node.getKey());
-                out.writeUInt32NoTag(node.getValue().size());
-                for (Entry entry : node.getValue()) {
-                    out.writeUInt64NoTag(entry.user());
-                    out.writeUInt64NoTag(entry.bytes().up());
-                    out.writeUInt64NoTag(entry.bytes().down());
-                    // Zero, and so one byte, unless the node has a coefficient.
-                    out.writeSInt64NoTag(entry.bytes().weighted()
-                            - entry.bytes().up()
-                            - entry.bytes().down());
-                }
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        writeVarint(out, position);
+        new TreeMap<>(entries().collect(Collectors.groupingBy(Entry::node))).forEach((node, entries) -> {
+            byte[] id = node.getBytes(StandardCharsets.UTF_8);
+            writeVarint(out, id.length);
+            out.writeBytes(id);
+            writeVarint(out, entries.size());
+            for (Entry entry : entries) {
+                UsageCounter bytes = entry.bytes();
+                writeVarint(out, entry.user());
+                writeVarint(out, bytes.up());
+                writeVarint(out, bytes.down());
+                // Zero, and so one byte, unless the node has a coefficient.
+                writeVarint(out, bytes.weighted() ^ (bytes.up() + bytes.down()));
             }
-            out.flush();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return bytes.toByteArray();
+        });
+        return out.toByteArray();
     }
 
     static TrafficTable decode(KeyValue row) {
         TrafficTable table = new TrafficTable();
-        CodedInputStream in = CodedInputStream.newInstance(row.value().shared());
-        try {
-            table.position = in.readUInt64();
-            while (!in.isAtEnd()) {
-                String node = in.readString();
-                for (int left = in.readUInt32(); left > 0; left--) {
-                    var nodes = table.users.computeIfAbsent(in.readUInt64(), _ -> new TreeMap<>());
-                    long up = in.readUInt64();
-                    long down = in.readUInt64();
-                    nodes.put(node, new UsageCounter(up, down, up + down + in.readSInt64()));
-                }
+        ByteBuffer in = ByteBuffer.wrap(row.value().shared());
+        table.position = readVarint(in);
+        while (in.hasRemaining()) {
+            byte[] id = new byte[(int) readVarint(in)];
+            in.get(id);
+            String node = new String(id, StandardCharsets.UTF_8);
+            for (long left = readVarint(in); left > 0; left--) {
+                var nodes = table.users.computeIfAbsent(readVarint(in), _ -> new TreeMap<>());
+                long up = readVarint(in);
+                long down = readVarint(in);
+                nodes.put(node, new UsageCounter(up, down, readVarint(in) ^ (up + down)));
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
         return table;
+    }
+
+    /** Writes unsigned LEB128. */
+    private static void writeVarint(ByteArrayOutputStream out, long value) {
+        long rest = value;
+        for (; (rest >>> 7) != 0; rest >>>= 7) {
+            out.write((int) rest | 0x80);
+        }
+        out.write((int) rest);
+    }
+
+    private static long readVarint(ByteBuffer in) {
+        byte next = in.get();
+        return next >= 0 ? next : (next & 0x7f) | (readVarint(in) << 7);
     }
 }
