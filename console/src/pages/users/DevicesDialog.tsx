@@ -5,6 +5,7 @@ import type { User } from "~/api/types/vpn";
 import { useWriteReason } from "~/app/useWriteReason";
 import { useAction } from "~/forms/useAction";
 import { useList } from "~/live/useList";
+import { useTimeZone } from "~/live/useTimeZone";
 import { Button } from "~/ui/Button";
 import { Dialog, DialogBody } from "~/ui/Dialog";
 import { Empty } from "~/ui/Empty";
@@ -12,12 +13,13 @@ import { FieldStack } from "~/ui/Field";
 import { Notice } from "~/ui/Notice";
 import { Skeleton } from "~/ui/Skeleton";
 import { Head, TableFrame, tableStyles as t } from "~/ui/Table";
-import { day } from "~/util/time";
+import { toDateField } from "~/util/time";
 import { plural } from "~/util/words";
 
 /** Lists the devices that have fetched a user's subscription, and forgets them. */
 export default function DevicesDialog(props: { item: User; onClose(): void }) {
   const { id, name, deviceLimit } = props.item;
+  const zone = useTimeZone();
   const reason = useWriteReason("users");
   const { items, error, again } = useList(apiPath("users/{user}/devices", id));
   const forget = useAction(
@@ -66,8 +68,8 @@ export default function DevicesDialog(props: { item: User; onClose(): void }) {
                         {device.allowed ? null : " (over the limit)"}
                       </div>
                     </td>
-                    <td data-label="First seen">{day(device.firstSeenAt)}</td>
-                    <td data-label="Last seen">{day(device.lastSeenAt)}</td>
+                    <td data-label="First seen">{toDateField(device.firstSeenAt, zone)}</td>
+                    <td data-label="Last seen">{toDateField(device.lastSeenAt, zone)}</td>
                     <td className={t["actions"]}>
                       <Button
                         reason={reason}

@@ -262,7 +262,6 @@ public final class MasterApi implements AutoCloseable {
         private final FailedLoginAudit failedLogins;
         private final SubscriptionService subscriptions;
         private final DeviceRegistry devices;
-        private final TrafficHistory history;
 
         Wiring(ApiDependencies dependencies) {
             this.dependencies = dependencies;
@@ -292,13 +291,13 @@ public final class MasterApi implements AutoCloseable {
             this.formatter = new JoinCommandFormatter(
                     dependencies.trust().authorities(), dependencies.trust().serverPin(), dependencies.self());
             this.devices = new DeviceRegistry(executor, forwarder, machine.tasks(), machine.time(), machine.ids());
-            this.history = new TrafficHistory(state.store(), machine.time());
+
             this.subscriptions = new SubscriptionService(
                     state.store()::view,
                     dependencies.trust().seals()::open,
                     machine.time(),
                     new RoutingSnapshotCache(live.metrics(), machine.clock(), dependencies.self()),
-                    new AccountDetailsLoader(devices::register, history));
+                    new AccountDetailsLoader(devices::register, history()));
         }
 
         /** Only an up-to-date master may say that a link does not exist. */
@@ -312,6 +311,12 @@ public final class MasterApi implements AutoCloseable {
                 exporter.answered(response.status());
                 return response;
             };
+        }
+
+        /** Each has its own limit of readers, so that users' pages cannot keep administrators out. */
+        private TrafficHistory history() {
+            return new TrafficHistory(
+                    dependencies.state().store(), dependencies.machine().time());
         }
 
         MetricsMirror mirror() {
@@ -513,7 +518,7 @@ public final class MasterApi implements AutoCloseable {
             all.addAll(new UserLinkEndpoints(
                             executor, subscriptions, dependencies.machine().time())
                     .endpoints());
-            all.addAll(new TrafficEndpoints(executor, history).endpoints());
+            all.addAll(new TrafficEndpoints(executor, history()).endpoints());
             all.addAll(new DeviceEndpoints(executor).endpoints());
             all.add(devices.endpoint());
             all.addAll(new SubscriptionEndpoint(subscriptions).endpoints());

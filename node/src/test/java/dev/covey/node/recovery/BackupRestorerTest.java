@@ -11,6 +11,7 @@ import dev.covey.model.NodeSpec;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
+import dev.covey.model.json.Json;
 import dev.covey.node.bootstrap.NodePlan;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.NodeFile;
@@ -18,17 +19,21 @@ import dev.covey.pki.identity.IdentityDirectory;
 import dev.covey.pki.identity.MasterKeyFiles;
 import dev.covey.pki.identity.MasterKeys;
 import dev.covey.pki.identity.NodeIdentity;
+import dev.covey.pki.passphrase.PassphraseCipher;
 import dev.covey.pki.x509.TrustBundle;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.keyspace.Bytes;
 import dev.covey.runtime.keyspace.DiskRows;
+import dev.covey.runtime.keyspace.SnapshotCodec;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.KeySpaceView;
 import dev.covey.runtime.store.StoreIncarnation;
 import dev.covey.store.OfflineStore;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -145,5 +150,25 @@ class BackupRestorerTest {
                 .isInstanceOf(ProblemException.class)
                 .hasMessageContaining("there are files in it");
         assertThat(other).hasContent("precious");
+    }
+
+    @Test
+    void aBackupOfVersion3IsStillRead() throws IOException {
+        BackupArchive archive = archive();
+        Path file = Files.writeString(disk.resolve("backup"), "covey backup 3\n");
+        try (var raw = Files.newOutputStream(file, StandardOpenOption.APPEND);
+                var out = new DataOutputStream(PassphraseCipher.encrypt(raw, "a long passphrase", IDS::secret))) {
+            for (String part : List.of(
+                    Json.text(archive.origin()),
+                    archive.authorities().pem(),
+                    archive.keys().pem())) {
+                out.writeInt(part.length());
+                out.writeBytes(part);
+            }
+            SnapshotCodec.write(archive.state(), out);
+        }
+
+        assertThat(BackupArchive.read(file, "a long passphrase").state().hash())
+                .isEqualTo(archive.state().hash());
     }
 }

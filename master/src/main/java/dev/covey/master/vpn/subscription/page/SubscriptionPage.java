@@ -98,6 +98,9 @@ public final class SubscriptionPage {
         page.append("<section>\n<h2>Add everything to your app</h2>\n");
         page.append("<p>Scan the code, or tap your app. It stays up to date by itself.</p>\n");
         code(page, profile.url());
+        if (profile.details().limitsDevices()) {
+            page.append("<p>Your app must send a device id (HWID), as Happ does.</p>\n");
+        }
         page.append("<p class=\"apps\">");
         for (AppLink app : AppLink.values()) {
             anchor(page, app.link(profile.url(), profile.title()), app.title());
