@@ -45,6 +45,7 @@ describe("searching users", () => {
       all: 3,
       online: 1,
       active: 2,
+      onHold: 0,
       limited: 1,
       expired: 0,
       disabled: 0,
