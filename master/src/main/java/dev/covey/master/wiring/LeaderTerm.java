@@ -21,10 +21,10 @@ import dev.covey.master.cluster.membership.quorum.QuorumController;
 import dev.covey.master.cluster.notifications.EmailSender;
 import dev.covey.master.cluster.notifications.MailEffect;
 import dev.covey.master.cluster.notifications.NotificationController;
+import dev.covey.master.cluster.notifications.OutboxController;
 import dev.covey.master.cluster.notifications.SyslogEffect;
 import dev.covey.master.cluster.notifications.SyslogSender;
 import dev.covey.master.cluster.notifications.WebhookEffect;
-import dev.covey.master.cluster.notifications.WebhookOutbox;
 import dev.covey.master.cluster.notifications.WebhookSender;
 import dev.covey.master.cluster.operations.OperationsController;
 import dev.covey.master.elastic.ElasticController;
@@ -239,7 +239,7 @@ final class LeaderTerm {
                 NotificationController.webhook(),
                 NotificationController.audit(),
                 NotificationController.syslog(),
-                new WebhookOutbox(),
+                new OutboxController(),
                 new VirtualIpController(context.self()),
                 new DnsNameController(),
                 new SplitListController(),

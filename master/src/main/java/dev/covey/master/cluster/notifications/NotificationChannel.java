@@ -10,8 +10,12 @@ import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.WebhookSettings;
+import dev.covey.model.json.Json;
 import dev.covey.runtime.control.Effect;
+import dev.covey.runtime.control.ReconcileContext;
+import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -77,6 +81,21 @@ record NotificationChannel(
 
     private static Optional<OwnClusterSpec> settings(Resources resources) {
         return resources.ownCluster().map(Resource::spec);
+    }
+
+    /** Records a failure. Consecutive failures emit one event. */
+    ReconcilePlan failed(String row, NotificationCursor cursor, String cause, ReconcileContext context) {
+
+        List<Duration> delays = pacing().retryDelays();
+        Duration delay = delays.get(Math.min(cursor.failures(), delays.size() - 1));
+        TransactionBuilder builder = context.newTransaction();
+        builder.put(row, Json.bytes(cursor.failed(context.time().plus(delay))));
+        if (cursor.failures() == 0) {
+            EventSpec warning = failure();
+            context.event(
+                    builder, new EventSpec(warning.severity(), warning.reason(), "", warning.text() + " " + cause));
+        }
+        return ReconcilePlan.of(builder, "a message could not be delivered").withRequeueAfter(delay);
     }
 
     /** Returns an entry of its source as an event. */

@@ -14,7 +14,6 @@ import dev.covey.runtime.control.EffectUpdate;
 import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.Resources;
-import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.StoreRow;
 import java.time.Duration;
@@ -164,7 +163,7 @@ public final class NotificationController implements Controller {
                 return advance(cursor, channel.pacing().minInterval(), context, "a message was delivered");
             }
             if (update instanceof EffectUpdate.Failed(var _, var problem)) {
-                return failed(channel, row, cursor, problem.message(), context);
+                return channel.failed(row, cursor, problem.message(), context);
             }
         }
         if (batch.isEmpty()) {
@@ -183,25 +182,6 @@ public final class NotificationController implements Controller {
     /** Advances the cursor and checks for more events immediately. */
     private ReconcilePlan advance(NotificationCursor cursor, Duration pause, ReconcileContext context, String why) {
         return write(cursor.advanced(context.time().plus(pause)), context, why).withRequeueAfter(Duration.ofMillis(1));
-    }
-
-    /** Records a failure. Consecutive failures emit one event. */
-    static ReconcilePlan failed(
-            NotificationChannel channel,
-            String row,
-            NotificationCursor cursor,
-            String cause,
-            ReconcileContext context) {
-        List<Duration> delays = channel.pacing().retryDelays();
-        Duration delay = delays.get(Math.min(cursor.failures(), delays.size() - 1));
-        TransactionBuilder builder = context.newTransaction();
-        builder.put(row, Json.bytes(cursor.failed(context.time().plus(delay))));
-        if (cursor.failures() == 0) {
-            EventSpec warning = channel.failure();
-            context.event(
-                    builder, new EventSpec(warning.severity(), warning.reason(), "", warning.text() + " " + cause));
-        }
-        return ReconcilePlan.of(builder, "a message could not be delivered").withRequeueAfter(delay);
     }
 
     private ReconcilePlan write(NotificationCursor cursor, ReconcileContext context, String why) {

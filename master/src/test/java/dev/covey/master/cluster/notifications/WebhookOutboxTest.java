@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 final class WebhookOutboxTest {
 
-    private final EngineFixture bench = new EngineFixture(new WebhookOutbox());
+    private final EngineFixture bench = new EngineFixture(new OutboxController());
 
     @Test
     void aBacklogIsBoundedAndEndsWithTheWebhook() {
@@ -25,7 +25,7 @@ final class WebhookOutboxTest {
                 "example.org", new SealedSecret("x"), EventSpec.Severity.ALARM, false, Optional.of(true));
         bench.seed.create("c", OwnClusterSpec.initial("").withWebhook(Optional.of(webhook)));
         var event = new EventSpec(EventSpec.Severity.NOTICE, "user_expired", "", "Expired.");
-        for (int first = 0; first <= WebhookOutbox.MAX_MESSAGES; first += 500) {
+        for (int first = 0; first <= OutboxController.MAX_MESSAGES; first += 500) {
             TransactionBuilder builder = new TransactionBuilder(bench.store.view());
             IntStream.range(first, first + 500)
                     .forEach(n ->

@@ -137,7 +137,8 @@ final class WebhookTest {
 
     @Test
     void aUsersEventsReachTheReceiverOnceWithTheirAccount() throws Exception {
-        var bench = new EngineFixture(new UserLimitController(), new WebhookOutbox(), NotificationController.webhook());
+        var bench =
+                new EngineFixture(new UserLimitController(), new OutboxController(), NotificationController.webhook());
         root.put(WEBHOOK, settings().replace("}", ",\"users\":true,\"severity\":\"notice\"}"));
         var cluster = new Resources(fixture.store.view()).needOwnCluster();
         bench.seed.create("c", cluster.spec()).create("ben", ResourceSeeder.userSpec(1, 10, Optional.empty()));

@@ -2,9 +2,9 @@ package dev.covey.master.vpn.limits;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.master.cluster.notifications.OutboxController;
 import dev.covey.master.cluster.notifications.WebhookEffect;
 import dev.covey.master.cluster.notifications.WebhookMessage;
-import dev.covey.master.cluster.notifications.WebhookOutbox;
 import dev.covey.model.EventSpec;
 import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.SealedSecret;
@@ -210,7 +210,7 @@ final class SimulatedYearTest {
         time.begin(store().view(), false);
         return new ControllerEngine(
                         store().leadershipState().epoch().orElseThrow(),
-                        new ControllerRegistry(List.of(new WebhookOutbox(), new UserLimitController())),
+                        new ControllerRegistry(List.of(new OutboxController(), new UserLimitController())),
                         new ControllerEngine.Dependencies(
                                 store(),
                                 new ResourceCache(),
