@@ -49,9 +49,9 @@ final class PlainXray implements AutoCloseable {
         return port;
     }
 
-    /** Starts a client of the server at a port, and returns its SOCKS port. */
+    /** Starts a client of the server at a port, and returns the port of its HTTP proxy. */
     int client(int serverPort) throws IOException {
-        return start("\"protocol\": \"socks\"", towards(serverPort));
+        return start("\"protocol\": \"http\"", towards(serverPort));
     }
 
     private static String towards(int port) {

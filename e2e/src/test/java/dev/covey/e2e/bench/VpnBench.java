@@ -7,6 +7,7 @@ import dev.covey.agent.vpn.driver.InboundConfig;
 import dev.covey.agent.vpn.driver.VpnDriver;
 import dev.covey.agent.vpn.xray.XrayDriver;
 import dev.covey.agent.vpn.xray.XraySettings;
+import dev.covey.model.json.Json;
 import dev.covey.node.fixtures.FreePorts;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.task.TaskRunner;
@@ -14,7 +15,7 @@ import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.EgressItem;
 import dev.covey.wire.v1.InboundItem;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,8 +39,15 @@ record VpnBench(BenchReport report) {
             ln -s /dev/zero zeros
             exec openssl s_server -quiet -WWW -key web.key -cert web.pem -accept 127.0.0.1:$0
             """;
-    private static final String DOWNLOAD =
-            "curl -sk -m 2 -o /dev/null -w %%{speed_download} --noproxy none --tls-max %s --socks5 127.0.0.1:%d https://127.0.0.1:%d/zeros";
+    private static final String CLIENT =
+            "openssl s_client -brief -ign_eof -max_protocol TLSv%s -proxy 127.0.0.1:%d -connect 127.0.0.1:%d";
+    private static final Duration ROUND = Duration.ofSeconds(2);
+
+    /**
+     * Vision stops encrypting at a read that holds whole records. In a flood that is luck, so the session tickets go
+     * first.
+     */
+    private static final Duration AFTER_HANDSHAKE = Duration.ofMillis(500);
 
     void run() throws IOException {
         if (!Files.isExecutable(PlainXray.PROGRAM) || !Files.isExecutable(PlainHaproxy.PROGRAM)) {
@@ -140,14 +148,26 @@ record VpnBench(BenchReport report) {
     }
 
     /** Downloads for two seconds, and returns megabits per second. */
-    private static double download(String tls, int socksPort, int webPort) throws IOException {
-        Process curl =
-                new ProcessBuilder(DOWNLOAD.formatted(tls, socksPort, webPort).split(" ")).start();
-        double bytesPerSecond =
-                Double.parseDouble(new String(curl.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
-        if (bytesPerSecond == 0) {
-            throw new IOException("Nothing came through the client at port " + socksPort);
+    private static double download(String tls, int proxyPort, int webPort) throws IOException {
+        Process client = new ProcessBuilder(
+                        CLIENT.formatted(tls, proxyPort, webPort).split(" "))
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        try (OutputStream request = client.getOutputStream()) {
+            if (client.errorReader().lines().noneMatch("CONNECTION ESTABLISHED"::equals)) {
+                throw new IOException("No connection through the client at port " + proxyPort);
+            }
+            TaskRunner.pause(AFTER_HANDSHAKE);
+            request.write(Json.utf8("GET /zeros HTTP/1.0\r\n\r\n"));
+            request.flush();
+            long start = System.nanoTime();
+            TaskRunner.pause(ROUND);
+            // The second line, "wchar: N", has the bytes that the client has written to its output.
+            String written =
+                    Files.readAllLines(Path.of("/proc/" + client.pid() + "/io")).get(1);
+            return Long.parseLong(written.split(" ")[1]) * 8e3 / (System.nanoTime() - start);
+        } finally {
+            client.destroyForcibly();
         }
-        return bytesPerSecond * Byte.SIZE / 1e6;
     }
 }
