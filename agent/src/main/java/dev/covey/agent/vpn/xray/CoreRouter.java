@@ -148,8 +148,10 @@ final class CoreRouter {
                     .distinct()
                     .sorted()
                     .toList();
-            Optional<NextHopItem> second =
-                    inbound.egress().chain().filter(ChainPosition::isEntry).flatMap(ChainPosition::next);
+            Optional<NextHopItem> second = inbound.egress()
+                    .chain()
+                    .filter(place -> place.isEntry() && inbound.way().overTcp(WayIn.Protocol.VLESS))
+                    .flatMap(ChainPosition::next);
             Optional<ChainRelay> relay =
                     second.isEmpty() ? Optional.empty() : Optional.of(chainRelay(api, second.get()));
             sources.add(new RoutingRules.Source(inbound, tags, relay));

@@ -34,7 +34,7 @@ final class RoutingRules {
      * The listeners of one inbound.
      *
      * @param tags each that it has, had or is about to get
-     * @param relay present at the entry of a chain
+     * @param relay present at the entry of a chain whose users can have Vision
      */
     record Source(InboundConfig inbound, List<String> tags, Optional<ChainRelay> relay) {}
 
