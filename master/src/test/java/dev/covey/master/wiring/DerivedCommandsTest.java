@@ -6,8 +6,10 @@ import dev.covey.master.elastic.openstack.CloudStub;
 import dev.covey.master.vpn.SiteProbe;
 import dev.covey.master.wiring.ApplyCommandTest.Ended;
 import dev.covey.master.wiring.ApplyCommandTest.LocalCluster;
+import dev.covey.model.NodeRole;
 import dev.covey.model.PoolSpec;
 import dev.covey.model.json.Json;
+import dev.covey.runtime.resource.ResourceSeeder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -182,6 +184,17 @@ final class DerivedCommandsTest {
         assertThat(covey("inbound list")).contains("front (grpc)", "Trojan + TLS", "VLESS + WebSocket + TLS");
         assertThat(tried("inbound create x --node master-1 --protocol trojan").err())
                 .contains("--server-name is required for TLS");
+    }
+
+    @Test
+    void hopsKeepTheirOrderAndAreClearedByAnEmptyOption() {
+        new ResourceSeeder(cluster.fixture.store).node("b", NodeRole.WORKER).node("c", NodeRole.WORKER);
+        assertThat(covey(INBOUND + " --hop c --hop b --connection-log 3d")).contains("ports on c, b");
+        assertThat(lines("inbound show front")).contains("Hops c, b");
+        assertThat(covey("export inbound")).containsPattern("hops:\\W+c\\W+b");
+        assertThat(covey("inbound update front --connection-log 0 --hop ")).doesNotContain("firewall");
+        assertThat(covey("inbound show front")).doesNotContain("Hops");
+        assertThat(tried("inbound who 203.0.113.9 --node master-1").err()).contains("has a connection log");
     }
 
     @Test
