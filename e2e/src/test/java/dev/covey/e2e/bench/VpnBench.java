@@ -24,11 +24,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
  * Measures one download through Covey's cores, beside as many that are configured by hand. The two take turns in short
- * rounds. Xray passes TLS 1.3 on as it is and encrypts everything else, for which TLS 1.2 stands.
+ * rounds. The download is TLS 1.3, like most traffic, and the only kind that Xray can splice.
  */
 record VpnBench(BenchReport report) {
 
@@ -40,7 +41,7 @@ record VpnBench(BenchReport report) {
             exec openssl s_server -quiet -WWW -key web.key -cert web.pem -accept 127.0.0.1:$0
             """;
     private static final String CLIENT =
-            "openssl s_client -brief -ign_eof -max_protocol TLSv%s -proxy 127.0.0.1:%d -connect 127.0.0.1:%d";
+            "openssl s_client -brief -ign_eof -tls1_3 -proxy 127.0.0.1:%d -connect 127.0.0.1:%d";
     private static final Duration ROUND = Duration.ofSeconds(2);
 
     /**
@@ -48,6 +49,8 @@ record VpnBench(BenchReport report) {
      * first.
      */
     private static final Duration AFTER_HANDSHAKE = Duration.ofMillis(500);
+
+    private record Round(double megabitsPerSecond, double coreSecondsPerGigabyte) {}
 
     void run() throws IOException {
         if (!Files.isExecutable(PlainXray.PROGRAM) || !Files.isExecutable(PlainHaproxy.PROGRAM)) {
@@ -81,10 +84,9 @@ record VpnBench(BenchReport report) {
             TaskRunner.Cancel meter = tasks.every(Duration.ofSeconds(1), drivers.getFirst()::read);
             await().atMost(Duration.ofMinutes(2))
                     .ignoreExceptions()
-                    .until(() -> download("1.3", ours, webPort) + download("1.3", peer, webPort) > 0);
-            for (String tls : List.of("1.3", "1.2")) {
-                compare(name, tls, ours, peer, webPort);
-            }
+                    .until(() -> download(ours, webPort).megabitsPerSecond() > 1
+                            && download(peer, webPort).megabitsPerSecond() > 1);
+            compare(name, ours, peer, webPort);
             meter.cancel();
         } catch (DriverException e) {
             throw new IOException(e);
@@ -96,19 +98,27 @@ record VpnBench(BenchReport report) {
         }
     }
 
-    private void compare(String name, String tls, int ours, int peer, int webPort) throws IOException {
-        List<Double> ofOurs = new ArrayList<>();
-        List<Double> ofPeer = new ArrayList<>();
+    private void compare(String name, int ours, int peer, int webPort) throws IOException {
+        List<Round> ofOurs = new ArrayList<>();
+        List<Round> ofPeer = new ArrayList<>();
         for (int i = 0; i < report.times(3, 9); i++) {
-            ofOurs.add(download(tls, ours, webPort));
-            ofPeer.add(download(tls, peer, webPort));
+            ofOurs.add(download(ours, webPort));
+            ofPeer.add(download(peer, webPort));
         }
+        OptionalDouble rate = OptionalDouble.of(median(ofPeer, Round::megabitsPerSecond));
         report.publish(new BenchResult(
-                "vpn/" + name + "/tls-" + tls,
-                BenchReport.middle(ofOurs),
-                OptionalDouble.of(BenchReport.middle(ofPeer)),
-                "Mbit/s",
-                Optional.of(AIM)));
+                "vpn/" + name, median(ofOurs, Round::megabitsPerSecond), rate, "Mbit/s", Optional.of(AIM)));
+        OptionalDouble cost = OptionalDouble.of(median(ofPeer, Round::coreSecondsPerGigabyte));
+        report.publish(new BenchResult(
+                "vpn/" + name + "/processor",
+                median(ofOurs, Round::coreSecondsPerGigabyte),
+                cost,
+                "s/GB",
+                Optional.empty()));
+    }
+
+    private static double median(List<Round> rounds, ToDoubleFunction<Round> figure) {
+        return BenchReport.middle(rounds.stream().map(figure::applyAsDouble).toList());
     }
 
     /** Opens a chain from its exit backwards, and returns the port of its entry. */
@@ -147,10 +157,8 @@ record VpnBench(BenchReport report) {
         return next;
     }
 
-    /** Downloads for two seconds, and returns megabits per second. */
-    private static double download(String tls, int proxyPort, int webPort) throws IOException {
-        Process client = new ProcessBuilder(
-                        CLIENT.formatted(tls, proxyPort, webPort).split(" "))
+    private static Round download(int proxyPort, int webPort) throws IOException {
+        Process client = new ProcessBuilder(CLIENT.formatted(proxyPort, webPort).split(" "))
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
         try (OutputStream request = client.getOutputStream()) {
@@ -158,6 +166,7 @@ record VpnBench(BenchReport report) {
                 throw new IOException("No connection through the client at port " + proxyPort);
             }
             TaskRunner.pause(AFTER_HANDSHAKE);
+            long used = coreNanos();
             request.write(Json.utf8("GET /zeros HTTP/1.0\r\n\r\n"));
             request.flush();
             long start = System.nanoTime();
@@ -165,9 +174,21 @@ record VpnBench(BenchReport report) {
             // The second line, "wchar: N", has the bytes that the client has written to its output.
             String written =
                     Files.readAllLines(Path.of("/proc/" + client.pid() + "/io")).get(1);
-            return Long.parseLong(written.split(" ")[1]) * 8e3 / (System.nanoTime() - start);
+            double bytes = (double) Long.parseLong(written.split(" ")[1]);
+            return new Round(bytes * 8e3 / (System.nanoTime() - start), (coreNanos() - used) / bytes);
         } finally {
             client.destroyForcibly();
         }
+    }
+
+    /** Returns the processor time of all cores, the clients' too. */
+    private static long coreNanos() {
+        return ProcessHandle.current()
+                .descendants()
+                .map(ProcessHandle::info)
+                .filter(process -> process.command().orElse("").endsWith("xray"))
+                .flatMap(process -> process.totalCpuDuration().stream())
+                .mapToLong(Duration::toNanos)
+                .sum();
     }
 }
