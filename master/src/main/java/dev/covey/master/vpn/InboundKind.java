@@ -114,6 +114,11 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
                         Column.of("Allowed networks", "allowedNetworks").detail(),
                         Column.of("Ports of hops", "hopPorts").detail(),
                         Column.text("Split", "{split}[ {splitListName}]").detail(),
+                        Column.text("Port 25", "{allowSmtp:allowed/blocked}").detail(),
+                        Column.of("Idle time-out", "idleTimeoutSeconds", ValueFormat.SECONDS)
+                                .detail(),
+                        Column.of("Connection log", "connectionLogSeconds", ValueFormat.SECONDS)
+                                .detail(),
                         Column.of("Own site", "ownSite").detail(),
                         Column.of("Local port", "localPort").detail(),
                         Column.of("Certificate expires", "certificateExpiresAt", ValueFormat.DATE)
