@@ -20,28 +20,16 @@ final class PlainXray implements AutoCloseable {
     static final String SHORT_ID = "ab12";
     static final RealityKeys KEYS = RealityKeys.generate(IdGenerator.secure()::secret);
 
-    private static final String CONFIG = """
-            {"log": {"loglevel": "none"}, "inbounds": [{"listen": "127.0.0.1", "port": %d, %s}], "outbounds": [{%s}]}
-            """;
-    private static final String INBOUND = """
-            "protocol": "vless",
-            "settings": {"decryption": "none", "clients": [{"id": "%s", "flow": "xtls-rprx-vision"}]},
-            "streamSettings": {"security": "reality", "realitySettings":
-              {"target": "127.0.0.1:%d", "serverNames": ["localhost"], "privateKey": "%s", "shortIds": ["%s"]}}
-            """;
-    private static final String OUTBOUND = """
-            "protocol": "vless",
-            "settings": {"vnext": [{"address": "127.0.0.1", "port": %d,
-              "users": [{"id": "%s", "encryption": "none", "flow": "xtls-rprx-vision"}]}]},
-            "streamSettings": {"security": "reality", "realitySettings":
-              {"serverName": "localhost", "fingerprint": "chrome", "publicKey": "%s", "shortId": "%s"}}
-            """;
-
     private final List<Process> processes = new ArrayList<>();
 
     /** Starts servers in a row, and returns the port of the first. */
     int chain(int hops, int sitePort) throws IOException {
-        String inbound = INBOUND.formatted(ACCOUNT, sitePort, KEYS.privateKey(), SHORT_ID);
+        String inbound = """
+            "protocol": "vless",
+            "settings": {"decryption": "none", "clients": [{"id": "%s", "flow": "xtls-rprx-vision"}]},
+            "streamSettings": {"security": "reality", "realitySettings":
+              {"target": "127.0.0.1:%d", "serverNames": ["localhost"], "privateKey": "%s", "shortIds": ["%s"]}}
+            """.formatted(ACCOUNT, sitePort, KEYS.privateKey(), SHORT_ID);
         int port = start(inbound, "\"protocol\": \"freedom\"");
         for (int i = 1; i < hops; i++) {
             port = start(inbound, towards(port));
@@ -55,7 +43,13 @@ final class PlainXray implements AutoCloseable {
     }
 
     private static String towards(int port) {
-        return OUTBOUND.formatted(port, ACCOUNT, KEYS.publicKey(), SHORT_ID);
+        return """
+            "protocol": "vless",
+            "settings": {"vnext": [{"address": "127.0.0.1", "port": %d,
+              "users": [{"id": "%s", "encryption": "none", "flow": "xtls-rprx-vision"}]}]},
+            "streamSettings": {"security": "reality", "realitySettings":
+              {"serverName": "localhost", "fingerprint": "chrome", "publicKey": "%s", "shortId": "%s"}}
+            """.formatted(port, ACCOUNT, KEYS.publicKey(), SHORT_ID);
     }
 
     /** Like Covey's cores, each gets a session of its own: the kernel shares processor time by session. */
@@ -66,7 +60,9 @@ final class PlainXray implements AutoCloseable {
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start());
         try (OutputStream config = processes.getLast().getOutputStream()) {
-            config.write(Json.utf8(CONFIG.formatted(port, inbound, outbound)));
+            config.write(Json.utf8("""
+            {"log": {"loglevel": "none"}, "inbounds": [{"listen": "127.0.0.1", "port": %d, %s}], "outbounds": [{%s}]}
+            """.formatted(port, inbound, outbound)));
         }
         return port;
     }

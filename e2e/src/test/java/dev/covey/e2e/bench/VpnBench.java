@@ -40,8 +40,6 @@ record VpnBench(BenchReport report) {
             ln -s /dev/zero zeros
             exec openssl s_server -quiet -WWW -key web.key -cert web.pem -accept 127.0.0.1:$0
             """;
-    private static final String CLIENT =
-            "openssl s_client -brief -ign_eof -tls1_3 -proxy 127.0.0.1:%d -connect 127.0.0.1:%d";
     private static final Duration ROUND = Duration.ofSeconds(2);
 
     /**
@@ -158,7 +156,10 @@ record VpnBench(BenchReport report) {
     }
 
     private static Round download(int proxyPort, int webPort) throws IOException {
-        Process client = new ProcessBuilder(CLIENT.formatted(proxyPort, webPort).split(" "))
+        Process client = new ProcessBuilder(
+                        "openssl s_client -brief -ign_eof -tls1_3 -proxy 127.0.0.1:%d -connect 127.0.0.1:%d"
+                                .formatted(proxyPort, webPort)
+                                .split(" "))
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
         try (OutputStream request = client.getOutputStream()) {

@@ -8,8 +8,8 @@ import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -34,17 +34,22 @@ public final class DestinationResolver {
                 .limit(ConnectionLogSearch.MAX_NAMES)
                 .toList());
         Queue<String> found = new ConcurrentLinkedQueue<>();
-        Runnable lookups = () -> Stream.generate(waiting::poll)
-                .takeWhile(Objects::nonNull)
-                .filter(name -> has(name, address))
-                .forEach(found::add);
-        CompletableFuture<?>[] running = Stream.generate(() -> CompletableFuture.runAsync(lookups, executor))
-                .limit(PARALLEL_LOOKUPS)
-                .toArray(CompletableFuture<?>[]::new);
-        boolean late = CompletableFuture.allOf(running)
-                .thenApply(_ -> false)
-                .completeOnTimeout(true, TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                .join();
+        CountDownLatch done = new CountDownLatch(PARALLEL_LOOKUPS);
+        for (int i = 0; i < PARALLEL_LOOKUPS; i++) {
+            executor.execute(() -> {
+                Stream.generate(waiting::poll)
+                        .takeWhile(Objects::nonNull)
+                        .filter(name -> has(name, address))
+                        .forEach(found::add);
+                done.countDown();
+            });
+        }
+        try {
+            var _ = done.await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        boolean late = done.getCount() > 0;
         waiting.clear();
         return ConnectionReport.newBuilder()
                 .addAllNames(found)
