@@ -21,6 +21,7 @@ export const PLACES: ReadonlyMap<string, Place | null> = new Map([
     "cluster rollout",
     "cluster scale",
   ),
+  ...at("Inbounds", `${MAP}/inbounds`, "inbound"),
   ...at("Users", `${MAP}/users`, "user"),
   ...at("Panels", `${MAP}/panels`, "panel"),
   ...at("Instances", `${MAP}/instances`, "instance"),

@@ -98,7 +98,11 @@ function Row(props: { panel: Panel; onOpen(name: DialogName): void }) {
   const unless = (left: number) => users ?? (left === 0 ? "None is left" : undefined);
   return (
     <tr>
-      <td className={t["name"]}>{panel.name}</td>
+      <td>
+        <button type="button" className={t["nameButton"]} onClick={() => onOpen("edit")}>
+          {panel.name}
+        </button>
+      </td>
       <td data-label="Addresses" className={t["grow"]}>
         <div>
           {panel.urls.map((url) => (
