@@ -26,6 +26,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketAddress;
 import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -101,15 +102,12 @@ final class WaysInTest {
 
     private void check(VpnApp app, String way, long user) throws Exception {
         String server = way + "/" + user;
-        try (Socket own = connect(app, server);
-                Socket other = connect(app, way + "/" + (user + 1));
+        try (Socket own = open(app, server);
+                Socket other = open(app, way + "/" + (user + 1));
                 Socket forbidden = app.connect(way + "/" + (user + 1), "127.0.0.2", lab.echo.getLocalPort());
                 VpnApp.UdpTunnel udp = app.associate(server);
                 VpnApp.UdpTunnel otherUdp = app.associate(way + "/" + (user + 1))) {
-            // Xray's Trojan client fails if its first write fills a whole buffer.
-            assertThat(echoes(own, 1) && echoes(own, BYTES - 1) && echoes(other, 1))
-                    .as(server)
-                    .isTrue();
+            assertThat(echoes(own, BYTES - 1)).as(server).isTrue();
             await(server)
                     .atMost(LONG)
                     .untilAsserted(
@@ -171,7 +169,7 @@ final class WaysInTest {
         try (VpnApp app =
                 new VpnApp(SubscriptionFormat.XRAY, entries, directory, text -> text.replace("\"path\":", forged))) {
             for (String way : List.of("vmess-ws", "xhttp-tls")) {
-                try (Socket socket = connect(app, way + "/1")) {
+                try (Socket socket = open(app, way + "/1")) {
                     assertThat(echoes(socket, 1)).isTrue();
                     lab.driver.removeUsers(way, List.of(1L));
                     awaitClosed(socket);
@@ -298,6 +296,17 @@ final class WaysInTest {
         }
     }
 
+    /**
+     * Returns a connection that has echoed one byte. As a client, Xray fails with Trojan if the first write fills a
+     * buffer, and with VMess and older Shadowsocks if it comes more than 100 ms late.
+     */
+    private Socket open(VpnApp app, String server) {
+        return await(server)
+                .pollDelay(Duration.ZERO)
+                .atMost(LONG)
+                .until(() -> connect(app, server), socket -> echoes(socket, 1));
+    }
+
     private Socket connect(VpnApp app, String server) throws IOException {
         return app.connect(server, WaysFixture.HOST, lab.echo.getLocalPort());
     }
@@ -309,13 +318,20 @@ final class WaysInTest {
         return lab.udpPeers.getLast();
     }
 
-    /** A connection that only stalls fails with a time-out. */
+    /** A stall is not enough. It writes, because Xray's client of Shadowsocks 2022 notices the end only then. */
     private static void awaitClosed(Socket socket) throws IOException {
-        try {
-            assertThat(socket.getInputStream().read()).isNegative();
-        } catch (SocketException e) {
-            assertThat(e).hasMessageContaining("reset");
-        }
+        socket.setSoTimeout(200);
+        await().pollDelay(Duration.ZERO)
+                .atMost(LONG)
+                .ignoreException(SocketTimeoutException.class)
+                .until(() -> {
+                    try {
+                        socket.getOutputStream().write(1);
+                        return socket.getInputStream().read() < 0;
+                    } catch (SocketException e) {
+                        return true;
+                    }
+                });
     }
 
     private static boolean echoes(Socket socket, int bytes) {
