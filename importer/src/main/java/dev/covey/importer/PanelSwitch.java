@@ -28,14 +28,18 @@ public final class PanelSwitch {
         ObjectNode body = Json.object().put("enabled", enabled);
         String path = ImportClient.path("panels", panel);
         // While the links are on and an inbound is off, they would take a port that the two share.
-        client.update(path, enabled ? Json.object() : body);
+        if (!enabled) {
+            client.update(path, body);
+        }
         client.bulk(
                 "inbounds",
                 "update",
                 inbounds().stream()
                         .map(inbound ->
                                 new ImportClient.Write(ImportClient.name(inbound), body, PanelSwitch::requireDone)));
-        client.update(path, body);
+        if (enabled) {
+            client.update(path, body);
+        }
     }
 
     /** Returns the panel's inbounds as the API shows them. */

@@ -58,14 +58,14 @@ final class PanelMoveTest {
             #!/bin/sh
             cd /etc/x-ui
             if [ $1 = stop ]; then kill $(cat pid) && cp last x-ui.db; exit; fi
-            setsid %s run -c config.json >log 2>&1 </dev/null &
+            setsid XRAY run -c config.json >log 2>&1 </dev/null &
             echo $! >pid
             """;
 
     @RegisterExtension
     static final ClassCluster<Hosts> CLUSTER = new ClassCluster<>(PanelMoveTest::start);
 
-    private record Hosts(TestMachines machines, LabHost server, LabHost phone) {
+    record Hosts(TestMachines machines, LabHost server, LabHost phone) {
         String covey(String arguments) {
             return machines.covey(server, arguments);
         }
@@ -87,7 +87,7 @@ final class PanelMoveTest {
                 + "ip route add prohibit 11.77.0.21; echo '%s' >/root/ca.pem"
                         .formatted(server.run("cat /root/ca.pem")));
         install(server, "covey", "#!/bin/sh\nexec env " + machines.command("\"$@\""));
-        install(server, "x-ui", PANEL.formatted(TestMachines.program("xray", "COVEY_XRAY")));
+        install(server, "x-ui", PANEL.replace("XRAY", TestMachines.program("xray", "COVEY_XRAY")));
         TestMachines.ready(
                 server, machines.start(server, "node", "create vpn --port-base 9440 --public-address vpn.example.com"));
         return new Hosts(machines, server, phone);

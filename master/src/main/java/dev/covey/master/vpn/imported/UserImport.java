@@ -125,7 +125,7 @@ final class UserImport {
     private ObjectNode changedSettings(String digests) {
         ObjectNode changed = Json.object();
         settings()
-                .filter(field -> !digests.contains(digest(field)))
+                .filter(field -> digests.isEmpty() || !digests.contains(digest(field)))
                 .forEach(field -> changed.set(field.getKey(), field.getValue()));
         return changed;
     }
