@@ -21,6 +21,7 @@ import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.master.platform.dispatch.DispatchFeatures;
 import dev.covey.master.vpn.ChainRefresher;
 import dev.covey.master.vpn.InboundAssignments;
+import dev.covey.master.vpn.OldLinkPlanner;
 import dev.covey.master.vpn.ProbeCoordinator;
 import dev.covey.master.vpn.devices.AddressArbiter;
 import dev.covey.master.vpn.users.UserAssigner;
@@ -43,7 +44,10 @@ public final class DispatchWiring {
             SecretUnsealer unsealer, NodeCertificateIssuer issuer, Predicate<String> group) {
         UserCatalog users = new UserCatalog(unsealer);
         return new DispatchFeatures(users, ClusterTrust.ROW, MemberAdmission::new, context -> {
-            NodeAddresses addresses = new NodeAddresses(context, List.of(Kind.INBOUND, Kind.VOLUME));
+            NodeAddresses addresses = new NodeAddresses(
+                    context,
+                    List.of(Kind.INBOUND, Kind.VOLUME),
+                    (resources, node) -> new OldLinkPlanner(resources, node).publicPorts());
             // This is the order of the watches, of the messages after a welcome and of the rows in a commit.
             return List.of(
                     addresses,

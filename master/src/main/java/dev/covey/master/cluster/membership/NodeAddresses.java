@@ -4,7 +4,6 @@ import dev.covey.master.guests.groups.ObservedBalancer;
 import dev.covey.master.platform.dispatch.AgentSession;
 import dev.covey.master.platform.dispatch.DispatchContext;
 import dev.covey.master.platform.dispatch.DispatchFeature;
-import dev.covey.master.vpn.OldLinkPlanner;
 import dev.covey.model.ExposureSettings;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
@@ -22,6 +21,7 @@ import dev.covey.wire.v1.NodeAddress;
 import dev.covey.wire.v1.Register;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +45,14 @@ public final class NodeAddresses implements DispatchFeature {
     private static final Duration PAUSE_PER_ADDRESS = Duration.ofMillis(500);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
 
+    /** Names further ports that a node opens to everybody. */
+    @FunctionalInterface
+    public interface PublicPorts {
+        Collection<Integer> of(Resources resources, Resource<NodeSpec, NodeStatus> node);
+    }
+
     private final DispatchContext context;
+    private final PublicPorts furtherPorts;
     private final List<Kind> dependents;
 
     /** Null while no assignment has asked for the list since it changed. */
@@ -59,7 +66,8 @@ public final class NodeAddresses implements DispatchFeature {
      *
      * @param dependents the kinds whose assignments are rebuilt when the list changes
      */
-    public NodeAddresses(DispatchContext context, List<Kind> dependents) {
+    public NodeAddresses(DispatchContext context, List<Kind> dependents, PublicPorts furtherPorts) {
+        this.furtherPorts = furtherPorts;
         this.context = context;
         this.dependents = List.copyOf(dependents);
     }
@@ -67,7 +75,7 @@ public final class NodeAddresses implements DispatchFeature {
     /** Returns the addresses, ordered by host. */
     public List<NodeAddress> current() {
         if (current == null) {
-            current = of(context.resources());
+            current = of(context.resources(), furtherPorts);
         }
         return current;
     }
@@ -129,7 +137,7 @@ public final class NodeAddresses implements DispatchFeature {
     }
 
     /** Reads the addresses. The public ports are those for subscriptions, inbounds and load balancers. */
-    public static List<NodeAddress> of(Resources resources) {
+    public static List<NodeAddress> of(Resources resources, PublicPorts furtherPorts) {
         Map<String, Set<Integer>> byNode = new HashMap<>();
         resources
                 .list(Type.INBOUND)
@@ -155,7 +163,7 @@ public final class NodeAddresses implements DispatchFeature {
         for (Resource<NodeSpec, NodeStatus> node : resources.list(Type.NODE)) {
             Set<Integer> open = ports(byNode, node.id());
             open.add(node.spec().ports().https());
-            open.addAll(new OldLinkPlanner(resources, node).publicPorts());
+            open.addAll(furtherPorts.of(resources, node));
             if (exposure.needsSubscriptionPort(node.spec())) {
                 open.add(exposure.subscriptionPort());
             }

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.covey.master.cluster.membership.NodeAddresses;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.vpn.InboundAssignments;
+import dev.covey.master.vpn.OldLinkPlanner;
 import dev.covey.master.wiring.DispatchWiring;
 import dev.covey.model.Epoch;
 import dev.covey.model.Key;
@@ -139,7 +140,10 @@ final class DispatchFixture {
     /** The hash of an inbound as its node is told of it. */
     SetHash hashOf(String inbound, String node) {
         Resources resources = new Resources(store.view());
-        return new InboundAssignments((row, secret) -> ResourceSeeder.open(secret), () -> NodeAddresses.of(resources))
+        return new InboundAssignments(
+                        (row, secret) -> ResourceSeeder.open(secret),
+                        () -> NodeAddresses.of(
+                                resources, (_, each) -> new OldLinkPlanner(resources, each).publicPorts()))
                 .build(resources, inbound).stream()
                         .filter(placed -> placed.node().equals(node))
                         .map(placed -> SetHash.of(placed.item()))
