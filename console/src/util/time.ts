@@ -72,7 +72,7 @@ export function clock(at: string | number): string {
   return clockOnly.format(toMillis(at));
 }
 
-/** "2031-01-31 23:59" in a time zone, as a user's own page shows it. The default is the browser's zone. */
+/** "2031-01-31 23:59" in a time zone, by default the browser's, as on a user's own page. */
 export function inZone(at: string | number, timeZone?: string): string {
   // Swedish dates are those of ISO 8601.
   return new Date(at).toLocaleString("sv-SE", { timeZone, dateStyle: "short", timeStyle: "short" });

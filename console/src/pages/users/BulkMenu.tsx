@@ -57,7 +57,7 @@ function ImportCsv(props: { onClose(): void }) {
     >
       <FieldFrame
         label="CSV file"
-        hint='It needs the column "name", and may have any other that an export has. Users that exist are updated.'
+        hint="Use the columns of an export; only the name is required. Existing users are updated."
         optional={false}
       >
         {({ id, describedBy }) => (

@@ -1,12 +1,9 @@
 package dev.covey.model;
 
-import dev.covey.model.json.Json;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What an administrator decides about an inbound.
@@ -141,9 +138,42 @@ public record InboundSettings(
 
     /** Returns the default settings: VLESS with Reality, and a masquerade site on the internet. */
     public static InboundSettings of(String node, String route, int port, String masquerade) {
-        return Json.read(
-                Json.tree(Map.of("node", node, "route", route, "port", port, "masquerade", masquerade)),
-                InboundSettings.class);
+        return new InboundSettings(
+                node,
+                route,
+                port,
+                masquerade,
+                false,
+                List.of(),
+                false,
+                0,
+                false,
+                WayIn.Protocol.VLESS,
+                WayIn.Transport.TCP,
+                WayIn.Security.REALITY,
+                "",
+                "",
+                List.of(),
+                List.of(),
+                true,
+                SplitMode.DEFAULT,
+                "",
+                false,
+                false,
+                "",
+                List.of(),
+                List.of(),
+                0,
+                false,
+                List.of(),
+                List.of(),
+                IdleTimeouts.DEFAULT,
+                0,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     public InboundSettings {
@@ -279,28 +309,54 @@ public record InboundSettings(
                 && Set.copyOf(acceptedNames()).equals(Set.copyOf(other.acceptedNames()));
     }
 
-    /** Returns a copy with other values, by the names of their fields. */
-    public InboundSettings with(Map<String, ?> changes) {
-        ObjectNode fields = Json.tree(this);
-        fields.setAll(Json.tree(changes));
-        return Json.read(fields, InboundSettings.class);
-    }
-
     /** Returns a copy without the write-only fields. */
     public InboundSettings withoutKeys() {
-        return Json.read(
-                Json.tree(this).remove(List.of("certificate", "key", "privateKey", "shortIds", "serverKey")),
-                InboundSettings.class);
+        return inRoute(route);
     }
 
-    /** Returns a copy in the given route; empty for none. */
-    public InboundSettings inRoute(String other) {
-        return with(Map.of("route", other));
+    /** Returns a copy in the given route, or in none if that is empty, without the write-only fields. */
+    InboundSettings inRoute(String other) {
+        return new InboundSettings(
+                node,
+                other,
+                port,
+                masquerade,
+                blockTorrents,
+                allowedNetworks,
+                ownSite,
+                localPort,
+                proxyProtocol,
+                protocol,
+                transport,
+                security,
+                path,
+                cipher,
+                serverNames,
+                advertise,
+                enabled,
+                split,
+                splitList,
+                fallback,
+                selfSigned,
+                acmeDirectory,
+                hops,
+                hopMasquerades,
+                hopPort,
+                allowSmtp,
+                blockedPorts,
+                blockedDomains,
+                idleTimeoutSeconds,
+                connectionLogSeconds,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** Omits the keys. */
     @Override
     public String toString() {
-        return Json.text(withoutKeys());
+        return "inbound on port %d of node %s".formatted(port, node);
     }
 }

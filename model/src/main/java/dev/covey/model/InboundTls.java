@@ -22,7 +22,7 @@ public record InboundTls(
     public static final String OPERATION = "inbound-certificate";
 
     /** Returns a copy for which the worker answers the challenges of this account; empty for none. */
-    public InboundTls answering(String account) {
+    public InboundTls withChallengeAccount(String account) {
         return new InboundTls(acme, certificate, selfSigned, issuedBy, account);
     }
 }

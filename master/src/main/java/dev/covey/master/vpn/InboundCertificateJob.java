@@ -58,11 +58,14 @@ public record InboundCertificateJob(JobCommandRunner steps, StoreSealer seals, C
                                 .inbound());
         AcmeAccount account = AcmeAccount.of(job.resources().view()).orElseThrow();
         job.stage(CHECK);
-        steps.run(job, "open", change(inbound.id(), "open-challenge", tls -> tls.answering(account.thumbprint())));
+        steps.run(
+                job,
+                "open",
+                change(inbound.id(), "open-challenge", tls -> tls.withChallengeAccount(account.thumbprint())));
         try {
             return order(job, inbound, account);
         } catch (ProblemException e) {
-            steps.run(job, "close", change(inbound.id(), "close-challenge", tls -> tls.answering("")));
+            steps.run(job, "close", change(inbound.id(), "close-challenge", tls -> tls.withChallengeAccount("")));
             throw e;
         }
     }

@@ -16,6 +16,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.Type;
 import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Instant;
 import java.util.List;
@@ -77,7 +78,8 @@ final class SitePlacementTest {
         assertThat(serving("wiki"))
                 .allMatch(each -> each.members().getFirst().at().port() == 8080);
 
-        var settings = InboundSettings.of("w4", "", 443, "wiki.example.org").with(Map.of("ownSite", true));
+        var settings =
+                ResourceSeeder.changed(InboundSettings.of("w4", "", 443, "wiki.example.org"), Map.of("ownSite", true));
         web.bench.seed.inbound("vpn", "w4", "").change(Type.INBOUND, "vpn", inbound -> inbound.withSettings(settings));
         web.pass(3);
         assertThat(workers("wiki")).isEqualTo(workers("web")).containsExactly("w1", "w2", "w4");

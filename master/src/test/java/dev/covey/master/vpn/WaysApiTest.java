@@ -138,8 +138,7 @@ final class WaysApiTest {
                 "",
                 "advertise",
                 List.of("192.0.2.7:2053?sni=cdn.org&security=tls"));
-        cluster.seed.change(
-                Type.INBOUND, "a", spec -> spec.withSettings(spec.settings().with(cdn)));
+        cluster.seed.change(Type.INBOUND, "a", spec -> spec.withSettings(ResourceSeeder.changed(spec.settings(), cdn)));
         assertThat(cluster.links(1))
                 .hasSize(2)
                 .last()

@@ -57,7 +57,7 @@ final class VpnApp implements AutoCloseable {
         boolean grouped = entries.getFirst() instanceof ProfileEntry.Server server
                 && !server.group().isEmpty();
         ObjectNode config = grouped
-                ? whole(profile)
+                ? completeConfig(profile)
                 : switch (format) {
                     case XRAY -> xray(profile);
                     case MIHOMO -> mihomo(profile);
@@ -83,7 +83,7 @@ final class VpnApp implements AutoCloseable {
     }
 
     /** A profile with a group runs as it is, behind the port with the empty name. */
-    private ObjectNode whole(JsonNode profile) {
+    private ObjectNode completeConfig(JsonNode profile) {
         String text = (profile.isArray() ? profile.get(0) : profile).toString();
         return Json.readObject(Json.utf8(text.replaceFirst(":(10808|2080|7890)\\b", ":" + port(""))));
     }

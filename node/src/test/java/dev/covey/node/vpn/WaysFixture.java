@@ -19,6 +19,7 @@ import dev.covey.pki.keys.RealityKeys;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PemCodec;
 import dev.covey.runtime.ids.IdGenerator;
+import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.EndpointItems;
@@ -101,8 +102,9 @@ final class WaysFixture implements AutoCloseable {
         List<String> words = List.of(description.split(" "));
         boolean reality = words.contains("reality");
         String path = words.contains("grpc") ? id : "/" + id;
-        InboundSettings settings = InboundSettings.of("n", "", port, HOST)
-                .with(Map.of(
+        InboundSettings settings = ResourceSeeder.changed(
+                InboundSettings.of("n", "", port, HOST),
+                Map.of(
                         "protocol",
                         words.get(0),
                         "transport",

@@ -20,6 +20,7 @@ import dev.covey.model.SealedSecret;
 import dev.covey.model.Type;
 import dev.covey.model.UserSettings;
 import dev.covey.model.UserSpec;
+import dev.covey.model.json.Json;
 import dev.covey.runtime.store.CommitOutcome;
 import dev.covey.runtime.store.Store;
 import dev.covey.runtime.store.StoreTransaction;
@@ -119,8 +120,13 @@ public final class ResourceSeeder {
         return change(
                 Type.INBOUND,
                 inbound,
-                spec -> spec.withSettings(spec.settings().with(Map.of("hops", nodes)))
+                spec -> spec.withSettings(changed(spec.settings(), Map.of("hops", nodes)))
                         .withHops(hops));
+    }
+
+    /** Returns a copy of an inbound's settings with other values, by the names of their fields. */
+    public static InboundSettings changed(InboundSettings settings, Map<String, ?> values) {
+        return Json.read(Json.tree(settings).setAll(Json.tree(values)), InboundSettings.class);
     }
 
     /** A user without limit and expiry. */

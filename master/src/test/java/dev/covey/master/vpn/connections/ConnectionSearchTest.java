@@ -50,7 +50,8 @@ final class ConnectionSearchTest {
                 .change(
                         Type.INBOUND,
                         "i",
-                        spec -> spec.withSettings(spec.settings().with(Map.of("connectionLogSeconds", 600))));
+                        spec -> spec.withSettings(
+                                ResourceSeeder.changed(spec.settings(), Map.of("connectionLogSeconds", 600))));
         Resources resources = new Resources(cluster.store("m").view());
         ConnectionSearch search = new ConnectionSearch(
                 resources,

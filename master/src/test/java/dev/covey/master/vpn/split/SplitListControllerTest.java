@@ -11,6 +11,7 @@ import dev.covey.model.SplitMode;
 import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.EngineFixture;
+import dev.covey.runtime.resource.ResourceSeeder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -138,8 +139,8 @@ final class SplitListControllerTest {
                 .change(
                         Type.INBOUND,
                         "i2",
-                        spec -> spec.withSettings(
-                                spec.settings().with(Map.of("split", "except", "splitList", "home"))));
+                        spec -> spec.withSettings(ResourceSeeder.changed(
+                                spec.settings(), Map.of("split", "except", "splitList", "home"))));
         assertThat(rules("i1").mode()).isEqualTo(SplitMode.ONLY);
         assertThat(rules("i2").mode()).isEqualTo(SplitMode.EXCEPT);
         assertThat(rules("i1", "i2").mode()).isEqualTo(SplitMode.ALL);
