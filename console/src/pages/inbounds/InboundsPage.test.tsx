@@ -4,6 +4,8 @@ test("a taken port is refused beside its field", async ({ page, enter }) => {
   await enter("/clusters/self/inbounds");
   await page.getByRole("button", { name: "Frankfurt TV", exact: true }).click();
   await page.getByLabel("Port").fill("443");
+  // Inbounds with different sites can share a port.
+  await page.getByLabel("Masquerade site").fill("www.heise.de");
   await expect(page.getByText("lose this server until their app")).toBeVisible();
   await page.getByRole("button", { name: "Save" }).click();
   await expect(page.getByLabel("Port")).toHaveAccessibleDescription(

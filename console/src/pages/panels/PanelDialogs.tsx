@@ -56,7 +56,7 @@ function Retire(
       onClose={props.onClose}
     >
       <Notice tone="warn">
-        {props.effect} This cannot be undone. Covey knows only what was used since the import on{" "}
+        {props.effect} This cannot be undone. Covey knows only what was used since{" "}
         {day(props.panel.createdAt)}.
       </Notice>
       <Switch
