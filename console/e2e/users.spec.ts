@@ -1,3 +1,4 @@
+import { readFile } from "node:fs/promises";
 import { dialogOf, expect, row, test } from "./app";
 
 const PAGE = "/clusters/self/users";
@@ -50,4 +51,22 @@ test("search, filter and sort order are kept in the URL", async ({ page, enter }
   await page.getByRole("button", { name: "Show all" }).click();
   await expect(page).not.toHaveURL(/q=|state=/);
   await expect(page.getByRole("row")).toHaveCount(41);
+});
+
+test("users are imported from CSV and exported again", async ({ page, enter }) => {
+  await enter(PAGE);
+  await page.getByRole("button", { name: "Many users" }).click();
+  await page.getByRole("menuitem", { name: "Import CSV…" }).click();
+  const buffer = Buffer.from("name,dataLimitBytes\nЗоя,5000\nchen.wei,7000000000000\nbad,much\n");
+  await page
+    .getByLabel("CSV file")
+    .setInputFiles({ name: "users.csv", mimeType: "text/csv", buffer });
+  await page.getByRole("button", { name: "Preview" }).click();
+  await expect(dialogOf(page)).toContainText("2 of 3 users would change; 1 would fail.");
+  await page.getByRole("button", { name: "Change 2 users" }).click();
+  await page.getByRole("button", { name: "Done" }).click();
+  await page.getByRole("button", { name: "Many users" }).click();
+  const download = page.waitForEvent("download");
+  await page.getByRole("menuitem", { name: "Export all as CSV" }).click();
+  expect(await readFile(await (await download).path(), "utf8")).toContain("Зоя,true,5000,");
 });

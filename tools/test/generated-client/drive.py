@@ -118,6 +118,7 @@ class Kind:
 def simple_kinds():
     for word, fields in {
         "route": {},
+        "split_list": {"domains": ["example.org"]},
         "plan": {"reset": "monthly"},
         "user": {"expiresAt": "2099-01-01T00:00:00Z"},
         "flavor": {"memoryBytes": 64 * MEBIBYTE},
@@ -126,8 +127,8 @@ def simple_kinds():
         "secret": {"value": "hush"},
     }.items():
         kind = Kind(word)
-        kind.create("Create" + word.title(), "one", **fields)
-        kind.update("Update" + word.title(), "one")
+        kind.create("Create" + word.title().replace("_", ""), "one", **fields)
+        kind.update("Update" + word.title().replace("_", ""), "one")
         kind.delete("one")
 
 

@@ -3,6 +3,7 @@ package dev.covey.e2e.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.e2e.lab.LabHost;
+import dev.covey.e2e.lab.RunningProcess;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -65,8 +66,9 @@ final class OldLinkChapter {
                 "the profile changes",
                 () -> !new VpnSubscriber(phone, link).worker().equals(oldServer));
         VpnSubscriber user = new VpnSubscriber(phone, link);
-        user.start(app);
+        RunningProcess running = user.start(app);
         VpnTestCluster.until("traffic flows", () -> user.downloads(1_000_000));
+        running.close();
 
         nothingElseIsPublic();
         theCopyOutlivesARestart(link, revoked);
@@ -122,6 +124,8 @@ final class OldLinkChapter {
         // The nodes' addresses are private here. A range opens only their public ports, as if they were not.
         String inbound = VpnTestCluster.inbound(cluster.worker(new VpnSubscriber(phone, link).worker()));
         machines.covey(master, "inbound update %s --allow-network 10.77.0.0/24".formatted(inbound));
+        // Only a refreshed profile sends a private network into the tunnel.
+        new VpnSubscriber(phone, link.replace(first.address(), master.address())).start(app);
         VpnTestCluster.until(
                 "the VPN leads to the console",
                 () -> response(phone, vpn, origin + "/healthz").contains("\"ok\""));

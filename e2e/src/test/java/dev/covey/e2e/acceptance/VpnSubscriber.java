@@ -45,8 +45,8 @@ final class VpnSubscriber {
     }
 
     /** Starts the app with what came, and nothing else. */
-    void start(String app) {
-        host.start("app", app + " run -c /root/config.json");
+    RunningProcess start(String app) {
+        return host.start("app", app + " run -c /root/config.json");
     }
 
     /** The address of the worker that this user was given. */

@@ -3,11 +3,9 @@ package dev.covey.node.vpn;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.covey.master.vpn.split.SplitPolicy;
 import dev.covey.master.vpn.split.SplitRouting;
 import dev.covey.master.vpn.subscription.format.SubscriptionFormat;
 import dev.covey.master.vpn.subscription.profile.ProfileEntry;
-import dev.covey.model.SplitMode;
 import dev.covey.model.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -49,10 +47,8 @@ final class VpnApp implements AutoCloseable {
     VpnApp(SubscriptionFormat format, List<ProfileEntry> entries, Path directory, UnaryOperator<String> edit)
             throws IOException {
         this.format = format;
-        // The targets are on loopback, which only an allowed network brings into the tunnel.
-        var policy = new SplitPolicy("", SplitMode.ALL, "", List.of("127.0.0.0/8"));
-        JsonNode profile = Json.readTree(
-                format.write(entries, new SplitRouting(Map.of(entries.getFirst().name(), policy), Map.of())));
+
+        JsonNode profile = Json.readTree(format.write(entries, SplitRouting.NONE));
         Path file = Files.createTempFile(directory, "app", ".json");
         boolean grouped = entries.getFirst() instanceof ProfileEntry.Server server
                 && !server.group().isEmpty();

@@ -105,6 +105,16 @@ final class ResellersTest {
         assertThat(rob.get(USERS + "/theirs/link").status()).isEqualTo(200);
     }
 
+    @Test
+    void csvNeitherShowsNorChangesAnotherResellersUser() {
+        rob.post(USERS, json("'name':'theirs'"));
+        var loaded = rita.post(USERS + ":bulk", json("'action':'csv','csv':'name,note\\ntheirs,x\\nmine,x'"));
+        assertThat(each(loaded, "outcome")).containsExactly("refused", "changed");
+        assertThat(rita.get(USERS + ":csv").json().path("csv").asString())
+                .contains("mine")
+                .doesNotContain("theirs");
+    }
+
     private List<String> answersAbout(String user) {
         return MasterApi.endpoints(fixture.dependencies()).stream()
                 .map(ApiEndpoint::route)

@@ -110,7 +110,7 @@ final class SubscriptionHttpTest {
 
     @Test
     void theRelayEndpointsAreForNodesOnly() {
-        for (String path : List.of(RelayProtocol.LOOKUP, RelayProtocol.CHECK, RelayProtocol.ACME)) {
+        for (String path : List.of(RelayProtocol.LOOKUP, RelayProtocol.CHECK, RelayProtocol.LIST, RelayProtocol.ACME)) {
             assertThat(nobody.post(path, "{}").code()).isEqualTo("not_a_member");
             assertThat(root.post(path, "{}").code()).isEqualTo("not_a_member");
         }
