@@ -29,7 +29,7 @@ final class VpnTestCluster {
             pause -> pause.compareTo(MAX_PAUSE) < 0 ? pause.multipliedBy(5).dividedBy(4) : pause,
             Duration.ofMillis(100));
 
-    private static final String SITE = "10.77.0.20:443";
+    static final String SITE = "10.77.0.20:443";
 
     private final TestMachines machines;
     private final Map<LabHost, RunningProcess> masters = new LinkedHashMap<>();
