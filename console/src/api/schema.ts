@@ -3261,7 +3261,7 @@ export interface Paths {
     };
     POST: { query: { plan?: boolean }; body: CreatePlanRequest; answer: UserPlan };
   };
-  "plans/{plan}": {
+  "plans/{userplan}": {
     GET: { answer: UserPlan };
     PATCH: { query: { plan?: boolean }; body: UpdatePlanRequest; answer: UserPlan };
     DELETE: { query: { plan?: boolean }; answer: undefined };

@@ -35,7 +35,7 @@ export function PlanForm(props: Ends & { plan?: UserPlan }) {
     (sent: typeof body, requestId: string) =>
       plan === undefined
         ? call(apiPath("plans"), { method: "POST", body: sent, requestId })
-        : call(apiPath("plans/{plan}", plan.id), {
+        : call(apiPath("plans/{userplan}", plan.id), {
             method: "PATCH",
             body: sent,
             requestId,

@@ -31,7 +31,7 @@ export default function PlansPage() {
         add="New plan"
         empty="There is no plan yet."
         list={list}
-        one={(id) => apiPath("plans/{plan}", id)}
+        one={(id) => apiPath("plans/{userplan}", id)}
         columns={COLUMNS}
         form={PlanForm}
         editor={EditPlan}

@@ -1,6 +1,7 @@
 package dev.covey.master.vpn;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.kinds.ResourceKind;
@@ -21,6 +22,8 @@ public final class PlanKind {
     /** Returns the declaration. */
     public static ResourceKind<PlanSpec, NoStatus> declare() {
         return ResourceKind.of(Type.PLAN, UserPlanView.class)
+                // Generated clients cannot tell a path variable "plan" from the query parameter for dry runs.
+                .at(ApiEndpoint.SELF + "/plans", "{userplan}")
                 .openToResellers()
                 .settings(ResourceSettings.of(PlanSpec.class))
                 .afterCreation("Use it with: covey user create NAME --on-plan %s")
