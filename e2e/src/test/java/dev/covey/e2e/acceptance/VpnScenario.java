@@ -43,7 +43,6 @@ final class VpnScenario {
     void run() {
         phase("covey up", cluster::up);
         phase("two workers are connected over SSH", cluster::connectWorkers);
-        phase("apps use every way, hops and splits", () -> VpnServiceChapter.run(cluster));
         phase("two masters join", this::mastersJoin);
         phase("two users subscribe", this::usersSubscribe);
         phase("the active master dies", this::theActiveMasterDies);

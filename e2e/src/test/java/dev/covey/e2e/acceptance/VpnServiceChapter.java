@@ -94,7 +94,7 @@ final class VpnServiceChapter {
         onLaptop = Executors.newCachedThreadPool(laptop.threads());
     }
 
-    /** Runs it, and deletes what it has created. */
+    /** Runs it on a cluster that has its workers. */
     static void run(VpnTestCluster cluster) {
         LabHost laptop = cluster.machines().host("laptop", 23);
         try (EchoInternet internet = new EchoInternet(cluster.machines().host("internet", 22), laptop)) {
@@ -111,8 +111,6 @@ final class VpnServiceChapter {
                     softly.assertThatCode(() -> use(offer)).as(offer.name()).doesNotThrowAnyException());
             compareBytes();
             softly.assertAll();
-            List.of("user", "inbound", "route")
-                    .forEach(kind -> cluster.covey(kind + " delete --filter labels.offer!= --yes"));
         } finally {
             onLaptop.shutdownNow();
         }

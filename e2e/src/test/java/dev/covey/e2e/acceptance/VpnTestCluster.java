@@ -133,6 +133,22 @@ final class VpnTestCluster {
         one.run("ssh-keygen -q -t ed25519 -N '' -f /root/key");
         String key = one.run("cat /root/key.pub").strip();
         workers.forEach(worker -> connect(worker, key));
+        moveUsersToWorkers();
+    }
+
+    /** The same by a join string, which saves installing the program. */
+    void joinWorkers() {
+        String string = machines.value(one, "join-info --role worker --uses 2");
+        List<RunningProcess> joining = workers.stream()
+                .map(worker -> machines.start(worker, "join", "join " + string + " --node-name " + worker.name()))
+                .toList();
+        until(
+                "the workers are ready",
+                () -> joining.stream().allMatch(each -> each.output().contains("ready")));
+        moveUsersToWorkers();
+    }
+
+    private void moveUsersToWorkers() {
         for (LabHost worker : workers) {
             covey("inbound create %s --node %s --masquerade %s --port 443 --route default"
                     .formatted(inbound(worker), worker.name(), SITE));
