@@ -15,7 +15,7 @@ final class CommandListRenderer {
                     "Cluster and nodes",
                     "status nodes masters links top events cluster node master join-info"
                             + " quorum standby address firewall time upgrade"),
-            new Group("VPN", "inbound route user plan panel"),
+            new Group("VPN", "inbound route user plan splitlist panel"),
             new Group("Instances", "instance image volume pool flavor network keypair secret loadbalancer cloud"),
             new Group(
                     "Administration",
