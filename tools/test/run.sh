@@ -182,6 +182,8 @@ dev_test() {
     local files classes etcd fs slots=${COVEY_TEST_SLOTS:-$(job_slots)}
     [[ $slots =~ ^[1-9][0-9]*$ ]] || die "COVEY_TEST_SLOTS must be 1 or more, not $slots."
     parse_test_arguments "$@"
+    # The tests' commands must never reach the developer's own cluster.
+    unset COVEY_DATA_DIR COVEY_SERVER COVEY_TOKEN COVEY_CLUSTER
     if [ -n "$since" ]; then
         files=$(changed_files "$since") || exit 1
         [ -z "$files" ] || mapfile -t changed <<<"$files"
