@@ -40,6 +40,9 @@ final class AgentSessionHandler {
     private static final int HEARTBEAT_MILLIS = 1000;
     private static final int MAX_ITEMS_A_REPORT = 1_000;
 
+    /** Up to so many agents, waiting for each other's heartbeats would save next to nothing. */
+    private static final int FEW_SESSIONS = 10;
+
     private static final Duration CLOSE_AFTER_LOSS = Duration.ofSeconds(3);
     private static final Duration BETWEEN_FULL_SETS = Duration.ofSeconds(1);
     private static final Set<NodeRole> WORKER_ONLY = Set.of(NodeRole.WORKER);
@@ -219,10 +222,12 @@ final class AgentSessionHandler {
                         inbound -> context.catalog()
                                 .nodeOf(new Key(Kind.INBOUND, inbound))
                                 .equals(Optional.of(session.node()))));
-        context.barrier()
-                .thenAnswerHeartbeat(
-                        session.key("heartbeat"),
-                        () -> session.send(FromMaster.newBuilder().setHeartbeat(seen(session, heartbeat))));
+        Runnable answer = () -> session.send(FromMaster.newBuilder().setHeartbeat(seen(session, heartbeat)));
+        if (context.sessions().open().size() > FEW_SESSIONS) {
+            context.barrier().thenAnswerHeartbeat(session.key("heartbeat"), answer);
+        } else {
+            context.barrier().then(session.key("heartbeat"), answer);
+        }
     }
 
     private HeartbeatSeen seen(AgentSession session, Heartbeat heartbeat) {
