@@ -16,6 +16,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.UserSettings;
 import dev.covey.model.UserSpec;
+import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.PendingChanges;
 import java.util.List;
@@ -47,6 +48,7 @@ public final class UserOwnership {
         Optional<UserSpec> after =
                 context.resources().at(pending).get(Type.USER, id).map(Resource::spec);
         if (reseller && after.isPresent()) {
+            checkRoutes(before, after.get(), context.resources());
             checkQuota(before, after.get(), plan.builder(), context);
         }
         OwnedUsers.index(plan.builder(), before, after);
@@ -63,6 +65,22 @@ public final class UserOwnership {
                 owner.isMissingNode() || List.of(account.id(), account.name()).contains(owner.asString("")),
                 "owner",
                 "cannot be changed by a reseller.");
+    }
+
+    /** Only administrators let a user into private networks. */
+    private static void checkRoutes(Optional<UserSpec> before, UserSpec after, Resources resources) {
+        resources.list(Type.INBOUND).stream()
+                .filter(inbound -> !inbound.spec().settings().allowedNetworks().isEmpty())
+                .flatMap(inbound -> resources.get(Type.ROUTE, inbound.spec().route()).stream())
+                .forEach(route -> FieldChecks.require(
+                        !mayUse(after, route.id())
+                                || before.filter(was -> mayUse(was, route.id())).isPresent(),
+                        "routes",
+                        "must be a list without '%s', which leads into private networks.".formatted(route.name())));
+    }
+
+    private static boolean mayUse(UserSpec user, String route) {
+        return user.settings().routes().isEmpty() || user.settings().routes().contains(route);
     }
 
     /** A reseller who is over a lowered quota can still make every change that takes no more of it. */

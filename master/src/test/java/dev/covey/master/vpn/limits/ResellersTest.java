@@ -15,6 +15,7 @@ import dev.covey.model.ElasticClusterSpec;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.LaunchSettings;
+import dev.covey.model.Type;
 import dev.covey.model.WorkerInstanceSpec;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.TransactionBuilder;
@@ -113,6 +114,24 @@ final class ResellersTest {
         assertThat(rita.get(USERS + ":csv").json().path("csv").asString())
                 .contains("mine")
                 .doesNotContain("theirs");
+    }
+
+    @Test
+    void onlyAnAdministratorLetsAUserIntoPrivateNetworks() {
+        var office = Map.of("allowedNetworks", List.of("10.20.0.0/16"));
+        new ResourceSeeder(fixture.store)
+                .route("public")
+                .route("office")
+                .inbound("i", "w1", "office")
+                .change(Type.INBOUND, "i", spec -> spec.withSettings(ResourceSeeder.changed(spec.settings(), office)));
+
+        assertThat(rita.post(USERS, json("'name':'a'")).text()).contains("private networks");
+        assertThat(rita.post(USERS, json("'name':'a','routes':['public']")).status())
+                .isEqualTo(201);
+        assertThat(rita.patch(USERS + "/a", json("'routes':['office']")).text()).contains("private networks");
+        assertThat(root.patch(USERS + "/a", json("'routes':['office']")).status())
+                .isEqualTo(200);
+        assertThat(rita.patch(USERS + "/a", json("'note':'paid'")).status()).isEqualTo(200);
     }
 
     private List<String> answersAbout(String user) {
