@@ -9,7 +9,7 @@ import java.util.Map;
  *
  * @param serverName the TLS server name to ask for; empty for the inbound's
  * @param httpHost the HTTP host to ask for; empty for the server name
- * @param tls whether this address ends TLS for an inbound that has none
+ * @param tls whether this address ends TLS itself, with a certificate of its own
  */
 public record AdvertisedAddress(HostPort at, String serverName, String httpHost, boolean tls) {
 

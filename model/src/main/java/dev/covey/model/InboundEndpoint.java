@@ -36,12 +36,14 @@ public record InboundEndpoint(
         if (inbound.settings().advertise().isEmpty()) {
             return List.of(of(own(worker, inbound), inbound, selfSigned));
         }
-        // A CDN shows a certificate of its own, but it cannot carry plain TCP.
-        boolean pinned = selfSigned && inbound.settings().transport() == WayIn.Transport.TCP;
+        // A certificate that the operator has signed is usually for a CDN, which cannot carry plain TCP.
+        boolean relayed = inbound.settings().selfSigned() || inbound.settings().transport() == WayIn.Transport.TCP;
         return inbound.settings().advertise().stream()
                 .map(text -> AdvertisedAddress.parse(text, inbound.port()))
-                .map(to ->
-                        of(to, inbound, pinned || (selfSigned && to.at().host().equals(worker))))
+                .map(to -> of(
+                        to,
+                        inbound,
+                        selfSigned && !to.tls() && (relayed || to.at().host().equals(worker))))
                 .toList();
     }
 

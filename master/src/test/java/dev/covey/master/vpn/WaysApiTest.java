@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.covey.master.vpn.subscription.SubscriptionFixture;
 import dev.covey.master.wiring.ApiFixture;
 import dev.covey.master.wiring.TestApiClient;
+import dev.covey.model.DomainSpec;
+import dev.covey.model.InboundEndpoint;
 import dev.covey.model.InboundSettings;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
+import dev.covey.model.InboundTls;
 import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
 import dev.covey.model.WayIn;
@@ -22,6 +25,7 @@ import dev.covey.runtime.resource.Resources;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -148,6 +152,37 @@ final class WaysApiTest {
         assertThat(SubscriptionFixture.text(cluster.get(1, "mihomo"))).contains("eu (auto)", "[\"Usual\",\"Spare\"]");
         cluster.inbound("b", InboundStatus.State.DISABLED);
         assertThat(cluster.links(1)).singleElement().asString().endsWith("#Spare");
+    }
+
+    @Test
+    void aSelfSignedCertificateIsPinnedThroughARelayButNotThroughACdn() {
+        var settings = ResourceSeeder.changed(
+                InboundSettings.of("n", "", 443, "a.org"),
+                Map.of(
+                        "transport",
+                        "ws",
+                        "path",
+                        "/p",
+                        "security",
+                        "tls",
+                        "masquerade",
+                        "",
+                        "serverNames",
+                        List.of("a.org"),
+                        "selfSigned",
+                        true,
+                        "advertise",
+                        List.of("relay.org", "cdn.org?security=tls")));
+        var certificate = new DomainSpec.Certificate("own", ResourceSeeder.sealed("key"));
+        new ResourceSeeder(fixture.store).inbound("i", "n", "");
+        InboundSpec inbound = new Resources(fixture.store.view())
+                .require(Type.INBOUND, "i")
+                .spec()
+                .withSettings(settings)
+                .withTls(new InboundTls(Optional.empty(), Optional.of(certificate), true, "", ""));
+        assertThat(InboundEndpoint.offered("192.0.2.1", inbound))
+                .extracting(InboundEndpoint::pinnedCertificate)
+                .containsExactly("own", "");
     }
 
     @Test
