@@ -111,7 +111,7 @@ function Canvas(props: MapProps) {
 /** Measures the inbounds' handles again when rows move or hide in a card that keeps its size. */
 function useMeasuredRows({ workers }: Topology, far: boolean): void {
   const measure = useUpdateNodeInternals();
-  const rows = `${far} ${workers.map((w) => w.inbounds.map((i) => i.id).join()).join(";")}`;
+  const rows = `${far} ${workers.map((w) => w.inbounds.map((i) => [i.id, i.hops]).join()).join(";")}`;
   const measured = useRef(rows);
   useEffect(() => {
     if (measured.current !== rows) {
