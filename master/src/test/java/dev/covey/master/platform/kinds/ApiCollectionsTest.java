@@ -33,9 +33,14 @@ final class ApiCollectionsTest {
 
     /** They are filtered and sorted, but have no revisions to page, watch or guard with. */
     private static final Map<String, String> NOT_RESOURCES = Map.of(
-            SELF + "/backup-repositories/{repository}/backups", "The repository knows them, and outlives the store.",
-            SELF + "/instance-failures", "A log of the last day.",
-            SELF + "/metrics", "The active master holds them in memory.");
+            SELF + "/backup-repositories/{repository}/backups",
+            "The repository knows them, and outlives the store.",
+            SELF + "/instance-failures",
+            "A log of the last day.",
+            SELF + "/users/{user}/devices",
+            "A user's devices are one bounded row.",
+            SELF + "/metrics",
+            "The active master holds them in memory.");
 
     /** Single documents that contain a short table. */
     private static final Map<String, String> DOCUMENTS = Map.of(
