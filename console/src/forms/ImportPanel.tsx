@@ -102,7 +102,9 @@ export default function ImportPanel(props: { onClose(): void }) {
       scope="topology"
       title={report ? "Check the plan" : "Import from another panel"}
       description={
-        report ? "Nothing has changed yet." : "Users keep their links and their server lines."
+        report && !action.busy
+          ? "Nothing has changed yet."
+          : "Users keep their links and their server lines."
       }
       submit={report ? "Import" : "Show the plan"}
       action={action}

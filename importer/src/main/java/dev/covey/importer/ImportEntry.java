@@ -31,9 +31,9 @@ final class ImportEntry {
             outcome = ImportOutcome.REFUSED;
             notes.add(ImportNote.dropped(result.at("/problem/detail").asString("")));
             if (result.at("/problem/code").asString("").equals("port_taken")) {
-                notes.add(
-                        ImportNote.dropped(
-                                "Cached server lines need this port. Move what holds it, or use a worker with another --port-base."));
+                notes.add(ImportNote.dropped(
+                        "Cached server lines need this port. Move the inbound that holds it with 'covey inbound update NAME --port N'."
+                                + " If Covey itself holds it, use a worker with another --port-base."));
             }
         } else if (result.path("outcome").asString("").equals("unchanged")) {
             outcome = ImportOutcome.UNCHANGED;
