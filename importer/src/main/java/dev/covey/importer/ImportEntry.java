@@ -12,6 +12,7 @@ import tools.jackson.databind.JsonNode;
 final class ImportEntry {
     final String name;
     final Set<ImportNote> notes = new LinkedHashSet<>();
+    final boolean existed;
     ImportOutcome outcome;
     private final String detail;
 
@@ -19,6 +20,7 @@ final class ImportEntry {
         this.name = name;
         this.detail = detail;
         this.outcome = outcome;
+        existed = outcome == ImportOutcome.UPDATED;
         this.notes.addAll(notes);
     }
 

@@ -27,6 +27,9 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Creates a panel's inbounds on workers, and updates those that the panel has changed since the last import. */
 final class InboundImport {
+    private static final String NEW_NAMES =
+            "After a refresh, apps show each server under its inbound's name instead of the panel's remark. You can rename the inbounds.";
+
     final List<ImportEntry> entries = new ArrayList<>();
     final List<ImportNote> notes = new ArrayList<>();
     final List<JsonNode> nodes;
@@ -39,8 +42,12 @@ final class InboundImport {
     private final List<ImportClient.Write> creations = new ArrayList<>();
     private final List<ImportClient.Write> updates = new ArrayList<>();
 
-    /** Where the users of one of the panel's inbounds go. */
-    record Target(String route, WayIn way) {}
+    /** Where the users of one of the panel's inbounds go, with an entry for each worker that is to run it. */
+    record Target(String route, WayIn way, List<ImportEntry> copies) {
+        boolean isServed() {
+            return copies.stream().anyMatch(copy -> copy.existed || copy.outcome == ImportOutcome.NEW);
+        }
+    }
 
     /** Reads the cluster and chooses the workers; writes nothing. */
     InboundImport(ImportClient client, ImportOptions options) {
@@ -105,21 +112,24 @@ final class InboundImport {
             var translator = new InboundTranslator(inbound, files);
             Optional<String> obstacle = translator.obstacle();
             if (obstacle.isPresent()) {
-                entries.add(new ImportEntry(
-                        inbound.name(),
-                        translator.summary(),
-                        ImportOutcome.SKIPPED,
-                        List.of(ImportNote.dropped(obstacle.get()))));
+                skip(inbound, translator, obstacle.get());
+            } else if (staysDeleted(inbound, routes)) {
+                skip(inbound, translator, "It was deleted in Covey, and stays deleted unless --inbound names it.");
+                targets.put(inbound.id(), new Target(routes.of(inbound), translator.way(), List.of()));
             } else {
                 String route = routes.of(inbound);
-                targets.put(inbound.id(), new Target(route, translator.way()));
                 // A plan has not created the route.
-                place(
+                List<ImportEntry> copies = place(
                         inbound,
                         routes.idOf(inbound),
                         translator,
                         Json.object().put("route", client.plan() ? "" : route).put("enabled", enabled));
+                entries.addAll(copies);
+                targets.put(inbound.id(), new Target(route, translator.way(), copies));
             }
+        }
+        if (!creations.isEmpty()) {
+            notes.add(ImportNote.changed(NEW_NAMES));
         }
         List<String> current = inbounds.stream().map(routes::idOf).toList();
         imported.stream()
@@ -128,13 +138,31 @@ final class InboundImport {
                         "The panel no longer has the inbound '%s'. You can delete it.".formatted(name(inbound)))));
         client.bulk("inbounds", "update", updates.stream());
         client.bulk("inbounds", "create", creations.stream());
+        targets.values().stream().filter(Target::isServed).forEach(target -> routes.markFilled(target.route()));
         return targets;
     }
 
-    private void place(PanelInbound inbound, String id, InboundTranslator translator, ObjectNode atCreation) {
-        List<JsonNode> copies = imported.stream()
+    private void skip(PanelInbound inbound, InboundTranslator translator, String why) {
+        entries.add(new ImportEntry(
+                inbound.name(), translator.summary(), ImportOutcome.SKIPPED, List.of(ImportNote.dropped(why))));
+    }
+
+    private boolean staysDeleted(PanelInbound inbound, RouteImport routes) {
+        return routes.wasFilled(routes.of(inbound))
+                && copiesOf(routes.idOf(inbound)).isEmpty()
+                && !options.inbounds().contains(inbound.name());
+    }
+
+    private List<JsonNode> copiesOf(String id) {
+        return imported.stream()
                 .filter(each -> label(each, ID_LABEL).equals(id))
                 .toList();
+    }
+
+    private List<ImportEntry> place(
+            PanelInbound inbound, String id, InboundTranslator translator, ObjectNode atCreation) {
+        List<JsonNode> copies = copiesOf(id);
+        List<ImportEntry> placed = new ArrayList<>();
         boolean wanted = (copies.isEmpty() || !options.nodes().isEmpty())
                 && (options.inbounds().isEmpty() || options.inbounds().contains(inbound.name()));
         List<JsonNode> places = nodes.stream()
@@ -154,7 +182,7 @@ final class InboundImport {
                     translator.summary() + " on " + name(worker),
                     old.isEmpty() ? ImportOutcome.NEW : ImportOutcome.UPDATED,
                     own);
-            entries.add(entry);
+            placed.add(entry);
             if (old.isEmpty()) {
                 creations.add(new ImportClient.Write(
                         entry.name, body.put("node", name(worker)).setAll(atCreation), entry::record));
@@ -167,6 +195,7 @@ final class InboundImport {
                 updates.add(new ImportClient.Write(entry.name, body.without(same), entry::record));
             }
         }
+        return placed;
     }
 
     /** Covey's own credentials are valid on one worker, so among several each advertises only its own address. */

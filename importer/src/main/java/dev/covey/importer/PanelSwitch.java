@@ -3,15 +3,32 @@ package dev.covey.importer;
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
+import dev.covey.model.PanelUrl;
 import dev.covey.model.json.Json;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Switches the inbounds and old links of an imported panel on and off together. For one thread. */
+/**
+ * Switches the inbounds, their fallbacks and the old links of an imported panel on and off together. For one thread.
+ */
 public final class PanelSwitch {
     private final ImportClient client;
     private final String panel;
+
+    private record NodePort(String node, int port) {
+        static NodePort of(JsonNode inbound) {
+            return new NodePort(
+                    inbound.path("nodeName").asString(""), inbound.path("port").asInt(0));
+        }
+
+        String text() {
+            return "port %d on %s".formatted(port, node);
+        }
+    }
 
     /** Takes the panel's name in Covey. */
     public PanelSwitch(ApiClient api, String panel) {
@@ -42,12 +59,50 @@ public final class PanelSwitch {
         }
     }
 
-    /** Returns the panel's inbounds as the API shows them. */
+    /**
+     * Switches off, so that the panel itself can have its ports again.
+     *
+     * @throws CliException as {@link #set} does, or afterwards if other inbounds keep one of the ports
+     */
+    public void release() {
+        set(false);
+        Set<NodePort> ports = new HashSet<>();
+        inbounds().forEach(inbound -> ports.add(NodePort.of(inbound)));
+        JsonNode links = client.api().get(ImportClient.path("panels", panel)).json();
+        for (JsonNode url : links.path("urls")) {
+            int port = PanelUrl.parse(url.asString()).port();
+            links.path("nodes").forEach(node -> ports.add(new NodePort(node.asString(), port)));
+        }
+        String holders = client.list("inbounds").stream()
+                .filter(inbound -> inbound.path("enabled").asBoolean(true) && ports.contains(NodePort.of(inbound)))
+                .map(inbound -> "'%s' (%s)"
+                        .formatted(
+                                ImportClient.name(inbound), NodePort.of(inbound).text()))
+                .collect(Collectors.joining(", "));
+        if (!holders.isEmpty()) {
+            throw new CliException(
+                    ExitCode.FAILED,
+                    "'%s' is stopped, but other inbounds still hold its ports: %s. Stop each with 'covey inbound update NAME --no-enabled'."
+                            .formatted(panel, holders));
+        }
+    }
+
+    /** Returns the panel's inbounds and the fallbacks that they got in Covey, as the API shows them. */
     public List<JsonNode> inbounds() {
-        return client.list("inbounds").stream()
+        List<JsonNode> all = client.list("inbounds");
+        List<JsonNode> imported = all.stream()
                 .filter(inbound ->
                         ImportClient.label(inbound, ImportClient.PANEL_LABEL).equals(panel))
                 .toList();
+        return all.stream()
+                .filter(inbound -> imported.stream().anyMatch(own -> own.equals(inbound) || isFallbackOf(own, inbound)))
+                .toList();
+    }
+
+    private static boolean isFallbackOf(JsonNode original, JsonNode other) {
+        return other.path("fallback").asBoolean(false)
+                && other.path("route").equals(original.path("route"))
+                && other.path("node").equals(original.path("node"));
     }
 
     private static void requireDone(JsonNode result) {

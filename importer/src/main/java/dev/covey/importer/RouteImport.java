@@ -5,18 +5,24 @@ import static dev.covey.importer.ImportClient.label;
 import dev.covey.importer.panel.PanelInbound;
 import dev.covey.model.json.Json;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Gives each of a panel's inbounds a route, so that a user's routes say which of them the user may use. */
 final class RouteImport {
+    /** Marks a route whose inbound has existed, which tells a deleted inbound from one that was refused. */
+    private static final String FILLED_LABEL = "panel-filled";
+
     private final ImportClient client;
     private final String panel;
     private final String installation;
     private final FreeNames names = new FreeNames();
     private final Map<String, String> byId = new HashMap<>();
+    private final Set<String> filled = new HashSet<>();
 
     RouteImport(ImportClient client, String panel, String installation) {
         this.installation = installation;
@@ -26,6 +32,9 @@ final class RouteImport {
             names.reserve(ImportClient.name(route));
             if (label(route, ImportClient.PANEL_LABEL).equals(panel)) {
                 byId.put(label(route, ImportClient.ID_LABEL), ImportClient.name(route));
+                if (route.path("labels").has(FILLED_LABEL)) {
+                    filled.add(ImportClient.name(route));
+                }
             }
         }
     }
@@ -38,6 +47,18 @@ final class RouteImport {
     /** Returns the label of an inbound and its route, which a later panel of the same name does not get. */
     String idOf(PanelInbound inbound) {
         return ImportClient.digest(List.of(installation, inbound.id()));
+    }
+
+    boolean wasFilled(String route) {
+        return filled.contains(route);
+    }
+
+    void markFilled(String route) {
+        if (!client.plan() && filled.add(route)) {
+            client.update(
+                    ImportClient.path("routes", route),
+                    Json.object().set("labels", Json.object().put(FILLED_LABEL, "true")));
+        }
     }
 
     /** Returns a route without inbounds, because a user without any route may use all. */

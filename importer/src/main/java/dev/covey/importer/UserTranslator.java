@@ -96,16 +96,18 @@ final class UserTranslator {
     }
 
     private List<String> routesOf(PanelUser user, Set<ImportNote> notes) {
-        List<String> allowed = user.secrets().stream()
+        List<InboundImport.Target> allowed = user.secrets().stream()
                 .flatMap(secret -> Stream.ofNullable(targets.get(secret.inbound())))
-                .map(InboundImport.Target::route)
-                .distinct()
                 .toList();
-        if (allowed.isEmpty()) {
+        if (user.secrets().isEmpty()) {
             notes.add(ImportNote.changed("The user may use no inbound, and gets an empty route."));
-            return List.of(routes.empty());
+        } else if (allowed.stream().noneMatch(InboundImport.Target::isServed)) {
+            notes.add(ImportNote.dropped(
+                    "None of the user's inbounds comes over, so the user needs another to connect."));
         }
-        return allowed;
+        return allowed.isEmpty()
+                ? List.of(routes.empty())
+                : allowed.stream().map(InboundImport.Target::route).distinct().toList();
     }
 
     /** Lists a secret once, with all routes on which it is valid. */

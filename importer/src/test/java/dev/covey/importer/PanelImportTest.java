@@ -87,6 +87,59 @@ final class PanelImportTest {
     }
 
     @Test
+    void theSwitchCoversFallbacksAndNamesWhatElseHoldsAPort() {
+        cluster.apply(MARZBAN, MARZBAN.database());
+        cluster.api.post(ImportClient.path("routes", "VLESS TCP REALITY") + ":add-fallback", Map.of());
+        String added = "VLESS TCP REALITY (grpc)";
+        var panel = new PanelSwitch(cluster.api, "old");
+
+        panel.release();
+        assertThat(cluster.get("inbounds", added).path("enabled").asBoolean()).isFalse();
+        panel.set(true);
+        assertThat(cluster.get("inbounds", added).path("enabled").asBoolean()).isTrue();
+
+        cluster.api.patch(ImportClient.path("inbounds", added), Map.of("name", "own", "fallback", false));
+        assertThatThrownBy(panel::release).hasMessageContaining("its ports: 'own' (port 443 on master-1).");
+        assertThat(panel.inbounds())
+                .isNotEmpty()
+                .noneMatch(inbound -> inbound.path("enabled").asBoolean());
+    }
+
+    @Test
+    void aDeletedInboundStaysDeletedUntilItIsNamed() {
+        cluster.apply(MARZBAN, MARZBAN.database());
+        cluster.api.delete(ImportClient.path("inbounds", "VMess Websocket"));
+        long revision = cluster.revision();
+        assertThat(changes(cluster.apply(MARZBAN, MARZBAN.database()).inbounds()))
+                .containsExactly("SKIPPED VMess Websocket");
+        assertThat(cluster.revision()).isEqualTo(revision);
+        var named = new ImportOptions("old", List.of(), List.of("VMess Websocket"), List.of(), Optional.empty(), false);
+        assertThat(changes(cluster.run(MARZBAN, MARZBAN.database(), named).inbounds()))
+                .containsExactly("NEW VMess Websocket");
+    }
+
+    @Test
+    void thePlanNamesUsersWhoAreLeftWithoutAnInbound() throws IOException, SQLException {
+        Path file = XUI_2.copyTo(directory);
+        assertThat(stranded(cluster.plan(XUI_2, file))).doesNotContain("emil_xhttp");
+        cluster.api.post(
+                SELF + "/inbounds", Map.of("name", "own", "node", "m1", "port", 7000, "protocol", "shadowsocks"));
+        for (String obstacle : List.of("port = 7000", "port = 0")) {
+            PanelSample.change(file, "UPDATE inbounds SET " + obstacle + " WHERE settings LIKE '%emil_xhttp%'");
+            assertThat(stranded(cluster.plan(XUI_2, file)))
+                    .as(obstacle)
+                    .contains("emil_xhttp")
+                    .noneMatch(name -> name.startsWith("carla"));
+        }
+    }
+
+    @Test
+    void thePlanSaysThatRemarksAreReplaced() {
+        assertThat(cluster.plan(MARZBAN, MARZBAN.database()).notes())
+                .anyMatch(note -> note.text().contains("instead of the panel's remark"));
+    }
+
+    @Test
     void aSecondInstallationNeedsItsOwnName() {
         cluster.apply(XUI_2, XUI_2.database());
         new ResourceSeeder(cluster.fixture.store).node("w2", NodeRole.WORKER);
@@ -161,6 +214,13 @@ final class PanelImportTest {
         assertThat(ImportReportText.lines(cluster.plan(XUI_2, XUI_2.database())))
                 .anyMatch(line -> line.contains("4 users: Several clients share a subId"));
         assertThat(changes(cluster.plan(XUI_3, XUI_3.database()).inbounds())).contains("SKIPPED Hysteria2");
+    }
+
+    private static List<String> stranded(ImportReport report) {
+        return report.users().stream()
+                .filter(user -> user.notes().stream().anyMatch(note -> note.startsWith("None of the user's inbounds")))
+                .map(ImportItem::name)
+                .toList();
     }
 
     private static ImportOptions options(String name, String... nodes) {

@@ -53,9 +53,9 @@ public final class ImportCommands {
                         "The inbounds are active, and the old links are on.");
     }
 
-    @Command(description = "Stops a panel's inbounds and old links, which frees their ports.")
+    @Command(description = "Stops a panel's inbounds, fallbacks and old links, which frees their ports.")
     void stop(@Mixin GlobalOptions options, @Parameters(paramLabel = "PANEL", description = NAME) String name) {
-        new PanelSwitch(options.client(), name).set(false);
+        new PanelSwitch(options.client(), name).release();
         options.output()
                 .done(
                         Json.object().put("name", name).put("started", false),
