@@ -52,6 +52,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The masters' profiles in real apps, against the agent's real core. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -271,13 +272,7 @@ final class WaysInTest {
 
     @Test
     void everyWayPassesQuickAndFullProbes() {
-        try (var prober = new InboundProber(
-                lab.xray,
-                directory.resolve("probe"),
-                new StatusReporter(),
-                lab.tasks,
-                Clock.system(),
-                IdGenerator.secure())) {
+        try (var prober = prober()) {
             for (String credential : List.of("", WaysFixture.PROBE)) {
                 ProbeRequest.Builder request = ProbeRequest.newBuilder();
                 lab.specs.forEach((id, spec) -> request.addTargetsBuilder()
@@ -294,6 +289,36 @@ final class WaysInTest {
                 });
             }
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"vision", "xhttp-reality", "ws-tls", "upgrade-tls", "trojan-shared", "grpc-tls"})
+    void oneLateClientHelloOnASharedPortDoesNotFailAProbe(String way) {
+        var direct = InboundEndpoint.direct(WaysFixture.HOST, Objects.requireNonNull(lab.specs.get(way)));
+        await().atMost(LONG).untilAsserted(() -> {
+            try (var relay = new LateHelloRelay(direct.port());
+                    var prober = prober()) {
+                ProbeRequest.Builder request = ProbeRequest.newBuilder();
+                request.addTargetsBuilder()
+                        .setInbound(way)
+                        .setOwn(true)
+                        .setCredential(WaysFixture.PROBE)
+                        .setEndpoint(EndpointItems.item(direct).toBuilder().setPort(relay.port()));
+                CompletableFuture<ProbeReport> answer = new CompletableFuture<>();
+                prober.start(request.build(), answer::complete);
+                assertThat(answer.get().getOutcomesMap()).containsEntry(way, ProbeOutcome.PASSED);
+            }
+        });
+    }
+
+    private InboundProber prober() {
+        return new InboundProber(
+                lab.xray,
+                directory.resolve("probe"),
+                new StatusReporter(),
+                lab.tasks,
+                Clock.system(),
+                IdGenerator.secure());
     }
 
     /**

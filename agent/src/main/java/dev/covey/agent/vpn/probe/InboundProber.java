@@ -64,6 +64,9 @@ public final class InboundProber implements ProbeRunner, AutoCloseable {
     /** The client never abandons a stalled handshake; a restart releases those connections. */
     private static final int FAILING_ROUNDS_PER_CLIENT = 30;
 
+    private static final int XHTTP_TRIES = 5;
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(300);
+
     private static final int MAX_TARGETS = 256;
     private static final byte[] REQUEST = Json.utf8("HEAD / HTTP/1.1\r\nHost: probe.invalid\r\n\r\n");
     private static final byte[] EXPECTED = Json.utf8("HTTP/1.1 403");
@@ -171,7 +174,7 @@ public final class InboundProber implements ProbeRunner, AutoCloseable {
         for (int i = 0; i < targets.size(); i++) {
             ProbeTarget target = targets.get(i);
             UnixDomainSocketAddress socket = sockets.address(ProbeClientConfig.socket(i));
-            probes.put(target, attempt(() -> hasRoute(target) ? request(socket) : ProbeOutcome.NOT_PROBED));
+            probes.put(target, attempt(() -> hasRoute(target) ? probe(target, socket) : ProbeOutcome.NOT_PROBED));
         }
         Map<ProbeTarget, Future<Boolean>> sites = new HashMap<>();
         probes.forEach((target, probe) -> {
@@ -215,6 +218,20 @@ public final class InboundProber implements ProbeRunner, AutoCloseable {
         } catch (IOException e) {
             return false;
         }
+    }
+
+    /**
+     * A shared port hands a ClientHello that is 200 ms late, as a busy worker's can be, to the wrong inbound. Xray
+     * tries a handshake five times with every transport but XHTTP, whose dialer hides the error.
+     */
+    private static ProbeOutcome probe(ProbeTarget target, UnixDomainSocketAddress socket) throws IOException {
+        int tries = ProbeClientConfig.endpoint(target).way().transport() == WayIn.Transport.XHTTP ? XHTTP_TRIES : 1;
+        ProbeOutcome outcome = request(socket);
+        for (int made = 1; made < tries && outcome == ProbeOutcome.FAILED; made++) {
+            TaskRunner.pause(RETRY_PAUSE);
+            outcome = request(socket);
+        }
+        return outcome;
     }
 
     private static ProbeOutcome request(UnixDomainSocketAddress socket) throws IOException {
