@@ -6,6 +6,7 @@ import dev.covey.cli.output.OutputPrinter;
 import dev.covey.cli.output.TerminalQrCode;
 import dev.covey.model.HostPort;
 import dev.covey.model.NodeLink;
+import dev.covey.model.NodePorts;
 import dev.covey.model.json.Json;
 import dev.covey.node.directory.NodeFile;
 import dev.covey.node.preflight.ProvidedCertificate;
@@ -13,7 +14,6 @@ import dev.covey.runtime.task.TaskRunner;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -49,7 +49,7 @@ final class WelcomeBanner {
         }
         firstUser(node);
         joinCommand();
-        ports(node);
+        ports(own.path("name").asString(), node.ports());
         if (output.isMachineReadable()) {
             output.document(facts);
         }
@@ -137,22 +137,16 @@ final class WelcomeBanner {
         }
     }
 
-    private void ports(NodeFile node) {
-        TreeSet<Integer> open =
-                new TreeSet<>(List.of(node.ports().https(), node.ports().agents()));
-        open.add(node.ports().raft());
+    private void ports(String name, NodePorts own) {
         int subscriptions = client.get(API).json().path("subscriptionPort").asInt(0);
-        if (subscriptions != 0) {
-            open.add(subscriptions);
-        }
-        for (JsonNode inbound : client.get(API + "/inbounds").json().path("items")) {
-            if (inbound.path("node").asString("").equals(node.nodeId())) {
-                open.add(inbound.path("port").asInt());
-            }
-        }
-        open.forEach(facts.putArray("ports")::add);
-        String all = String.join(", ", open.stream().map(String::valueOf).toList());
-        lines("  %-14s %s (TCP)".formatted("Ports to open", all));
+        PortsToOpen open = PortsToOpen.of(
+                name,
+                List.of(own.https(), own.agents(), own.raft(), subscriptions),
+                client.list(API + "/inbounds").path("items"),
+                client.list(API + "/panels").path("items"));
+        open.tcp().forEach(facts.putArray("ports")::add);
+        open.udp().forEach(port -> facts.withArray("udpPorts").add(port));
+        lines("  %-14s %s".formatted("Ports to open", open.text()));
     }
 
     private void row(String key, String name, String value) {

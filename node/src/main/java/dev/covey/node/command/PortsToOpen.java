@@ -1,0 +1,60 @@
+package dev.covey.node.command;
+
+import dev.covey.model.PanelUrl;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+
+/** The ports that a firewall in front of a node must let through. */
+record PortsToOpen(SortedSet<Integer> tcp, SortedSet<Integer> udp) {
+
+    /**
+     * Collects the ports of the node with this name from the API's inbounds and panels.
+     *
+     * @param own the TCP ports of the node itself; 0 stands for none
+     */
+    static PortsToOpen of(String node, List<Integer> own, JsonNode inbounds, JsonNode panels) {
+        PortsToOpen ports = new PortsToOpen(new TreeSet<>(own), new TreeSet<>());
+        ports.tcp.remove(0);
+        inbounds.forEach(inbound -> ports.addInbound(node, inbound));
+        panels.forEach(panel -> ports.addOldLinks(node, panel));
+        return ports;
+    }
+
+    private void addInbound(String node, JsonNode inbound) {
+        if (inbound.path("nodeName").asString("").equals(node)) {
+            tcp.add(inbound.path("port").asInt());
+            if (inbound.path("protocol").asString("").equals("shadowsocks")) {
+                udp.add(inbound.path("port").asInt());
+            }
+        }
+        int hop = texts(inbound.path("hopNames")).indexOf(node);
+        if (hop >= 0) {
+            tcp.add(inbound.path("hopPorts").path(hop).asInt());
+        }
+    }
+
+    private void addOldLinks(String node, JsonNode panel) {
+        if (panel.path("enabled").asBoolean(false) && texts(panel.path("nodes")).contains(node)) {
+            texts(panel.path("urls")).stream()
+                    .map(PanelUrl::parse)
+                    .filter(url -> !url.isLoopback())
+                    .forEach(url -> tcp.add(url.port()));
+        }
+    }
+
+    /** Returns text such as {@code 443, 8388 (TCP); 8388 (UDP)}. */
+    String text() {
+        return joined(tcp) + " (TCP)" + (udp.isEmpty() ? "" : "; " + joined(udp) + " (UDP)");
+    }
+
+    private static List<String> texts(JsonNode array) {
+        return array.valueStream().map(JsonNode::asString).toList();
+    }
+
+    private static String joined(SortedSet<Integer> ports) {
+        return ports.stream().map(String::valueOf).collect(Collectors.joining(", "));
+    }
+}
