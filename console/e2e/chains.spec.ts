@@ -38,8 +38,8 @@ test("a chain is built, drawn, guarded and withdrawn with a hop", async ({
   await expect(page.getByText("Hop 2 ('fra-1'): Its worker is out of service.")).toBeVisible();
 
   // From afar, cards hide their rows, and the lines must still meet them.
-  await page.keyboard.press("Escape");
-  await page.setViewportSize({ width: 1280, height: 400 });
+  await page.setViewportSize({ width: 1280, height: 270 });
+  await page.goto("/clusters/self");
   await expect(page.locator("[data-far]")).toBeVisible();
   const card = await page.locator(".react-flow__node-worker").first().boundingBox();
   const line = page.locator(".react-flow__edge-line").first();

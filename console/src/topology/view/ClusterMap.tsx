@@ -61,7 +61,7 @@ function Canvas(props: MapProps) {
   const edges = useMemo(() => flowEdges(topology, layout, choice), [topology, layout, choice]);
   const fit = useFit(layout, size);
   const far = useStore((state) => state.transform[2] < FAR);
-  useMeasuredRows(topology, far);
+  useMeasuredRows(topology);
 
   const connect = useCallback(
     (connection: Connection) => {
@@ -108,10 +108,10 @@ function Canvas(props: MapProps) {
   );
 }
 
-/** Measures the inbounds' handles again when rows move or hide in a card that keeps its size. */
-function useMeasuredRows({ workers }: Topology, far: boolean): void {
+/** Measures the inbounds' handles again when rows move in a card that keeps its size. */
+function useMeasuredRows({ workers }: Topology): void {
   const measure = useUpdateNodeInternals();
-  const rows = `${far} ${workers.map((w) => w.inbounds.map((i) => [i.id, i.hops]).join()).join(";")}`;
+  const rows = workers.map((w) => w.inbounds.map((i) => [i.id, i.hops]).join()).join(";");
   const measured = useRef(rows);
   useEffect(() => {
     if (measured.current !== rows) {
