@@ -22,7 +22,7 @@ import java.util.concurrent.locks.LockSupport;
 /** A user's TCP or UDP flow to the {@link EchoInternet}. Open it on a thread of the client's host. */
 sealed interface EchoFlow extends AutoCloseable {
 
-    int PATIENCE_MILLIS = 20_000;
+    int TIMEOUT_MILLIS = 20_000;
 
     /** Sends a little and waits for its echo. */
     void ping(int timeoutMillis) throws IOException;
@@ -60,8 +60,8 @@ sealed interface EchoFlow extends AutoCloseable {
 
         static Tcp open(Socket socket, String user, InetSocketAddress target) throws IOException {
             try {
-                socket.connect(target, PATIENCE_MILLIS);
-                socket.setSoTimeout(PATIENCE_MILLIS);
+                socket.connect(target, TIMEOUT_MILLIS);
+                socket.setSoTimeout(TIMEOUT_MILLIS);
                 new DataOutputStream(socket.getOutputStream()).writeUTF(user);
                 return new Tcp(socket, new DataInputStream(socket.getInputStream()).readUTF());
             } catch (IOException e) {
@@ -99,7 +99,7 @@ sealed interface EchoFlow extends AutoCloseable {
 
         static Udp open(SubscribedApp app, String user) throws IOException {
             Socket control = new Socket(InetAddress.getLoopbackAddress(), app.socksPort);
-            control.setSoTimeout(PATIENCE_MILLIS);
+            control.setSoTimeout(TIMEOUT_MILLIS);
             DataInputStream in = new DataInputStream(control.getInputStream());
             control.getOutputStream().write(new byte[] {5, 1, 0});
             in.skipNBytes(2);

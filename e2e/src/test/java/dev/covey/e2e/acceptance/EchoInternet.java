@@ -69,6 +69,7 @@ final class EchoInternet implements AutoCloseable {
         var _ = threads.submit(this::accept);
         var _ = threads.submit(this::echoDatagrams);
         named = startBind(host);
+        startHttpsResolver(host, client);
         client.run("ip route replace default via %s; echo nameserver %s >/etc/resolv.conf"
                 .formatted(host.address(), ABROAD));
         client.run("cat >%s <<'END'\n%s\nEND".formatted(SubscribedApp.TRUSTED, host.run("cat /etc/bind/tls.crt")));
@@ -92,10 +93,9 @@ final class EchoInternet implements AutoCloseable {
                 END
                 cat >test.conf <<'END'
                 controls { };
-                tls own { key-file "/etc/bind/tls.key"; cert-file "/etc/bind/tls.crt"; };
                 options {
                     directory "/var/lib/bind"; pid-file none; recursion no; dnssec-validation no; querylog yes;
-                    listen-on { any; }; listen-on port 443 tls own http default { any; }; listen-on-v6 { none; };
+                    listen-on { any; }; listen-on port 8053 tls none http default { 127.0.0.1; }; listen-on-v6 { none; };
                 };
                 zone "." { type primary; file "/etc/bind/root.zone"; };
                 END
@@ -103,6 +103,27 @@ final class EchoInternet implements AutoCloseable {
         RunningProcess started = host.start("named", program + " -g -n 1 -c /etc/bind/test.conf");
         VpnTestCluster.until("BIND runs", () -> started.output().contains("all zones loaded"));
         return started;
+    }
+
+    /**
+     * BIND stalls on the parallel HTTP/2 streams that Xray sends, so HAProxy gives each query its own connection. The
+     * client can ask only through the VPN.
+     */
+    private static void startHttpsResolver(LabHost host, LabHost client) {
+        host.run("""
+                cd /etc/bind; cat tls.crt tls.key >tls.pem; cat >haproxy.cfg <<'END'
+                listen resolver
+                    mode http
+                    bind :443 ssl crt /etc/bind/tls.pem alpn h2,http/1.1
+                    tcp-request connection reject if { src %s }
+                    option http-buffer-request
+                    server bind 127.0.0.1:8053 proto h2 max-reuse 0
+                END
+                """.formatted(client.address()));
+        var _ = host.start(
+                "haproxy", TestMachines.program("haproxy", "COVEY_HAPROXY") + " -n 100 -f /etc/bind/haproxy.cfg");
+        VpnTestCluster.until(
+                "HAProxy runs", () -> !host.run("ss -Htln 'sport = :443'").isBlank());
     }
 
     /** Its address in the client's own network. */

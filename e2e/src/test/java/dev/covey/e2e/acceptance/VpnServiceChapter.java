@@ -187,7 +187,7 @@ final class VpnServiceChapter {
         }
         EchoFlow udp = EchoFlow.Udp.open(app, user);
         long before = internet.served(user);
-        udp.ping(EchoFlow.PATIENCE_MILLIS);
+        udp.ping(EchoFlow.TIMEOUT_MILLIS);
         assertThat(internet.served(user) > before)
                 .as("%s: UDP through the VPN", user)
                 .isEqualTo(!only);
@@ -236,7 +236,7 @@ final class VpnServiceChapter {
         LabHost master = cluster.active().orElseThrow();
         Map<EchoFlow, Future<Long>> ends = new HashMap<>();
         for (EchoFlow flow : flows.values().stream().flatMap(List::stream).toList()) {
-            flow.ping(EchoFlow.PATIENCE_MILLIS);
+            flow.ping(EchoFlow.TIMEOUT_MILLIS);
             ends.put(flow, onLaptop.submit(flow::lastEchoNanos));
         }
         long begun = System.nanoTime();

@@ -118,18 +118,22 @@ final class ResellersTest {
 
     @Test
     void onlyAnAdministratorLetsAUserIntoPrivateNetworks() {
-        var office = Map.of("allowedNetworks", List.of("10.20.0.0/16"));
+        var intranet = Map.of("allowedNetworks", List.of("10.20.0.0/16"));
         new ResourceSeeder(fixture.store)
                 .route("public")
-                .route("office")
-                .inbound("i", "w1", "office")
-                .change(Type.INBOUND, "i", spec -> spec.withSettings(ResourceSeeder.changed(spec.settings(), office)));
+                .route("intranet")
+                .inbound("i", "w1", "intranet")
+                .change(
+                        Type.INBOUND,
+                        "i",
+                        spec -> spec.withSettings(ResourceSeeder.changed(spec.settings(), intranet)));
 
         assertThat(rita.post(USERS, json("'name':'a'")).text()).contains("private networks");
         assertThat(rita.post(USERS, json("'name':'a','routes':['public']")).status())
                 .isEqualTo(201);
-        assertThat(rita.patch(USERS + "/a", json("'routes':['office']")).text()).contains("private networks");
-        assertThat(root.patch(USERS + "/a", json("'routes':['office']")).status())
+        assertThat(rita.patch(USERS + "/a", json("'routes':['intranet']")).text())
+                .contains("private networks");
+        assertThat(root.patch(USERS + "/a", json("'routes':['intranet']")).status())
                 .isEqualTo(200);
         assertThat(rita.patch(USERS + "/a", json("'note':'paid'")).status()).isEqualTo(200);
     }
