@@ -95,7 +95,8 @@ final class EchoInternet implements AutoCloseable {
                 controls { };
                 options {
                     directory "/var/lib/bind"; pid-file none; recursion no; dnssec-validation no; querylog yes;
-                    listen-on { any; }; listen-on port 8053 tls none http default { 127.0.0.1; }; listen-on-v6 { none; };
+                    listen-on { any; };
+                    listen-on port 8053 tls none http default { 127.0.0.1; }; listen-on-v6 { none; };
                 };
                 zone "." { type primary; file "/etc/bind/root.zone"; };
                 END
