@@ -1,6 +1,7 @@
 package dev.covey.model;
 
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 
 /** Validates the fields of records and API inputs. Each failure is thrown as a {@link Problem.Invalid}. */
@@ -10,7 +11,6 @@ public final class FieldChecks {
     public static final int MAX_ID = 64;
 
     private static final int MAX_SHOWN = 80;
-    private static final Pattern ID = Pattern.compile("[a-z0-9][a-z0-9-]{0,63}");
     private static final Pattern HOST =
             Pattern.compile("[A-Za-z0-9]([A-Za-z0-9.-]{0,251}[A-Za-z0-9])?|[0-9A-Fa-f:.]{2,45}");
 
@@ -34,13 +34,17 @@ public final class FieldChecks {
      */
     public static void that(boolean holds, String field, String allowed, Object found) {
         if (!holds) {
-            throw new ProblemException(new Problem.Invalid(field, allowed, shown(found)));
+            throw invalid(field, allowed, found);
         }
     }
 
     /** Validates an id: 1-64 characters of {@code [a-z0-9-]}. */
     public static void id(String field, String value) {
-        that(ID.matcher(value).matches(), field, "1-64 characters of a-z, 0-9 and -", value);
+        boolean valid = !value.isEmpty()
+                && value.length() <= MAX_ID
+                && value.charAt(0) != '-'
+                && all(value, c -> (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-');
+        that(valid, field, "1-64 characters of a-z, 0-9 and -", value);
     }
 
     /** Validates a name that people read; see {@link DisplayNames}. */
@@ -52,11 +56,11 @@ public final class FieldChecks {
                 "1-" + DisplayNames.MAX_LENGTH + " characters",
                 value);
         require(
-                name.codePoints().allMatch(DisplayNames::isPrintable),
+                all(name, DisplayNames::isPrintable),
                 field,
                 "must be printable UTF-8 text, without control characters or direction overrides.");
         require(
-                name.codePoints().anyMatch(DisplayNames::isVisible) && name.equals(name.strip()),
+                !all(name, c -> !DisplayNames.isVisible(c)) && name.equals(name.strip()),
                 field,
                 "must be visible text that neither starts nor ends with a space.");
         require(!name.equals(".") && !name.equals(".."), field, "cannot be '.' or '..', which a URL cannot hold.");
@@ -64,11 +68,9 @@ public final class FieldChecks {
 
     /** Validates that a string has no control characters and a length, in code points. */
     public static void text(String field, String value, int least, int most) {
-        that(
-                length(value) >= least && length(value) <= most && value.chars().noneMatch(Character::isISOControl),
-                field,
-                least + "-" + most + " characters without control characters",
-                value);
+        if (length(value) < least || length(value) > most || !all(value, c -> !Character.isISOControl(c))) {
+            throw invalid(field, least + "-" + most + " characters without control characters", value);
+        }
     }
 
     /** Validates a host name or IP address. */
@@ -83,7 +85,9 @@ public final class FieldChecks {
 
     /** Validates that a number is within an inclusive range. */
     public static void range(String field, long value, long least, long most) {
-        that(value >= least && value <= most, field, "a number from " + least + " to " + most, value);
+        if (value < least || value > most) {
+            throw invalid(field, "a number from " + least + " to " + most, value);
+        }
     }
 
     /** Validates a number from 0 to a maximum and returns it; empty for 0, which stands for none. */
@@ -94,7 +98,26 @@ public final class FieldChecks {
 
     /** Validates that a count does not exceed a maximum. */
     public static void maxCount(String field, int count, int most) {
-        require(count <= most, field, "can have at most " + most + " entries, not " + count + ".");
+        if (count > most) {
+            throw new ProblemException(
+                    new Problem.Invalid(field, "can have at most " + most + " entries, not " + count + "."));
+        }
+    }
+
+    private static ProblemException invalid(String field, String allowed, Object found) {
+        return new ProblemException(new Problem.Invalid(field, allowed, shown(found)));
+    }
+
+    /** Every row that is read passes through these checks, and a stream of code points takes several times as long. */
+    private static boolean all(String text, IntPredicate allowed) {
+        for (int i = 0; i < text.length(); ) {
+            int codePoint = text.codePointAt(i);
+            if (!allowed.test(codePoint)) {
+                return false;
+            }
+            i += Character.charCount(codePoint);
+        }
+        return true;
     }
 
     private static int length(String text) {

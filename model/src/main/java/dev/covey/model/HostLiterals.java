@@ -52,8 +52,16 @@ public final class HostLiterals {
 
     /** Returns whether two hosts are the same name, or the same address in any notation. */
     public static boolean same(String a, String b) {
-        return a.equalsIgnoreCase(b)
-                || parse(a).flatMap(address -> parse(b).filter(address::equals)).isPresent();
+        if (a.equalsIgnoreCase(b)) {
+            return true;
+        }
+        return (hasOtherNotations(a) || hasOtherNotations(b))
+                && parse(a).flatMap(address -> parse(b).filter(address::equals)).isPresent();
+    }
+
+    /** A joining node is compared with all others, and parsing their addresses would be most of that work. */
+    private static boolean hasOtherNotations(String host) {
+        return isIpv6(host) || host.startsWith("0") || host.contains(".0");
     }
 
     /** Returns whether a host is an IPv6 address. */

@@ -11,6 +11,9 @@ import java.util.Optional;
  */
 public record Key(Kind kind, String id) implements Comparable<Key> {
 
+    /** The prefix of the specification rows of all kinds. */
+    public static final String SPECS = "r/";
+
     /** The store key of the row with meta and specification. */
     public String specRow() {
         return specPrefix(kind) + id;
@@ -23,12 +26,12 @@ public record Key(Kind kind, String id) implements Comparable<Key> {
 
     /** The prefix of all specification rows of a kind. */
     public static String specPrefix(Kind kind) {
-        return "r/" + kind.word() + "/";
+        return kind.specPrefix;
     }
 
     /** The prefix of all status rows of a kind. */
     public static String statusPrefix(Kind kind) {
-        return "s/" + kind.word() + "/";
+        return kind.statusPrefix;
     }
 
     /** The store key of the row that holds the id of the resource with this name. */

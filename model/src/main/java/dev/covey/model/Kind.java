@@ -40,8 +40,20 @@ public enum Kind {
     /** Kinds without unique names: dependent resources and log entries. */
     private static final Set<Kind> UNNAMED = EnumSet.of(EVENT, SESSION, AUDIT, LOAD_BALANCER, SEGMENT);
 
+    private static final ClassValue<Kind> BY_SPEC = new ClassValue<>() {
+        @Override
+        protected Kind computeValue(Class<?> type) {
+            return Arrays.stream(values())
+                    .filter(kind -> kind.spec.isAssignableFrom(type))
+                    .findFirst()
+                    .orElseThrow();
+        }
+    };
+
     private final String plural;
     private final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
+    final String specPrefix = Key.SPECS + word + "/";
+    final String statusPrefix = "s/" + word + "/";
     private final Class<? extends ResourceSpec> spec;
     private final Class<? extends ResourceStatus> status;
 
@@ -83,9 +95,6 @@ public enum Kind {
 
     /** The kind of a specification. */
     public static Kind of(ResourceSpec spec) {
-        return Arrays.stream(values())
-                .filter(k -> k.spec.isInstance(spec))
-                .findFirst()
-                .orElseThrow();
+        return BY_SPEC.get(spec.getClass());
     }
 }

@@ -36,6 +36,9 @@ final class HostLiteralsTest {
     @Test
     void twoNotationsAreTheSameAddress() {
         assertThat(HostLiterals.same("2001:db8::1", "2001:DB8:0:0:0:0:0:1")).isTrue();
+        assertThat(HostLiterals.same("10.1.2.3", "010.1.2.3")).isTrue();
+        assertThat(HostLiterals.same("10.1.2.3", "10.1.002.3")).isTrue();
+        assertThat(HostLiterals.same("10.1.2.3", "::ffff:10.1.2.3")).isTrue();
         assertThat(HostLiterals.same("a.example", "b.example")).isFalse();
     }
 

@@ -11,6 +11,7 @@ import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.core.util.JsonRecyclerPools;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
@@ -97,6 +98,17 @@ public final class Json {
     /** Parses JSON written by Covey, ignoring unknown fields. */
     public static <T> T read(byte[] json, Class<T> type) {
         return unwrap(() -> Mappers.LENIENT.readValue(json, type));
+    }
+
+    /** Returns a reader for a generic record that only Covey writes, and so has no field twice. */
+    static ObjectReader reader(Class<?> generic, Class<?> argument) {
+        return Mappers.LENIENT
+                .readerFor(Mappers.LENIENT.getTypeFactory().constructParametricType(generic, argument))
+                .without(StreamReadFeature.STRICT_DUPLICATE_DETECTION);
+    }
+
+    static Object read(byte[] json, ObjectReader reader) {
+        return unwrap(() -> reader.readValue(json));
     }
 
     /** Converts a tree written by Covey to a record. */
