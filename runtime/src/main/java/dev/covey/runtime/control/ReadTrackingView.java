@@ -1,5 +1,7 @@
 package dev.covey.runtime.control;
 
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
 import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.runtime.store.CommitCondition;
 import dev.covey.runtime.store.StoreRow;
@@ -69,8 +71,19 @@ final class ReadTrackingView implements StoreView {
 
     @Override
     public List<StoreRow> list(String prefix) {
-        prefixes.put(prefix, new CommitCondition.PrefixUnchanged(prefix, view.revision()));
+        track(prefix);
         return view.list(prefix);
+    }
+
+    @Override
+    public long lastChange(Kind kind) {
+        track(Key.statusPrefix(kind));
+        track(Key.specPrefix(kind));
+        return view.lastChange(kind);
+    }
+
+    private void track(String prefix) {
+        prefixes.put(prefix, new CommitCondition.PrefixUnchanged(prefix, view.revision()));
     }
 
     @Override

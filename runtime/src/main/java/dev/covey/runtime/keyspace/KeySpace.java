@@ -1,5 +1,6 @@
 package dev.covey.runtime.keyspace;
 
+import dev.covey.model.Kind;
 import dev.covey.runtime.keyspace.tree.PersistentTree;
 import dev.covey.runtime.keyspace.tree.TreeEditor;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ public final class KeySpace {
     private final PersistentTree<Bytes, KeyValue> index;
     private final Totals totals;
     private final History history;
+    private final KindRevisions kinds;
 
     private record Totals(long bytes, long cost, long hash, long keyHash, int unreadable) {
         Totals plus(int sign, @Nullable KeyValue kv) {
@@ -54,11 +56,13 @@ public final class KeySpace {
         }
     }
 
-    private KeySpace(long revision, PersistentTree<Bytes, KeyValue> index, Totals totals, History history) {
+    private KeySpace(
+            long revision, PersistentTree<Bytes, KeyValue> index, Totals totals, History history, KindRevisions kinds) {
         this.revision = revision;
         this.index = index;
         this.totals = totals;
         this.history = history;
+        this.kinds = kinds;
     }
 
     /** Returns a key space with these distinct keys and no history. */
@@ -70,12 +74,18 @@ public final class KeySpace {
             index.put(kv.key(), kv);
             totals = totals.plus(1, kv);
         }
-        return new KeySpace(revision, index.tree(), totals, new History(PersistentTree.empty(), 0));
+        return new KeySpace(
+                revision, index.tree(), totals, new History(PersistentTree.empty(), 0), KindRevisions.at(revision));
     }
 
     /** Returns the revision of the last commit. */
     public long revision() {
         return revision;
+    }
+
+    /** Returns a revision after which no resource of a kind was written, in constant time. */
+    public long lastChange(Kind kind) {
+        return kinds.of(kind);
     }
 
     /** Returns the revision after which the history holds every commit. */
@@ -189,7 +199,8 @@ public final class KeySpace {
 
     /** Returns the same keys at the next revision, which changed only {@link DiskRows}. */
     public KeySpace skipRevision() {
-        return new KeySpace(revision + 1, index, totals, history.with(new KeySpaceCommit(revision + 1, List.of())));
+        return new KeySpace(
+                revision + 1, index, totals, history.with(new KeySpaceCommit(revision + 1, List.of())), kinds);
     }
 
     /** Applies writes as the next revision. As in etcd, deleting absent keys takes no revision. */
@@ -220,6 +231,10 @@ public final class KeySpace {
                 events.add(new KeyEvent(KeyEvent.Kind.DELETE, KeyValue.deleted(before.key(), at), before));
             }
         }
-        return !changed ? this : new KeySpace(at, next.tree(), sums, history.with(new KeySpaceCommit(at, events)));
+        if (!changed) {
+            return this;
+        }
+        return new KeySpace(
+                at, next.tree(), sums, history.with(new KeySpaceCommit(at, events)), kinds.after(writes, at));
     }
 }

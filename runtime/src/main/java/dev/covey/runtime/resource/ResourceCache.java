@@ -1,18 +1,28 @@
 package dev.covey.runtime.resource;
 
 import dev.covey.model.Key;
+import dev.covey.model.Kind;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.ResourceStatus;
+import dev.covey.model.json.RowCodec;
 import dev.covey.runtime.store.PendingChanges;
 import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Caches decoded resources by row revision, so that large lists decode only what changed. It takes a fixed share of the
- * heap and is cleared when full. Thread-safe.
+ * Caches decoded resources by the content of their rows. What a command has decoded before its commit thus serves all
+ * who read it afterwards. It also keeps the newest list of each kind. The cache takes a fixed share of the heap and is
+ * cleared when full. Thread-safe.
  */
 public final class ResourceCache {
 
@@ -21,17 +31,23 @@ public final class ResourceCache {
     /** A decoded resource takes about as much as its JSON, and this much besides. */
     private static final int ENTRY_BYTES = 192;
 
-    private record Entry(long spec, long status, int bytes, Resource<ResourceSpec, ResourceStatus> resource) {}
+    private static final byte[] NO_STATUS = {};
+
+    /** The arrays are those of the store, unless the rows are not committed yet or have changed since. */
+    @SuppressWarnings("ArrayRecordComponent")
+    private record Entry(byte[] spec, byte[] status, Resource<ResourceSpec, ResourceStatus> resource) {
+        int bytes() {
+            return ENTRY_BYTES + spec.length + status.length;
+        }
+    }
+
+    private record Listing(long lastChange, List<Resource<ResourceSpec, ResourceStatus>> resources) {}
 
     private final ConcurrentHashMap<Key, Entry> entries = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<Kind, Listing> listings = new ConcurrentHashMap<>();
     private final long maxBytes;
     private long usedBytes;
-
-    /** A write's result is read by each of its checks in turn, before it has a revision. */
-    private record Uncommitted(
-            StoreRow row, Optional<StoreRow> status, Resource<ResourceSpec, ResourceStatus> resource) {}
-
-    private volatile @Nullable Uncommitted lastUncommitted;
+    private final AtomicInteger timesCleared = new AtomicInteger();
 
     /** Creates an empty cache. */
     public ResourceCache() {
@@ -42,31 +58,54 @@ public final class ResourceCache {
         this.maxBytes = maxBytes;
     }
 
-    Resource<ResourceSpec, ResourceStatus> read(Key key, StoreRow row, Optional<StoreRow> status) {
-        long statusRevision = status.map(StoreRow::modRevision).orElse(0L);
-        if (row.modRevision() == PendingChanges.REVISION || statusRevision == PendingChanges.REVISION) {
-            Uncommitted last = lastUncommitted;
-            if (last == null || !last.row().equals(row) || !last.status().equals(status)) {
-                last = new Uncommitted(row, status, Resources.decode(key, row, status));
-                lastUncommitted = last;
-            }
-            return last.resource();
-        }
+    Resource<ResourceSpec, ResourceStatus> read(Key key, StoreRow row, Optional<StoreRow> statusRow) {
+        Optional<byte[]> status = statusRow.map(StoreRow::value);
         Entry entry = entries.get(key);
-        if (entry != null && entry.spec() == row.modRevision() && entry.status() == statusRevision) {
-            return entry.resource();
+        Resource<ResourceSpec, ResourceStatus> resource;
+        if (entry != null
+                && Arrays.equals(entry.spec(), row.value())
+                && Arrays.equals(entry.status(), status.orElse(NO_STATUS))) {
+            resource = entry.resource();
+            if (resource.revision() == row.modRevision()) {
+                return resource;
+            }
+            resource =
+                    new Resource<>(key.kind(), resource.meta(), resource.spec(), resource.status(), row.modRevision());
+        } else {
+            resource = RowCodec.read(key.kind(), row.value(), row.modRevision(), status);
         }
-        Resource<ResourceSpec, ResourceStatus> resource = Resources.decode(key, row, status);
-        int bytes = ENTRY_BYTES
-                + row.value().length
-                + status.map(each -> each.value().length).orElse(0);
-        put(key, new Entry(row.modRevision(), statusRevision, bytes, resource));
+        put(key, new Entry(row.value(), status.orElse(NO_STATUS), resource));
         return resource;
+    }
+
+    /** Returns all resources of a kind, ordered by id; in constant time if none has changed since the last call. */
+    List<Resource<ResourceSpec, ResourceStatus>> list(Kind kind, StoreView view) {
+        long lastChange = view.lastChange(kind);
+        Listing known = listings.get(kind);
+        if (known != null && known.lastChange() == lastChange) {
+            return known.resources();
+        }
+        int clearedBefore = timesCleared.get();
+        Map<String, StoreRow> statuses = new HashMap<>();
+        view.list(Key.statusPrefix(kind)).forEach(row -> statuses.put(row.id(), row));
+        List<Resource<ResourceSpec, ResourceStatus>> all = new ArrayList<>();
+        for (StoreRow row : view.list(Key.specPrefix(kind))) {
+            String id = row.id();
+            all.add(read(new Key(kind, id), row, Optional.ofNullable(statuses.get(id))));
+        }
+        Listing listing = new Listing(lastChange, Collections.unmodifiableList(all));
+        // A list during which the cache was cleared may be larger than the cache.
+        if (lastChange != PendingChanges.REVISION && timesCleared.get() == clearedBefore) {
+            listings.merge(kind, listing, (one, other) -> one.lastChange() > other.lastChange() ? one : other);
+        }
+        return listing.resources();
     }
 
     private synchronized void put(Key key, Entry entry) {
         if (usedBytes + entry.bytes() > maxBytes) {
+            timesCleared.incrementAndGet();
             entries.clear();
+            listings.clear();
             usedBytes = 0;
         }
         Entry replaced = entries.put(key, entry);

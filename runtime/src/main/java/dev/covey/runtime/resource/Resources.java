@@ -12,7 +12,6 @@ import dev.covey.model.Resource;
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.ResourceStatus;
 import dev.covey.model.Type;
-import dev.covey.model.json.RowCodec;
 import dev.covey.runtime.keyspace.Bytes;
 import dev.covey.runtime.keyspace.KeyRange;
 import dev.covey.runtime.store.StoreRow;
@@ -21,11 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -99,18 +94,13 @@ public final class Resources {
 
     /** All resources of a kind, ordered by id. */
     public <S extends ResourceSpec, T extends ResourceStatus> List<Resource<S, T>> list(Type<S, T> type) {
-        Kind kind = type.kind();
-        Map<String, StoreRow> statuses = new HashMap<>();
-        view.list(Key.statusPrefix(kind)).forEach(row -> statuses.put(row.id(), row));
-        List<Resource<S, T>> all = new ArrayList<>();
-        for (StoreRow row : view.list(Key.specPrefix(kind))) {
-            Optional<StoreRow> status = Optional.ofNullable(statuses.get(row.id()));
-            Resource<ResourceSpec, ResourceStatus> resource = cache.read(new Key(kind, row.id()), row, status);
-            if (type.spec().isInstance(resource.spec())) {
-                all.add(typed(resource));
-            }
+        List<Resource<ResourceSpec, ResourceStatus>> all = cache.list(type.kind(), view);
+        if (type.spec() == type.kind().specType()) {
+            return allTyped(all);
         }
-        return Collections.unmodifiableList(all);
+        return allTyped(all.stream()
+                .filter(resource -> type.spec().isInstance(resource.spec()))
+                .toList());
     }
 
     /**
@@ -128,14 +118,15 @@ public final class Resources {
         return (Resource<S, T>) (Resource<?, ?>) resource;
     }
 
+    @SuppressWarnings("unchecked") // the kind decides both types
+    private static <S extends ResourceSpec, T extends ResourceStatus> List<Resource<S, T>> allTyped(
+            List<Resource<ResourceSpec, ResourceStatus>> resources) {
+        return (List<Resource<S, T>>) (List<?>) resources;
+    }
+
     private static ProblemException missing(Kind kind, String name) {
         return new ProblemException(
                 new Problem.NotFound(kind, DisplayNames.abbreviated(name, DisplayNames.MAX_LENGTH)));
-    }
-
-    /** Decodes one row pair without a view. */
-    static Resource<ResourceSpec, ResourceStatus> decode(Key key, StoreRow row, Optional<StoreRow> status) {
-        return RowCodec.read(key.kind(), row.value(), row.modRevision(), status.map(StoreRow::value));
     }
 
     /** Returns this cluster, or refuses as unavailable while it is still being created. */

@@ -46,6 +46,11 @@ public record KeySpaceView(KeySpace keys) implements StoreView {
                 .toList();
     }
 
+    @Override
+    public long lastChange(Kind kind) {
+        return keys.lastChange(kind);
+    }
+
     /** The revision and nothing of what is stored. */
     @Override
     public String toString() {

@@ -1,12 +1,17 @@
 package dev.covey.runtime.store;
 
+import dev.covey.model.Key;
+import dev.covey.model.Kind;
 import dev.covey.runtime.keyspace.KeySpace;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -21,9 +26,19 @@ public final class PendingChanges implements StoreView {
     /** The revision of a row that is not committed yet. */
     public static final long REVISION = Long.MAX_VALUE;
 
+    private static final int MAX_REMEMBERED_READS = 4096;
+
     private final StoreView base;
     private final Set<CommitCondition> conditions = new LinkedHashSet<>();
     private final Map<String, RowMutation> changes = new LinkedHashMap<>();
+
+    /** The checks of a command read the same few rows many times, and a search among all rows takes long. */
+    private final Map<String, Optional<StoreRow>> reads = new HashMap<>();
+
+    /** Changes get their cost only when it is asked for, which for most instances is never. */
+    private final List<RowMutation> withoutCost = new ArrayList<>();
+
+    private final Map<String, Long> growths = new HashMap<>();
     private long grownBytes;
 
     /** Starts without changes. */
@@ -47,10 +62,8 @@ public final class PendingChanges implements StoreView {
                 conditions.add(condition);
             }
         }
-        for (RowMutation change : moreChanges) {
-            grownBytes += growth(change);
-            changes.put(change.key(), change);
-        }
+        moreChanges.forEach(change -> changes.put(change.key(), change));
+        withoutCost.addAll(moreChanges);
     }
 
     /** Returns whether a row is put or deleted. */
@@ -76,6 +89,11 @@ public final class PendingChanges implements StoreView {
 
     @Override
     public long costBytes() {
+        for (RowMutation change : withoutCost) {
+            long growth = base.growth(change);
+            grownBytes += growth - Objects.requireNonNullElse(growths.put(change.key(), growth), 0L);
+        }
+        withoutCost.clear();
         return base.costBytes() + grownBytes;
     }
 
@@ -87,15 +105,25 @@ public final class PendingChanges implements StoreView {
     @Override
     public Optional<StoreRow> get(String key) {
         return switch (changes.get(key)) {
-            case null -> base.get(key);
+            case null -> baseRow(key);
             case RowMutation.Delete _ -> Optional.empty();
             case RowMutation.Put put -> {
-                Optional<StoreRow> old = base.get(key);
+                Optional<StoreRow> old = baseRow(key);
                 long created = old.map(StoreRow::createRevision).orElse(REVISION);
                 long version = old.map(StoreRow::version).orElse(0L) + 1;
                 yield Optional.of(new StoreRow(key, put.value(), created, REVISION, version));
             }
         };
+    }
+
+    private Optional<StoreRow> baseRow(String key) {
+        if (!(base instanceof KeySpaceView)) {
+            return base.get(key);
+        }
+        if (reads.size() == MAX_REMEMBERED_READS) {
+            reads.clear();
+        }
+        return reads.computeIfAbsent(key, base::get);
     }
 
     @Override
@@ -109,6 +137,16 @@ public final class PendingChanges implements StoreView {
         base.list(prefix).forEach(row -> rows.put(row.key(), row));
         changed.forEach(key -> get(key).ifPresentOrElse(row -> rows.put(key, row), () -> rows.remove(key)));
         return List.copyOf(rows.values());
+    }
+
+    @Override
+    public long lastChange(Kind kind) {
+        for (String key : changes.keySet()) {
+            if (key.startsWith(Key.specPrefix(kind)) || key.startsWith(Key.statusPrefix(kind))) {
+                return REVISION;
+            }
+        }
+        return base.lastChange(kind);
     }
 
     /** Returns the keys as if the changes were the next revision. Each call applies them all again. */

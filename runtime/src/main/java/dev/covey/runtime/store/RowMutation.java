@@ -1,5 +1,8 @@
 package dev.covey.runtime.store;
 
+import dev.covey.runtime.keyspace.Bytes;
+import dev.covey.runtime.keyspace.RowCost;
+
 /** A put or deletion of one row in a store transaction. */
 public sealed interface RowMutation {
 
@@ -9,6 +12,11 @@ public sealed interface RowMutation {
     /** Returns the length of the key in characters plus that of the value in bytes. */
     default long size() {
         return key().length() + (this instanceof Put put ? put.value().length : 0L);
+    }
+
+    /** Returns the {@link RowCost} of the row after this change; 0 for a deletion. */
+    default long costBytes() {
+        return this instanceof Put put ? RowCost.bytes(Bytes.of(key()), Bytes.wrap(put.value())) : 0;
     }
 
     /** Writes a row. */

@@ -40,6 +40,12 @@ public interface StoreView {
         return list(Key.specPrefix(kind)).stream().map(StoreRow::id).toList();
     }
 
+    /**
+     * Returns a revision after which no resource of a kind was written, or {@link PendingChanges#REVISION}. Views of a
+     * store that return the same committed revision have the same resources of that kind. It counts as reading them.
+     */
+    long lastChange(Kind kind);
+
     /** Returns the outcome of an earlier request with this id; empty if the id is new. */
     default Optional<CommitOutcome> outcomeOf(RequestId id) {
         return RequestLog.outcome(keys(), id);
@@ -52,11 +58,10 @@ public interface StoreView {
 
     /** Returns by how much a change would raise {@link #costBytes}; negative if it frees memory. */
     default long growth(RowMutation change) {
-        Bytes key = Bytes.of(change.key());
         long before = get(change.key())
-                .map(row -> RowCost.bytes(key, Bytes.wrap(row.value())))
+                .map(row -> RowCost.bytes(Bytes.of(row.key()), Bytes.wrap(row.value())))
                 .orElse(0L);
-        return (change instanceof RowMutation.Put put ? RowCost.bytes(key, Bytes.wrap(put.value())) : 0) - before;
+        return change.costBytes() - before;
     }
 
     /** Evaluates a condition as a transaction at this revision would. */

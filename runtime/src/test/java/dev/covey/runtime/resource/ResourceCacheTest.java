@@ -2,16 +2,32 @@ package dev.covey.runtime.resource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.model.Kind;
+import dev.covey.model.ResourceMeta;
 import dev.covey.model.Type;
+import dev.covey.model.UserStatus;
+import dev.covey.runtime.keyspace.Bytes;
+import dev.covey.runtime.keyspace.KeySpace;
+import dev.covey.runtime.keyspace.KeyValue;
+import dev.covey.runtime.keyspace.KvTransaction;
+import dev.covey.runtime.store.KeySpaceView;
+import dev.covey.runtime.store.PendingChanges;
+import dev.covey.runtime.store.StoreView;
 import dev.covey.runtime.store.memory.MemoryStore;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class ResourceCacheTest {
 
+    private final MemoryStore store = MemoryStore.single("m1");
+    private final ResourceSeeder seed = new ResourceSeeder(store);
+    private final ResourceCache cache = new ResourceCache();
+
     @Test
     void theCacheKeepsOnlyWhatFitsItsBytes() {
-        MemoryStore store = MemoryStore.single("m1");
-        ResourceSeeder seed = new ResourceSeeder(store);
         for (int number = 1; number <= 20; number++) {
             seed.user("u" + number, number);
         }
@@ -21,5 +37,75 @@ final class ResourceCacheTest {
 
         assertThat(resources.stream(Type.USER).toList()).hasSize(20).isEqualTo(resources.list(Type.USER));
         assertThat(resources.require(Type.USER, "u1")).isEqualTo(first).isNotSameAs(first);
+        assertThat(resources.list(Type.USER)).isNotSameAs(resources.list(Type.USER));
+    }
+
+    @Test
+    void aRowThatWasDecodedBeforeItsCommitIsNotDecodedAgain() {
+        TransactionBuilder creation = new TransactionBuilder(store.view())
+                .create(ResourceMeta.first("u1", "u1", Instant.EPOCH), ResourceSeeder.userSpec(1, 0, Optional.empty()));
+        var planned = at(pending(creation)).require(Type.USER, "u1");
+
+        seed.commit(creation);
+
+        var committed = at(store.view()).require(Type.USER, "u1");
+        assertThat(committed.spec()).isSameAs(planned.spec());
+        assertThat(committed.revision()).isEqualTo(store.view().revision());
+    }
+
+    @Test
+    void aChangeThatIsNeverCommittedStaysHiddenFromOtherViews() {
+        seed.user("u1", 1);
+        List<?> before = at(store.view()).list(Type.USER);
+        var user = at(store.view()).require(Type.USER, "u1");
+        var change =
+                new TransactionBuilder(store.view()).update(user, user.spec().withUsageOffset(7));
+
+        assertThat(at(pending(change)).list(Type.USER).getFirst().spec().usedOffsetBytes())
+                .isEqualTo(7);
+
+        assertThat(at(store.view()).require(Type.USER, "u1")).isEqualTo(user);
+        assertThat(at(store.view()).list(Type.USER)).isEqualTo(before);
+    }
+
+    @Test
+    void aListIsKeptUntilARowOfItsKindChanges() {
+        seed.user("u1", 1);
+        StoreView first = store.view();
+        List<?> kept = at(first).list(Type.USER);
+        seed.route("r1");
+        assertThat(at(store.view()).list(Type.USER)).isSameAs(kept);
+
+        seed.status(Kind.USER, "u1", new UserStatus(UserStatus.State.LIMITED, Instant.EPOCH));
+        assertThat(at(store.view()).list(Type.USER).getFirst().status()).isPresent();
+        seed.delete(Type.USER, "u1");
+        assertThat(at(store.view()).list(Type.USER)).isEmpty();
+        assertThat(at(first).list(Type.USER)).isEqualTo(kept);
+    }
+
+    /** That is how a new database key is applied, and how a forged row appears. */
+    @Test
+    void aListFollowsWritesThatBypassTransactions() {
+        seed.user("u1", 1);
+        KeySpace keys = store.view().keys();
+        Bytes row = Bytes.of(at(store.view()).list(Type.USER).getFirst().key().specRow());
+
+        KeySpace rewritten = keys.apply(List.of(new KvTransaction.Write(
+                row, Objects.requireNonNull(keys.get(row)).value())));
+        KeySpace forged = rewritten.apply(List.of(new KvTransaction.Write(row, KeyValue.UNREADABLE)));
+
+        assertThat(at(new KeySpaceView(rewritten)).list(Type.USER).getFirst().revision())
+                .isEqualTo(rewritten.revision());
+        assertThat(at(new KeySpaceView(forged)).list(Type.USER)).isEmpty();
+    }
+
+    private Resources at(StoreView view) {
+        return new Resources(view, cache);
+    }
+
+    private PendingChanges pending(TransactionBuilder builder) {
+        PendingChanges pending = new PendingChanges(store.view());
+        pending.add(builder.conditions(), builder.changes());
+        return pending;
     }
 }

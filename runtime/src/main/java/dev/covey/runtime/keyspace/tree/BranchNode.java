@@ -16,14 +16,14 @@ final class BranchNode<K extends Comparable<K>, V> extends TreeNode<K, V> {
         return (TreeNode<K, V>[]) new TreeNode<?, ?>[WIDTH];
     }
 
-    private BranchNode(@Nullable Object owner, Object[] keys, TreeNode<K, V>[] children, int size) {
+    private BranchNode(@Nullable Object owner, Comparable<?>[] keys, TreeNode<K, V>[] children, int size) {
         super(owner, keys, size);
         this.children = children;
     }
 
     /** A root above a single node. */
     static <K extends Comparable<K>, V> BranchNode<K, V> above(TreeNode<K, V> child, Object owner) {
-        BranchNode<K, V> root = new BranchNode<K, V>(owner, new Object[WIDTH], newChildren(), 1);
+        BranchNode<K, V> root = new BranchNode<K, V>(owner, new Comparable<?>[WIDTH], newChildren(), 1);
         root.children[0] = child;
         return root;
     }
@@ -112,7 +112,8 @@ final class BranchNode<K extends Comparable<K>, V> extends TreeNode<K, V> {
 
     @Override
     BranchNode<K, V> split(int at, TreeEditor<K, V> editor) {
-        BranchNode<K, V> right = new BranchNode<K, V>(editor.token(), new Object[WIDTH], newChildren(), size - at);
+        BranchNode<K, V> right =
+                new BranchNode<K, V>(editor.token(), new Comparable<?>[WIDTH], newChildren(), size - at);
         System.arraycopy(keys, at, right.keys, 0, right.size);
         System.arraycopy(children, at, right.children, 0, right.size);
         clearFrom(at, size);

@@ -9,10 +9,10 @@ final class LeafNode<K extends Comparable<K>, V> extends TreeNode<K, V> {
     private final Object[] values;
 
     LeafNode(@Nullable Object owner) {
-        this(owner, new Object[WIDTH], new Object[WIDTH], 0);
+        this(owner, new Comparable<?>[WIDTH], new Object[WIDTH], 0);
     }
 
-    private LeafNode(@Nullable Object owner, Object[] keys, Object[] values, int size) {
+    private LeafNode(@Nullable Object owner, Comparable<?>[] keys, Object[] values, int size) {
         super(owner, keys, size);
         this.values = values;
     }

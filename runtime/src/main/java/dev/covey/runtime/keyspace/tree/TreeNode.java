@@ -15,10 +15,10 @@ abstract sealed class TreeNode<K extends Comparable<K>, V> permits LeafNode, Bra
     static final int MERGED = WIDTH * 3 / 4;
 
     final @Nullable Object owner;
-    final Object[] keys;
+    final Comparable<?>[] keys;
     int size;
 
-    TreeNode(@Nullable Object owner, Object[] keys, int size) {
+    TreeNode(@Nullable Object owner, Comparable<?>[] keys, int size) {
         this.owner = owner;
         this.keys = keys;
         this.size = size;
