@@ -63,6 +63,9 @@ public final class MasterSessionHandler {
     /** A rotation changes the masters' keys three times in a row. */
     private static final Duration NEXT_KEYS = Duration.ofSeconds(2);
 
+    /** Leases are renewed this often, even if a large cluster asks for fewer heartbeats. */
+    private static final Duration LEASE_RENEWAL = Duration.ofSeconds(1);
+
     private static final int MAX_UNANSWERED = 60;
     private static final int MIN_HEARTBEAT_MILLIS = 50;
     private static final int MAX_HEARTBEAT_MILLIS = 10_000;
@@ -316,7 +319,7 @@ public final class MasterSessionHandler {
     }
 
     private void sendHeartbeat(long now) {
-        heartbeatAt = now + heartbeatEvery.toNanos();
+        heartbeatAt = now + heartbeatInterval().toNanos();
         sent.put(heartbeatSeq + 1, dependencies.leases().now());
         if (sent.size() > MAX_UNANSWERED) {
             sent.pollFirstEntry();
@@ -442,8 +445,14 @@ public final class MasterSessionHandler {
         }
     }
 
+    private Duration heartbeatInterval() {
+        boolean tooLong = heartbeatEvery.compareTo(LEASE_RENEWAL) > 0
+                && dependencies.leases().isNeeded();
+        return tooLong ? LEASE_RENEWAL : heartbeatEvery;
+    }
+
     private Duration idleTimeout(long now) {
-        Duration beats = heartbeatEvery.multipliedBy(5).dividedBy(2);
+        Duration beats = heartbeatInterval().multipliedBy(5).dividedBy(2);
         Duration silence = timeouts.silence(dependencies.leases().isNeeded(), now);
         return beats.compareTo(silence) > 0 ? beats : silence;
     }

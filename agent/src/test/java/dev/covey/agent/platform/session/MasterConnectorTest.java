@@ -35,6 +35,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
@@ -55,6 +56,8 @@ final class MasterConnectorTest {
     private final FakeUsageOutbox usage = new FakeUsageOutbox();
     private final FakeCertificates certificates = new FakeCertificates();
     private final List<String> removals = new ArrayList<>();
+    private final SingletonLeases leases = new SingletonLeases(clock::nanos, new FakeWatchdog());
+    private int heartbeatMillis = 1_000;
     private MasterConnector connector = unstarted();
 
     @BeforeEach
@@ -78,6 +81,20 @@ final class MasterConnectorTest {
         m1.say(full(1, false, b).mergeFrom(result(a, b)));
         pass(Duration.ofMillis(10));
         assertThat(desired.hash()).isEqualTo(hash(a, b));
+    }
+
+    @Test
+    void aLongerHeartbeatIntervalDoesNotApplyToAWorkerWithASingleton() {
+        heartbeatMillis = 3_000;
+        masters.script("m1", welcoming(1, 1));
+        pass(Duration.ofMillis(29_500));
+        assertThat(masters.caller("m1").heard(MessageCase.HEARTBEAT)).hasSize(10);
+
+        leases.setDesired(Set.of("db"));
+        pass(Duration.ofMillis(9_500));
+
+        assertThat(masters.caller("m1").heard(MessageCase.HEARTBEAT)).hasSize(20);
+        assertThat(masters.dialled).hasSize(1);
     }
 
     @Test
@@ -311,7 +328,7 @@ final class MasterConnectorTest {
                 (master, member) -> {},
                 NodeRequestListener.NONE,
                 time,
-                new SingletonLeases(clock::nanos, new FakeWatchdog()),
+                leases,
                 Optional.empty());
         return new MasterConnector(masters, book, dependencies, (_, why) -> removals.add(why));
     }
@@ -335,7 +352,7 @@ final class MasterConnectorTest {
                     caller.say(FromMaster.newBuilder()
                             .setWelcome(Welcome.newBuilder()
                                     .setEpoch(epoch)
-                                    .setHeartbeatMillis(1_000)
+                                    .setHeartbeatMillis(heartbeatMillis)
                                     .setClusterMillis(now)));
                 case HEARTBEAT ->
                     caller.say(FromMaster.newBuilder()

@@ -10,6 +10,7 @@ import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
+import dev.covey.model.Type;
 import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.wire.RefusalCodes;
 import dev.covey.wire.v1.AskFull;
@@ -37,7 +38,14 @@ import org.slf4j.LoggerFactory;
 /** Handles the messages that agents send to the active master. For one thread. */
 final class AgentSessionHandler {
     private static final Logger LOG = LoggerFactory.getLogger(AgentSessionHandler.class);
-    private static final int HEARTBEAT_MILLIS = 1000;
+    private static final int MIN_HEARTBEAT_MILLIS = 1000;
+
+    /** A quarter of the shortest node timeout, and less than what {@link HeartbeatTracker} takes for late. */
+    private static final int MAX_HEARTBEAT_MILLIS = 3000;
+
+    /** A larger cluster gets a longer interval, as in Nomad. This many heartbeats take a sixth of a core. */
+    private static final int HEARTBEATS_A_SECOND = 500;
+
     private static final int MAX_ITEMS_A_REPORT = 1_000;
 
     /** Up to so many agents, waiting for each other's heartbeats would save next to nothing. */
@@ -201,11 +209,16 @@ final class AgentSessionHandler {
                         .setIncarnation(epoch.incarnation())
                         .setTerm(epoch.term()))
                 .setSession(session.id)
-                .setHeartbeatMillis(HEARTBEAT_MILLIS)
+                .setHeartbeatMillis(heartbeatMillis())
                 .setClusterMillis(context.dependencies().time().now().toEpochMilli())
                 .setMasters(masters.get());
         features.forEach(feature -> feature.welcome(session, welcome));
         return welcome.build();
+    }
+
+    private int heartbeatMillis() {
+        long nodes = context.resources().list(Type.NODE).size();
+        return Math.clamp(nodes * 1000 / HEARTBEATS_A_SECOND, MIN_HEARTBEAT_MILLIS, MAX_HEARTBEAT_MILLIS);
     }
 
     private void heartbeat(AgentSession session, Heartbeat heartbeat) {

@@ -45,6 +45,19 @@ class DispatchSessionTest {
     }
 
     @Test
+    void aClusterOfMoreThan500NodesAsksForFewerHeartbeats() {
+        assertThat(registered("w1").received.getFirst().getWelcome().getHeartbeatMillis())
+                .isEqualTo(1000);
+
+        for (int nodes = 3; nodes < 600; nodes++) {
+            bench.seed.node("n" + nodes, NodeRole.WORKER);
+        }
+
+        assertThat(registered("w2").received.getFirst().getWelcome().getHeartbeatMillis())
+                .isEqualTo(1200);
+    }
+
+    @Test
     void noSessionIsAcceptedWhileLeadershipCannotBeConfirmed() {
         bench.settle();
         bench.cluster.cut("m1");
