@@ -30,6 +30,9 @@ public record ExclusionCheck(DataDirectory directory, InstantSource clock) {
                 .filter(master -> !master.id().equals(self))
                 .map(EpochClient.MasterAddress::of)
                 .toList();
+        if (others.isEmpty()) {
+            return Optional.empty();
+        }
         Optional<ReplicaPosition.ForcedRecovery> found = Optional.empty();
         for (EpochReply reply : new EpochClient(masters.identity()).ask(others)) {
             switch (reply) {
