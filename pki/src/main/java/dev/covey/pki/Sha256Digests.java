@@ -8,6 +8,9 @@ import java.util.HexFormat;
 /** Computes SHA-256 digests and compares secrets in constant time. */
 public final class Sha256Digests {
 
+    /** Copying it takes a fraction of the time that looking up the provider does. It is never updated. */
+    private static final MessageDigest EMPTY = lookUp();
+
     private Sha256Digests() {}
 
     /** SHA-256 of the parts, one after another: 32 bytes. */
@@ -21,6 +24,14 @@ public final class Sha256Digests {
 
     /** Returns a SHA-256 digest for content that comes in pieces. */
     public static MessageDigest newDigest() {
+        try {
+            return (MessageDigest) EMPTY.clone();
+        } catch (CloneNotSupportedException e) {
+            return lookUp();
+        }
+    }
+
+    private static MessageDigest lookUp() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {

@@ -2,12 +2,11 @@ package dev.covey.wire;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
+import dev.covey.pki.Sha256Digests;
 import dev.covey.wire.v1.Item;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /**
  * An order-independent hash with which masters and agents compare sets of assignments. It is the XOR of the SHA-256 of
@@ -34,11 +33,9 @@ public record SetHash(long a, long b, long c, long d) {
         out.useDeterministicSerialization();
         try {
             item.writeTo(out);
-            return read(ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(bytes)));
+            return read(ByteBuffer.wrap(Sha256Digests.sha256(bytes)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
         }
     }
 

@@ -14,7 +14,7 @@ public final class TimeOrderedIds {
 
     /** Returns a millisecond timestamp in 12 hexadecimal digits, a dash and 8 random digits. */
     public static String id(Instant at, IdGenerator ids) {
-        String millis = String.format("%012x", Math.max(0, at.toEpochMilli()) & 0xffff_ffff_ffffL);
+        String millis = HexFormat.of().toHexDigits(Math.max(0, at.toEpochMilli()), 12);
         return millis + "-" + HexFormat.of().formatHex(ids.secret(4));
     }
 }

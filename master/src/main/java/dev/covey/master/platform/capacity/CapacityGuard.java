@@ -35,8 +35,9 @@ public final class CapacityGuard {
      * @param essential whether the changes may use the reserve whatever their size
      */
     public static void check(StoreView view, List<RowMutation> changes, boolean essential) {
-        Optional<StoreCapacity> capacity = StoreCapacity.of(view);
-        if (capacity.isEmpty()) {
+        Optional<StoreCapacity> capacity = changes.isEmpty() ? Optional.empty() : StoreCapacity.of(view);
+        if (capacity.isEmpty()
+                || view.costBytes() + mostGrowth(changes) <= capacity.get().limitBytes()) {
             return;
         }
         long growth = changes.stream()
@@ -53,9 +54,18 @@ public final class CapacityGuard {
         }
     }
 
+    /** Returns the growth if every row were new, which takes no lookup. */
+    private static long mostGrowth(List<RowMutation> changes) {
+        long bytes = 0;
+        for (RowMutation change : changes) {
+            bytes += change.costBytes();
+        }
+        return bytes;
+    }
+
     private static boolean createsResource(StoreView view, RowMutation change) {
         return change instanceof RowMutation.Put
-                && change.key().startsWith("r/")
+                && change.key().startsWith(Key.SPECS)
                 && !isUnlimited(change)
                 && view.get(change.key()).isEmpty();
     }

@@ -33,12 +33,18 @@ public record CommandContext(Resources resources, Instant now, IdGenerator ids, 
 
     /** Plans a command, and refuses it if it takes a name that is in use or does not fit into the store. */
     public CommandPlan plan(Command command) {
-        CommandPlan plan = command.plan(this);
-        plan.builder().claimedNames().forEach(name -> checkName(name.kind(), name.name()));
+        CommandPlan plan = planPart(command);
         // Some deletions first mark what they delete.
         if (!command.verb().equals("delete")) {
             CapacityGuard.check(resources.view(), plan.builder().changes(), command.isEssential());
         }
+        return plan;
+    }
+
+    /** Plans a part of another command, whose result is checked against the store's capacity as a whole. */
+    public CommandPlan planPart(Command command) {
+        CommandPlan plan = command.plan(this);
+        plan.builder().claimedNames().forEach(name -> checkName(name.kind(), name.name()));
         return plan;
     }
 

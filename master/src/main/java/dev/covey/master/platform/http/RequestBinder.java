@@ -8,9 +8,11 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -19,7 +21,11 @@ import tools.jackson.databind.node.ObjectNode;
  * {@code Optional} or a {@code Map}. Thread-safe.
  */
 public final class RequestBinder {
-    private record Shape(List<RecordComponent> components, Constructor<?> constructor) {}
+    /** Reflection is done once for each record: a reader takes a constructor's argument from a request's fields. */
+    private record Shape(
+            List<RecordComponent> components,
+            List<Function<RequestFields, Object>> readers,
+            Constructor<?> constructor) {}
 
     private static final ClassValue<Shape> SHAPES = new ClassValue<>() {
         @Override
@@ -29,7 +35,10 @@ public final class RequestBinder {
                 Constructor<?> constructor = type.getDeclaredConstructor(
                         components.stream().map(RecordComponent::getType).toArray(Class<?>[]::new));
                 constructor.setAccessible(true);
-                return new Shape(components, constructor);
+                return new Shape(
+                        components,
+                        components.stream().map(RequestBinder::reader).toList(),
+                        constructor);
             } catch (NoSuchMethodException e) {
                 throw new IllegalStateException("every record has a canonical constructor", e);
             }
@@ -56,8 +65,8 @@ public final class RequestBinder {
 
     private static <R> R bind(RequestFields fields, Class<R> type) {
         Shape shape = SHAPES.get(type);
-        Object[] arguments =
-                shape.components().stream().map(each -> argument(fields, each)).toArray();
+        Object[] arguments = new Object[shape.readers().size()];
+        Arrays.setAll(arguments, i -> shape.readers().get(i).apply(fields));
         try {
             return type.cast(shape.constructor().newInstance(arguments));
         } catch (ReflectiveOperationException e) {
@@ -70,25 +79,27 @@ public final class RequestBinder {
         return SHAPES.get(type).components();
     }
 
-    private static Object argument(RequestFields fields, RecordComponent component) {
+    private static Function<RequestFields, Object> reader(RecordComponent component) {
         JsonProperty renamed = component.getAccessor().getAnnotation(JsonProperty.class);
         String name = renamed == null ? component.getName() : renamed.value();
-        IntRange range = component.getAnnotation(IntRange.class);
         if (component.getAccessor().isAnnotationPresent(JsonUnwrapped.class)) {
-            return bind(fields, component.getType());
+            return fields -> bind(fields, component.getType());
         }
         if (component.getType() == Map.class) {
-            return fields.changes(name);
+            return fields -> fields.changes(name);
         }
         boolean optional = component.getType() == Optional.class;
+        Type type = optional ? element(component.getGenericType()) : component.getGenericType();
+        IntRange range = component.getAnnotation(IntRange.class);
         MaxItems most = component.getAnnotation(MaxItems.class);
-        if (most != null) {
-            fields.allowItems(most.value());
-        }
-        Optional<?> value = range != null
-                ? fields.number(name, range.min(), range.max())
-                : value(fields, name, optional ? element(component.getGenericType()) : component.getGenericType());
-        return optional ? value : value.orElseThrow(() -> fields.missing(name));
+        return fields -> {
+            if (most != null) {
+                fields.allowItems(most.value());
+            }
+            Optional<?> value =
+                    range != null ? fields.number(name, range.min(), range.max()) : value(fields, name, type);
+            return optional ? value : value.orElseThrow(() -> fields.missing(name));
+        };
     }
 
     @SuppressWarnings("unchecked") // The enum's type is known only at run time.

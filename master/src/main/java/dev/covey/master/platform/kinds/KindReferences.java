@@ -12,10 +12,8 @@ import dev.covey.runtime.store.RowMutation;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * Enforces the references that kinds declare with {@link ResourceKind#refersTo}: what a resource refers to exists, and
@@ -68,20 +66,20 @@ record KindReferences(Collection<ResourceKind<?, ?>> kinds) {
         pending.add(List.of(), changes);
         Resources after = before.at(pending);
         List<Key> added = new ArrayList<>();
-        Set<String> prefixes = changes.stream()
-                .map(row -> row.key().substring(0, row.key().lastIndexOf('/') + 1))
-                .collect(Collectors.toSet());
-        for (ResourceKind<?, ?> kind : kinds) {
-            String prefix = Key.specPrefix(kind.kind());
-            if (!prefixes.contains(prefix)) {
+        for (RowMutation change : changes) {
+            if (!change.key().startsWith(Key.SPECS)) {
                 continue;
             }
-            changes.stream()
-                    .filter(row -> row.key().startsWith(prefix))
-                    .map(row -> row.key().substring(prefix.length()))
-                    .flatMap(id -> kind.references(id, after).stream()
-                            .filter(Predicate.not(kind.references(id, before)::contains)))
-                    .forEach(added::add);
+            for (ResourceKind<?, ?> kind : kinds) {
+                String prefix = Key.specPrefix(kind.kind());
+                if (change.key().startsWith(prefix)) {
+                    String id = change.key().substring(prefix.length());
+                    List<Key> old = kind.references(id, before);
+                    kind.references(id, after).stream()
+                            .filter(Predicate.not(old::contains))
+                            .forEach(added::add);
+                }
+            }
         }
         return added;
     }

@@ -371,11 +371,15 @@ public final class ResourceKind<S extends ResourceSpec, T extends ResourceStatus
     }
 
     private List<Key> references(Resource<S, T> resource, Resources resources) {
-        return references.stream()
-                .flatMap(reference ->
-                        reference.ids().apply(resource, resources).stream().map(id -> new Key(reference.target(), id)))
-                .filter(key -> !key.id().isEmpty())
-                .toList();
+        List<Key> keys = new ArrayList<>();
+        for (var reference : references) {
+            for (String id : reference.ids().apply(resource, resources)) {
+                if (!id.isEmpty()) {
+                    keys.add(new Key(reference.target(), id));
+                }
+            }
+        }
+        return keys;
     }
 
     Resource<S, T> find(Resources resources, String idOrName) {

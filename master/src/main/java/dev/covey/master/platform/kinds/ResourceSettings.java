@@ -44,7 +44,21 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
 
+    /** A component of the record, with its annotation and its default parsed once. */
+    private record Field(String name, Setting setting, List<Kind> refersTo, JsonNode byDefault) {
+        static Field of(RecordComponent component) {
+            Setting setting = component.getAnnotation(Setting.class);
+            return new Field(
+                    component.getName(),
+                    setting,
+                    List.of(setting.refersTo()),
+                    Json.readTree(Json.utf8(setting.byDefault())));
+        }
+    }
+
     private final Class<V> record;
+    private final List<Field> fields;
+    private final List<String> requestFields;
     private final Function<S, V> read;
     private final BiFunction<S, V, S> replace;
     private final BiFunction<V, ResourceChange, S> create;
@@ -70,6 +84,10 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
             BiFunction<S, V, S> replace,
             BiFunction<V, ResourceChange, S> create) {
         this.record = record;
+        this.fields = RequestBinder.components(record).stream().map(Field::of).toList();
+        this.requestFields = Stream.concat(
+                        Stream.of("name", "labels"), fields.stream().map(Field::name))
+                .toList();
         this.read = read;
         this.replace = replace;
         this.create = create;
@@ -144,9 +162,9 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
         ResourceChange change = ResourceChange.of(new Key(kind, meta.id()), context);
         check.accept(settings, change);
         change.builder().create(meta, complete.apply(create.apply(settings, change), body.propertyNames(), change));
-        JsonNode fields = Json.tree(settings);
-        expectTargets(body, fields, change);
-        return change.plan("name " + meta.name() + fixedTargets(fields, context.resources()));
+        JsonNode values = Json.tree(settings);
+        expectTargets(body, values, change);
+        return change.plan("name " + meta.name() + fixedTargets(values, context.resources()));
     }
 
     CommandPlan update(Resource<S, ?> old, ObjectNode patch, ResourceChange change) {
@@ -171,30 +189,32 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
 
     private V merge(ObjectNode current, ObjectNode patch, Resources resources) {
         JsonNode before = current.deepCopy();
-        for (RecordComponent field : RequestBinder.components(record)) {
-            String name = field.getName();
-            Setting setting = field.getAnnotation(Setting.class);
-            if (setting.computed() ? patch.hasNonNull(name) : patch.has(name)) {
+        for (Field field : fields) {
+            String name = field.name();
+            boolean isComputed = field.setting().computed();
+            if (isComputed ? patch.hasNonNull(name) : patch.has(name)) {
                 current.set(name, patch.get(name));
             }
-            if (!current.hasNonNull(name) && setting.computed()) {
+            if (!current.hasNonNull(name) && isComputed) {
                 current.setAll(Json.tree(
                         Map.of(name, Objects.requireNonNull(computed.get(name)).apply(patch, resources))));
-            } else if (!current.hasNonNull(name) && !setting.byDefault().isEmpty()) {
-                current.set(name, Json.readTree(Json.utf8(setting.byDefault())));
+            } else if (!current.hasNonNull(name) && !field.byDefault().isMissingNode()) {
+                current.set(name, field.byDefault().deepCopy());
             }
         }
         // Wrong types are refused before names are looked up.
-        V _ = RequestBinder.read(current, record);
-        for (RecordComponent field : RequestBinder.components(record)) {
-            String name = field.getName();
-            for (Kind other : field.getAnnotation(Setting.class).refersTo()) {
+        V withNames = RequestBinder.read(current, record);
+        boolean resolved = false;
+        for (Field field : fields) {
+            String name = field.name();
+            for (Kind other : field.refersTo()) {
                 if (namesTarget(patch, name)) {
                     current.set(name, resolve(other, patch.get(name), before.path(name), resources));
+                    resolved = true;
                 }
             }
         }
-        return RequestBinder.read(current, record);
+        return resolved ? RequestBinder.read(current, record) : withNames;
     }
 
     /** An empty string stands for no resource. */
@@ -205,10 +225,10 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
 
     /** Keeps the write from being committed after the deletion of a resource that it names. */
     private void expectTargets(ObjectNode patch, JsonNode settings, ResourceChange change) {
-        for (RecordComponent field : RequestBinder.components(record)) {
-            for (Kind other : field.getAnnotation(Setting.class).refersTo()) {
-                if (namesTarget(patch, field.getName())) {
-                    targets(other, settings.path(field.getName()), change.resources())
+        for (Field field : fields) {
+            for (Kind other : field.refersTo()) {
+                if (namesTarget(patch, field.name())) {
+                    targets(other, settings.path(field.name()), change.resources())
                             .forEach(each -> change.builder().expect(each.key().specRow(), each.revision()));
                 }
             }
@@ -217,30 +237,26 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
 
     /** Names for the audit log what a new resource belongs to, such as an inbound's node. */
     private String fixedTargets(JsonNode settings, Resources resources) {
-        return RequestBinder.components(record).stream()
-                .filter(field -> field.getAnnotation(Setting.class).fixed())
-                .flatMap(field -> Stream.of(field.getAnnotation(Setting.class).refersTo())
-                        .flatMap(other -> targets(other, settings.path(field.getName()), resources)))
+        return fields.stream()
+                .filter(field -> field.setting().fixed())
+                .flatMap(field -> field.refersTo().stream()
+                        .flatMap(other -> targets(other, settings.path(field.name()), resources)))
                 .map(target -> ", %s %s".formatted(target.kind().word(), target.name()))
                 .collect(Collectors.joining());
     }
 
     private String changedFields(JsonNode before, JsonNode after) {
-        return RequestBinder.components(record).stream()
-                .map(RecordComponent::getName)
+        return fields.stream()
+                .map(Field::name)
                 .filter(name -> !before.path(name).equals(after.path(name)))
                 .map(name -> ", changed " + name)
                 .collect(Collectors.joining());
     }
 
     private void rejectUnknownFields(ObjectNode body) {
-        List<String> known = Stream.of(Metadata.class, record)
-                .flatMap(each -> RequestBinder.components(each).stream())
-                .map(RecordComponent::getName)
-                .toList();
         for (String name : body.propertyNames()) {
-            if (!known.contains(name)) {
-                throw HttpErrors.unknownName("field", name, known);
+            if (!requestFields.contains(name)) {
+                throw HttpErrors.unknownName("field", name, requestFields);
             }
         }
     }
@@ -270,9 +286,9 @@ public final class ResourceSettings<S extends ResourceSpec, V extends Record> {
     }
 
     private void requireFixedFields(Kind kind, JsonNode before, JsonNode after) {
-        for (RecordComponent field : RequestBinder.components(record)) {
-            String name = field.getName();
-            if (field.getAnnotation(Setting.class).fixed() && !before.path(name).equals(after.path(name))) {
+        for (Field field : fields) {
+            String name = field.name();
+            if (field.setting().fixed() && !before.path(name).equals(after.path(name))) {
                 throw CommandPreconditions.conflict(
                         "field_fixed",
                         "The %s of this %s cannot be changed. Create another %2$s instead."

@@ -87,7 +87,9 @@ public record ImportedSecret(
 
     /** The core would accept both, and lock out one when the other is removed. */
     boolean collidesWith(ImportedSecret other) {
-        return identity().equals(other.identity()) && !Collections.disjoint(routes, other.routes);
+        return protocol == other.protocol
+                && identity().equals(other.identity())
+                && !Collections.disjoint(routes, other.routes);
     }
 
     ImportedSecret on(List<String> otherRoutes) {

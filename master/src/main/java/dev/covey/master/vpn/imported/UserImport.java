@@ -25,6 +25,7 @@ import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.PendingChanges;
 import dev.covey.runtime.store.StoreRow;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,6 +50,9 @@ final class UserImport {
     private final PendingChanges pending;
     private final TransactionBuilder rows;
 
+    /** The digest of each setting in the request, by its name. */
+    private final Map<String, String> settingDigests = new LinkedHashMap<>();
+
     UserImport(ImportUserRequest request, CommandContext context, StoreSealer seals) {
         this.request = request;
         this.context = context;
@@ -58,6 +62,8 @@ final class UserImport {
         this.index = new PanelIndex(resources, panel, seals::open);
         this.pending = new PendingChanges(resources.view());
         this.rows = new TransactionBuilder(pending);
+        request.settings()
+                .ifPresent(all -> all.forEachEntry((field, value) -> settingDigests.put(field, digest(field, value))));
     }
 
     CommandPlan plan(String name, ResourceKind<UserSpec, UserStatus> users) {
@@ -109,13 +115,9 @@ final class UserImport {
     }
 
     private Resource<UserSpec, UserStatus> write(Command command) {
-        CommandPlan plan = context.plan(command);
+        CommandPlan plan = context.planPart(command);
         pending.add(plan.builder().conditions(), plan.builder().changes());
         return resources.at(pending).require(Type.USER, plan.subject().id());
-    }
-
-    private Stream<Map.Entry<String, JsonNode>> settings() {
-        return request.settings().stream().flatMap(ObjectNode::propertyStream);
     }
 
     private Stream<DeviceInfo> devices() {
@@ -124,15 +126,16 @@ final class UserImport {
 
     private ObjectNode changedSettings(String digests) {
         ObjectNode changed = Json.object();
-        settings()
-                .filter(field -> digests.isEmpty() || !digests.contains(digest(field)))
-                .forEach(field -> changed.set(field.getKey(), field.getValue()));
+        settingDigests.forEach((field, digest) -> {
+            if (!digests.contains(digest)) {
+                changed.set(field, request.settings().orElseThrow().get(field));
+            }
+        });
         return changed;
     }
 
-    private static String digest(Map.Entry<String, JsonNode> field) {
-        return PanelIndex.digest(Json.utf8(field.getKey()), Json.bytes(field.getValue()))
-                .substring(0, DIGEST_LENGTH);
+    private static String digest(String field, JsonNode value) {
+        return PanelIndex.digest(Json.utf8(field), Json.bytes(value)).substring(0, DIGEST_LENGTH);
     }
 
     /** Adds the panel's new traffic. If the panel has reset its count, its earlier traffic no longer counts. */
@@ -153,7 +156,7 @@ final class UserImport {
                 request.id(),
                 request.upBytes().orElse(0L),
                 request.downBytes().orElse(0L),
-                Stream.concat(settings().map(UserImport::digest), devices().map(DeviceInfo::id))
+                Stream.concat(settingDigests.values().stream(), devices().map(DeviceInfo::id))
                         .sorted()
                         .collect(Collectors.joining()),
                 part(
@@ -211,7 +214,7 @@ final class UserImport {
     private void claimSecrets(String user, List<ImportedSecret> secrets) {
         for (ImportedSecret secret : secrets) {
             FieldChecks.require(
-                    secrets.stream().filter(secret::collidesWith).count() == 1,
+                    secrets.stream().noneMatch(other -> !other.equals(secret) && other.collidesWith(secret)),
                     "secrets",
                     "cannot have one UUID with two flows on one route.");
             claim(
