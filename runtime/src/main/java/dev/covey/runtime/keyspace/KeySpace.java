@@ -1,6 +1,5 @@
 package dev.covey.runtime.keyspace;
 
-import dev.covey.model.Kind;
 import dev.covey.runtime.keyspace.tree.PersistentTree;
 import dev.covey.runtime.keyspace.tree.TreeEditor;
 import java.util.ArrayList;
@@ -83,8 +82,8 @@ public final class KeySpace {
         return revision;
     }
 
-    /** Returns a revision after which no resource of a kind was written, in constant time. */
-    public long lastChange(Kind kind) {
+    /** Returns a revision after which no resource of a kind, such as {@code user}, was written, in constant time. */
+    public long lastChange(String kind) {
         return kinds.of(kind);
     }
 

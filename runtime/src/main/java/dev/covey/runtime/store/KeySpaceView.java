@@ -48,7 +48,7 @@ public record KeySpaceView(KeySpace keys) implements StoreView {
 
     @Override
     public long lastChange(Kind kind) {
-        return keys.lastChange(kind);
+        return keys.lastChange(kind.word());
     }
 
     /** The revision and nothing of what is stored. */
