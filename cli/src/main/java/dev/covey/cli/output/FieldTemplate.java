@@ -19,13 +19,14 @@ public final class FieldTemplate {
 
     private FieldTemplate() {}
 
-    /** Returns the filled template, or an empty text if it has fields and all of them are empty. */
+    /** Returns the filled template, or an empty text if all fields of its last choice are empty. */
     public static String fill(String template, JsonNode object) {
-        List<String> fields = fields(template, object);
+        String[] choices = template.split("\\|", 2);
+        List<String> fields = fields(choices[0], object);
         if (!fields.isEmpty() && fields.stream().allMatch(String::isEmpty)) {
-            return "";
+            return choices.length > 1 ? fill(choices[1], object) : "";
         }
-        return PART.matcher(template).replaceAll(part -> {
+        return PART.matcher(choices[0]).replaceAll(part -> {
             String optional = part.group(3);
             if (optional == null) {
                 return Matcher.quoteReplacement(field(part, object));

@@ -24,6 +24,8 @@ final class FieldTemplateTest {
                 "{bytes:capacity}, {cpu:percent} | 1 GiB, 25 %",
                 "{command}; {command:words} | serve, -v; serve -v",
                 "{odd}[ {odd}] | $1 {vm} [x]? $1 {vm} [x]?",
+                "'{none} later|never' | never",
+                "'{exit.reason}|never' | exited",
                 "no fields | no fields"
             })
     void fieldsAreFilledInAndEmptyPartsAreLeftOut(String template, String text) {

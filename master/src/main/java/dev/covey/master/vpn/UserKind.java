@@ -94,7 +94,8 @@ public final class UserKind {
                         Column.of("Used", "usedBytes", ValueFormat.TRAFFIC),
                         Column.of("Limit", "dataLimitBytes", ValueFormat.TRAFFIC)
                                 .orElse("none"),
-                        Column.of("Expires", "expiresAt", ValueFormat.DATE).orElse("never"),
+                        Column.of("Expires", "expiresAt", ValueFormat.DATE)
+                                .orElse("{holdSeconds:seconds} after first use|never"),
                         Column.of("Online", "online"),
                         Column.of("Routes", "routeNames").orElse("all").detail(),
                         Column.of("Plan", "planName").detail(),
