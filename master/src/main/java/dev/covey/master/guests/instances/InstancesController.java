@@ -215,13 +215,14 @@ public final class InstancesController implements Controller {
             context.event(builder, new EventSpec(EventSpec.Severity.WARNING, "instance_failed", subject, text.strip()));
         } else if (!now.lastExit().equals(instance.status().flatMap(InstanceStatus::lastExit))) {
             InstanceExit exit = now.lastExit().orElseThrow();
-            context.event(
-                    builder,
-                    new EventSpec(
-                            exit.endedCleanly() ? EventSpec.Severity.NOTICE : EventSpec.Severity.WARNING,
-                            "instance_exited",
-                            instance.key().toString(),
-                            "Instance '%s' has ended. %s".formatted(instance.name(), exit.message())));
+            var event = new EventSpec(
+                    exit.endedCleanly() ? EventSpec.Severity.NOTICE : EventSpec.Severity.WARNING,
+                    "instance_exited",
+                    instance.key().toString(),
+                    "Instance '%s' has ended. %s".formatted(instance.name(), exit.message()));
+            if (!RepeatedExits.isRepeat(event, context.untrackedResources(), context.time())) {
+                context.event(builder, event);
+            }
         }
     }
 }

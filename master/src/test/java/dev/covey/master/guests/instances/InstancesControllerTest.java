@@ -171,6 +171,45 @@ final class InstancesControllerTest {
     }
 
     @Test
+    void aCrashLoopRaisesOneEventInFifteenMinutesAlsoUnderANewMaster() {
+        worker("w");
+        instance("a");
+        for (int minute = 0; minute < 20; minute++) {
+            exit("a", 1);
+            bench.pass(Duration.ofMinutes(1)).newTerm();
+        }
+
+        assertThat(bench.resources().list(Type.EVENT)).hasSize(2);
+    }
+
+    @Test
+    void aCrashIsReportedAgainAfterACleanExitOfTheSameInstance() {
+        worker("w");
+        instance("a");
+        instance("b");
+        exit("a", 1);
+        exit("b", 0);
+        exit("a", 1);
+        exit("a", 2);
+        exit("a", 0);
+        exit("a", 1);
+
+        assertThat(bench.resources().list(Type.EVENT))
+                .map(event -> event.spec().text().replace(" has ended. Code", ""))
+                .containsExactly(
+                        "Instance 'a' 1", "Instance 'b' 0", "Instance 'a' 2", "Instance 'a' 0", "Instance 'a' 1");
+    }
+
+    private void exit(String instance, int code) {
+        bench.pass(Duration.ofSeconds(1));
+        var exit = Optional.of(
+                new InstanceExit(bench.time.now(), InstanceExit.ExitReason.EXITED, Optional.of(code), "Code " + code));
+        put(new ObservedInstance("w", ReportedState.ACTIVE, "", Optional.empty(), Optional.empty(), exit)
+                .put(instance));
+        assertThat(status(instance).lastExit()).isEqualTo(exit);
+    }
+
+    @Test
     void aHundredInstancesAreAllPlaced() {
         for (int i = 0; i < 60; i++) {
             worker("w" + i);
