@@ -10,7 +10,7 @@ import { SelectField } from "~/ui/SelectField";
 import { Switch } from "~/ui/Switch";
 import { FormDialog } from "./FormDialog";
 import { ImportSummary } from "./ImportSummary";
-import { discardUpload, runImport, uploadFiles } from "./panelUpload";
+import { type ImportRequest, discardUpload, runImport, uploadFiles } from "./panelUpload";
 import { useAction } from "./useAction";
 import { useFields } from "./useFields";
 
@@ -53,12 +53,31 @@ const EMPTY = {
   anyVersion: false,
 };
 
+/** One run of the importer: a plan, or the import of a plan. */
+interface Run {
+  files: readonly File[];
+  request: ImportRequest;
+}
+
+function requestOf(fields: typeof EMPTY): ImportRequest {
+  return {
+    software: fields.software,
+    apply: false,
+    name: fields.name.trim() || fields.software,
+    nodes: [...fields.nodes],
+    urls: fields.urls.split(/\s+/).filter((url) => url !== ""),
+    anyVersion: fields.anyVersion,
+    ...(fields.start === "default" ? {} : { start: fields.start === "on" }),
+  };
+}
+
 /** Leads from a panel's files to the plan, and from there to the import. */
 export default function ImportPanel(props: { onClose(): void }) {
   const [fields, set] = useFields(EMPTY);
   const [files, setFiles] = useState<File[]>([]);
   const [progress, setProgress] = useState("");
-  const [report, setReport] = useState<ImportReport>();
+  const [shown, setShown] = useState<Run & { report: ImportReport }>();
+  const report = shown?.report;
   const upload = useRef({ id: "", abort: () => {} });
   useEffect(() => {
     const current = upload.current;
@@ -70,29 +89,35 @@ export default function ImportPanel(props: { onClose(): void }) {
     };
   }, []);
 
-  const action = useAction(async ({ apply }: { apply: boolean }) => {
+  const action = useAction(async (run: Run) => {
+    const { apply } = run.request;
     if (!apply) {
       const controller = new AbortController();
       upload.current.abort = () => controller.abort();
       const show = (share: number) => setProgress(`Uploading: ${Math.round(share * 100)} %`);
-      upload.current.id = await uploadFiles(files, show, controller.signal);
+      upload.current.id = await uploadFiles(run.files, show, controller.signal);
     }
     setProgress(apply ? "Importing…" : "Reading the database…");
-    const result = await runImport(upload.current.id, {
-      software: fields.software,
-      apply,
-      name: fields.name.trim() || fields.software,
-      nodes: [...fields.nodes],
-      urls: fields.urls.split(/\s+/).filter((url) => url !== ""),
-      anyVersion: fields.anyVersion,
-      ...(fields.start === "default" ? {} : { start: fields.start === "on" }),
-    });
+    const result = await runImport(upload.current.id, run.request);
     if (apply) {
       await discardUpload(upload.current.id);
       upload.current.id = "";
     }
-    return result;
-  }, setReport);
+    return { ...run, report: result };
+  }, setShown);
+
+  // The fields can change while a plan is made, so the import repeats the plan's own request.
+  const submit = () =>
+    void action.run({
+      files,
+      request: shown ? { ...shown.request, apply: true } : requestOf(fields),
+    });
+
+  function back() {
+    setShown(undefined);
+    // "Ask again" would import a plan that is no longer shown.
+    action.clear();
+  }
 
   if (report && !report.planned) {
     return <Imported report={report} onClose={props.onClose} />;
@@ -110,10 +135,8 @@ export default function ImportPanel(props: { onClose(): void }) {
       action={action}
       fields={[]}
       reason={files.length === 0 ? "Choose the panel's files." : undefined}
-      aside={
-        report && !action.busy ? <Button onClick={() => setReport(undefined)}>Back</Button> : null
-      }
-      onSubmit={() => void action.run({ apply: report !== undefined })}
+      aside={report && !action.busy ? <Button onClick={back}>Back</Button> : null}
+      onSubmit={submit}
       onClose={props.onClose}
     >
       {report ? (

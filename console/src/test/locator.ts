@@ -92,6 +92,11 @@ export class Locator {
     await advance(FRAME_MILLIS);
   }
 
+  async setInputFiles(files: File[]): Promise<void> {
+    await userEvent.upload(await this.one(), files, { delay: null });
+    await advance(FRAME_MILLIS);
+  }
+
   async textContent(): Promise<string> {
     return (await this.one()).textContent;
   }
