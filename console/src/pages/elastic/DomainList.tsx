@@ -47,20 +47,29 @@ export function DomainList(props: {
   if (!synced) {
     return <Skeleton rows={1} height={72} />;
   }
+  const bar = (
+    <div className={styles["bar"]}>
+      <h2 className={styles["heading"]}>Domains and certificates</h2>
+      {add}
+    </div>
+  );
   if (domains.length === 0) {
-    return (
+    const offer = `Serve ${name} over TLS under your own name, with a certificate from Let's Encrypt or your own.`;
+    // An instance has them as one section of its page, a cluster as a whole tab.
+    return props.dialog === "domains-instance" ? (
+      <>
+        {bar}
+        <p>No domain yet. {offer}</p>
+      </>
+    ) : (
       <Empty title="No domain yet" icon={<Globe size={18} />} action={add}>
-        Serve {name} over TLS under your own name, with a certificate from Let's Encrypt or your
-        own.
+        {offer}
       </Empty>
     );
   }
   return (
     <>
-      <div className={styles["bar"]}>
-        <h2 className={styles["heading"]}>Domains and certificates</h2>
-        {add}
-      </div>
+      {bar}
       <TableFrame label="Domains">
         <Head
           columns={[

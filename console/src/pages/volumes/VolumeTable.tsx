@@ -38,7 +38,7 @@ function Row(props: { volume: Volume }) {
       <td className={t["name"]}>
         <Link to={`${VOLUMES_PAGE}/${volume.id}`}>{volume.name}</Link>
       </td>
-      <td data-label="State" className={t["grow"]}>
+      <td data-label="State" className={t["wraps"]}>
         <VolumeStatus volume={volume} />
       </td>
       <td data-label="Size">
