@@ -101,18 +101,6 @@ test("a write with an unknown outcome is retried with the same id and applied on
   expect(ids).toEqual([expect.any(String), ids[0]]);
 });
 
-test("new events are counted on the notifications button", async ({ page, enter, cluster }) => {
-  await enter("/");
-  await page.getByRole("button", { name: /^Notifications/ }).click();
-  await expect(dialogOf(page)).toContainText("Inbound 'Warsaw' is not serving");
-  await page.keyboard.press("Escape");
-  await expect(page.getByRole("button", { name: "Notifications", exact: true })).toBeVisible();
-  await cluster.lose("lon-1");
-  // The node is lost, and the cluster is degraded.
-  await expect(page.getByRole("button", { name: "Notifications, 2 new" })).toBeVisible();
-  await expect(page.getByText("lon-1 is lost")).toBeVisible();
-});
-
 describe("a viewer", () => {
   test.override({ seed: "viewer" });
 

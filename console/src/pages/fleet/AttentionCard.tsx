@@ -1,59 +1,80 @@
 import { ChevronRight, CircleCheck } from "lucide-react";
-import { useMemo } from "react";
 import { Link } from "react-router";
 import { Advice } from "~/app/Advice";
-import { useItems } from "~/live/hooks";
 import { Card, CardHead } from "~/ui/Card";
 import { Dot } from "~/ui/State";
-import { useNow } from "~/util/useNow";
-import { concernsOf } from "./attention";
+import { type Concern, type ConcernGroup, groupsOf } from "./attention";
 import styles from "./AttentionCard.module.css";
+import { useConcerns } from "./useConcerns";
+
+/** The most problems that an open group lists. */
+const MOST_MEMBERS = 50;
 
 export function AttentionCard() {
-  const clusters = useItems("clusters").items;
-  const nodes = useItems("nodes").items;
-  const inbounds = useItems("inbounds").items;
-  const routes = useItems("routes").items;
-  const strings = useItems("join-strings").items;
-  const { items: operations, synced } = useItems("operations");
-  const now = useNow();
-  const concerns = useMemo(
-    () => concernsOf({ clusters, nodes, inbounds, routes, operations, strings }, now),
-    [clusters, nodes, inbounds, routes, operations, strings, now],
-  );
+  const { concerns, synced } = useConcerns();
   return (
-    <Card>
+    <Card className={styles["card"]}>
       <CardHead title="Needs attention" />
       {concerns.length === 0 ? (
         <p className={styles["well"]}>
           <CircleCheck size={15} aria-hidden /> {synced ? "Nothing: all is well." : "Looking…"}
         </p>
       ) : (
-        <ul>
-          {concerns.map((concern) => (
-            <li key={concern.id} className={styles["concern"]}>
-              <Dot tone={concern.tone} />
-              <div className={styles["words"]}>
-                {concern.linked ? (
-                  <a href={concern.to} className={styles["title"]}>
-                    {concern.title}
-                  </a>
-                ) : (
-                  <Link to={concern.to} className={styles["title"]}>
-                    {concern.title}
-                  </Link>
-                )}
-                {concern.text ? (
-                  <p className={styles["text"]}>
-                    <Advice text={concern.text} />
-                  </p>
-                ) : null}
-              </div>
-              <ChevronRight size={15} aria-hidden />
-            </li>
-          ))}
-        </ul>
+        <ConcernList groups={groupsOf(concerns)} />
       )}
     </Card>
+  );
+}
+
+export function ConcernList(props: { groups: readonly ConcernGroup[] }) {
+  return (
+    <ul aria-label="Needs attention">
+      {props.groups.map((group) =>
+        group.members.length > 1 ? <Group key={group.id} group={group} /> : group.members.map(row),
+      )}
+    </ul>
+  );
+}
+
+function Group(props: { group: ConcernGroup }) {
+  const { tone, title, members } = props.group;
+  const more = members.length - MOST_MEMBERS;
+  return (
+    <li>
+      <details className={styles["group"]}>
+        <summary className={styles["concern"]}>
+          <Dot tone={tone} />
+          <b>{title}</b>
+          <ChevronRight size={15} aria-hidden />
+        </summary>
+        <ul>{members.slice(0, MOST_MEMBERS).map(row)}</ul>
+        {more > 0 ? <p className={styles["well"]}>And {more} more.</p> : null}
+      </details>
+    </li>
+  );
+}
+
+function row(concern: Concern) {
+  return (
+    <li key={concern.id} className={styles["concern"]}>
+      <Dot tone={concern.tone} />
+      <div>
+        {concern.linked ? (
+          <a href={concern.to} className={styles["title"]}>
+            {concern.title}
+          </a>
+        ) : (
+          <Link to={concern.to} className={styles["title"]}>
+            {concern.title}
+          </Link>
+        )}
+        {concern.text ? (
+          <p className={styles["text"]}>
+            <Advice text={concern.text} />
+          </p>
+        ) : null}
+      </div>
+      <ChevronRight size={15} aria-hidden />
+    </li>
   );
 }

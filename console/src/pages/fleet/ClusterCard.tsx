@@ -54,13 +54,6 @@ export function ClusterCard(props: { cluster: Cluster }) {
           <Sparkline values={totals.traffic} slots={SAMPLES} width={480} height={56} />
         </div>
       </div>
-      {(status.warnings ?? []).map((warning) => (
-        <div key={warning} className={styles["notice"]}>
-          <Notice tone="warn">
-            <Advice text={warning} />
-          </Notice>
-        </div>
-      ))}
       <HeldClock warnings={status.warnings ?? []} />
     </article>
   );

@@ -1,10 +1,21 @@
 import { describe, expect, it } from "vitest";
 import type { Operation } from "~/api/types/work";
 import { inbound, joinRequest, joinString, linkedCluster, node, route } from "~/test/fixtures";
-import { concernsOf } from "./attention";
+import { concernsOf, groupsOf } from "./attention";
 
 const now = Date.parse("2026-05-04T12:00:00Z");
-const none = { clusters: [], nodes: [], inbounds: [], routes: [], operations: [], strings: [] };
+const none = {
+  clusters: [],
+  nodes: [],
+  inbounds: [],
+  routes: [],
+  splitLists: [],
+  instances: [],
+  volumes: [],
+  events: [],
+  operations: [],
+  strings: [],
+};
 
 function operation(id: string, state: Operation["status"]["state"], createdAt: string): Operation {
   return {
@@ -52,6 +63,18 @@ describe("what needs attention", () => {
     expect(found.map((c) => c.title)).toEqual(["Cluster oslo is unreachable"]);
   });
 
+  it("folds three or more problems of one kind into one row", () => {
+    const status = { state: "Failed" as const, why: "", observedGeneration: 1 };
+    const rows = (count: number) => {
+      const inbounds = Array.from({ length: count }, (_, i) =>
+        inbound(`i${i}`, "w", "", { status }),
+      );
+      return groupsOf(concernsOf({ ...none, inbounds }, now)).map((group) => group.title);
+    };
+    expect(rows(2)).toEqual(["i0 is failing", "i1 is failing"]);
+    expect(rows(150)).toEqual(["150 inbounds do not serve"]);
+  });
+
   it("puts the worst first", () => {
     const warned = node("w", {
       status: { state: "Ready", since: "", warnings: ["Clock."], why: "", version: "" },
@@ -79,6 +102,7 @@ describe("what needs attention", () => {
     expect(asked("waiting")).toEqual([
       {
         id: "par-9",
+        kind: "join",
         tone: "warn",
         title: "par-9 asks to join",
         text: "As worker, from 192.0.2.9. Approve or reject it.",

@@ -1,6 +1,8 @@
 import type { Cluster, JoinString, Node } from "~/api/types/cluster";
-import type { Inbound, Route } from "~/api/types/vpn";
-import type { Operation } from "~/api/types/work";
+import type { Instance, Volume } from "~/api/types/instance";
+import type { Inbound, Route, SplitList } from "~/api/types/vpn";
+import type { Event, Operation } from "~/api/types/work";
+import { commandsIn } from "~/app/places";
 import { ELASTIC_PAGE } from "~/pages/elastic/elastic";
 import { pagesOf } from "~/api/paths";
 import { askedWith, rolesOf, titleOf } from "~/forms/joining";
@@ -8,9 +10,39 @@ import { operationTitle } from "~/pages/operations/words";
 import { nodeWarnings } from "~/topology/view/nodeState";
 import type { Tone } from "~/ui/tone";
 
-/** A problem that needs attention, with the page that shows it. */
+/** What a group of each kind says after its count. */
+const KINDS = {
+  cluster: "clusters have problems",
+  warning: "warnings about this cluster",
+  lostNode: "nodes are lost",
+  node: "warnings about nodes",
+  inbound: "inbounds do not serve",
+  route: "routes are not offered",
+  splitList: "split lists are not refreshed",
+  instance: "instances are not running",
+  volume: "volumes have failed",
+  operation: "operations have failed",
+  progress: "operations are running",
+  join: "machines ask to join",
+  masters: "masters are missing",
+  outOfService: "inbounds are out of service",
+} as const;
+
+/** From this many on, problems of one kind share a row. */
+const GROUPED_FROM = 3;
+
+/** One row of a list: a single problem, or several of one kind. */
+export interface ConcernGroup {
+  id: string;
+  tone: Tone;
+  title: string;
+  members: readonly Concern[];
+}
+
+/** A problem that needs attention, with the page that shows it. It lasts as long as its cause. */
 export interface Concern {
   id: string;
+  kind: keyof typeof KINDS;
   tone: Tone;
   title: string;
   text: string;
@@ -30,17 +62,27 @@ export function concernsOf(
     nodes: readonly Node[];
     inbounds: readonly Inbound[];
     routes: readonly Route[];
+    splitLists: readonly SplitList[];
+    instances: readonly Instance[];
+    volumes: readonly Volume[];
+    events: readonly Event[];
     operations: readonly Operation[];
     strings: readonly JoinString[];
   },
   now: number,
 ): Concern[] {
   const lost = new Set(of.nodes.filter((n) => n.status.state === "Lost").map((n) => n.id));
+  const resting = new Set(of.nodes.filter((n) => n.availability !== "active").map((n) => n.id));
   return [
-    ...of.clusters.flatMap(clusterConcern),
+    ...of.clusters.flatMap((c) => (c.self ? ownConcerns(c, of.events) : clusterConcern(c))),
     ...of.nodes.flatMap(nodeConcerns),
-    // A lost node is reported once, not again for each of its inbounds.
-    ...of.inbounds.filter((i) => !lost.has(i.node)).flatMap(inboundConcern),
+    // A lost node is reported once, not again for each thing on it.
+    ...of.inbounds
+      .filter((i) => !lost.has(i.node))
+      .flatMap((i) => inboundConcern(i, resting.has(i.node))),
+    ...of.instances.filter((i) => !lost.has(i.status.node)).flatMap(instanceConcern),
+    ...of.volumes.flatMap(volumeConcern),
+    ...of.splitLists.flatMap(splitListConcern),
     ...of.routes.flatMap(routeConcern),
     ...of.operations.flatMap((o) => operationConcern(o, of.operations, now)),
     ...askingConcerns(of.strings, now),
@@ -48,10 +90,51 @@ export function concernsOf(
   ].toSorted((a, b) => WEIGHT[a.tone] - WEIGHT[b.tone]);
 }
 
-/** For linked and elastic clusters. This cluster's own problems are listed individually. */
+/** Folds many problems of one kind into one row, at the place of the worst. */
+export function groupsOf(concerns: readonly Concern[]): ConcernGroup[] {
+  const kinds = new Map<Concern["kind"], Concern[]>();
+  for (const concern of concerns) {
+    const members = kinds.get(concern.kind) ?? [];
+    members.push(concern);
+    kinds.set(concern.kind, members);
+  }
+  return concerns.flatMap((concern) => {
+    const { id, kind, tone, title } = concern;
+    const members = kinds.get(kind) ?? [];
+    if (members.length < GROUPED_FROM) {
+      return [{ id, tone, title, members: [concern] }];
+    }
+    const all = { id: kind, tone, title: `${members.length} ${KINDS[kind]}`, members };
+    return members[0] === concern ? [all] : [];
+  });
+}
+
+function ownConcerns(cluster: Cluster, events: readonly Event[]): Concern[] {
+  const { name, status, address } = cluster;
+  const concern = (text: string, to: string): Concern => ({
+    id: text,
+    kind: "warning",
+    // Only its event says how serious a warning is.
+    tone: events.some((e) => e.severity === "alarm" && e.text === text) ? "bad" : "warn",
+    title: `Cluster ${name}`,
+    text,
+    to,
+  });
+  return [
+    // A warning that only points to the events repeats what the nodes say.
+    ...status.warnings.filter((w) => !commandsIn(w).includes("events")).map((w) => concern(w, "/")),
+    ...[address?.virtualIp, address?.dnsName].flatMap((each) =>
+      each?.problem
+        ? [concern(`Its stable address fails. ${each.problem}`, "/settings/cluster")]
+        : [],
+    ),
+  ];
+}
+
+/** For linked and elastic clusters. */
 function clusterConcern(cluster: Cluster): Concern[] {
   const { id, name, link, status } = cluster;
-  if (cluster.self || (status.state !== "Degraded" && status.state !== "Unavailable")) {
+  if (status.state !== "Degraded" && status.state !== "Unavailable") {
     return [];
   }
   const word = link?.awaySince ? "unreachable" : status.state.toLowerCase();
@@ -60,7 +143,9 @@ function clusterConcern(cluster: Cluster): Concern[] {
       ? { to: `${ELASTIC_PAGE}/${id}` }
       : { to: `${pagesOf(id)}${MAP}`, linked: true as const };
   const tone = word === "degraded" ? "warn" : "bad";
-  return [{ id, tone, title: `Cluster ${name} is ${word}`, text: status.why, ...where }];
+  return [
+    { id, kind: "cluster", tone, title: `Cluster ${name} is ${word}`, text: status.why, ...where },
+  ];
 }
 
 function nodeConcerns(node: Node): Concern[] {
@@ -70,6 +155,7 @@ function nodeConcerns(node: Node): Concern[] {
       ? [
           {
             id: node.id,
+            kind: "lostNode",
             tone: "bad",
             title: `${node.name} is lost`,
             text: node.status.why ?? "",
@@ -79,6 +165,7 @@ function nodeConcerns(node: Node): Concern[] {
       : [];
   const warnings = nodeWarnings(node).map((text, i): Concern => ({
     id: `${node.id}/${i}`,
+    kind: "node",
     tone: "warn",
     title: node.name,
     text,
@@ -87,16 +174,43 @@ function nodeConcerns(node: Node): Concern[] {
   return [...lost, ...warnings];
 }
 
-function inboundConcern(inbound: Inbound): Concern[] {
+/** An inbound is `resting` while its node is drained or in maintenance, which is no fault. */
+function inboundConcern(inbound: Inbound, resting: boolean): Concern[] {
   const { state, why } = inbound.status;
   if (state !== "Unavailable" && state !== "Failed") {
     return [];
   }
   const title = `${inbound.name} is ${state === "Failed" ? "failing" : "unavailable"}`;
   const to = `${MAP}?inspect=inbound/${inbound.id}`;
-  return [
-    { id: inbound.id, tone: state === "Failed" ? "bad" : "warn", title, text: why ?? "", to },
-  ];
+  const at = { id: inbound.id, title, text: why, to };
+  return resting
+    ? [{ ...at, kind: "outOfService", tone: "idle" }]
+    : [{ ...at, kind: "inbound", tone: state === "Failed" ? "bad" : "warn" }];
+}
+
+/** An elastic cluster replaces its instances, and reports when that does not help. */
+function instanceConcern({ id, name, cluster, status }: Instance): Concern[] {
+  if (cluster !== "" || (status.state !== "Failed" && status.state !== "Unreachable")) {
+    return [];
+  }
+  const title = `Instance ${name} is not running`;
+  const to = `${MAP}/instances/${id}`;
+  return [{ id, kind: "instance", tone: "bad", title, text: status.why, to }];
+}
+
+function volumeConcern({ id, name, status }: Volume): Concern[] {
+  const title = `Volume ${name} has failed`;
+  const to = `${MAP}/volumes/${id}`;
+  return status.state === "Failed"
+    ? [{ id, kind: "volume", tone: "bad", title, text: status.why, to }]
+    : [];
+}
+
+function splitListConcern({ id, name, status }: SplitList): Concern[] {
+  const title = `Split list ${name} is not refreshed`;
+  return status.error === ""
+    ? []
+    : [{ id, kind: "splitList", tone: "warn", title, text: status.error, to: `${MAP}/routes` }];
 }
 
 function routeConcern(route: Route): Concern[] {
@@ -109,7 +223,7 @@ function routeConcern(route: Route): Concern[] {
       : "None of its inbounds is live, so users do not see it now.";
   const to = `${MAP}?inspect=route/${route.id}`;
   const tone = route.status.inbounds === 0 ? "idle" : "bad";
-  return [{ id: route.id, tone, title: `Route ${route.name}`, text, to }];
+  return [{ id: route.id, kind: "route", tone, title: `Route ${route.name}`, text, to }];
 }
 
 function operationConcern(operation: Operation, all: readonly Operation[], now: number): Concern[] {
@@ -118,7 +232,7 @@ function operationConcern(operation: Operation, all: readonly Operation[], now: 
   const at = { id: operation.id, to: `/clusters/self/operations?dialog=operation:${operation.id}` };
   if (state === "Running" || state === "Pending" || state === "AwaitingCode") {
     const stage = stages.find((s) => s.state === "Running")?.name ?? "Waiting";
-    return [{ ...at, tone: "busy", title, text: stage }];
+    return [{ ...at, kind: "progress", tone: "busy", title, text: stage }];
   }
   const old = now - Date.parse(operation.createdAt) > FRESH_MILLIS;
   const repeated = all.some(
@@ -128,7 +242,7 @@ function operationConcern(operation: Operation, all: readonly Operation[], now: 
       o.createdAt > operation.createdAt,
   );
   return state === "Failed" && !old && !repeated
-    ? [{ ...at, tone: "bad", title: `${title}: failed`, text: result }]
+    ? [{ ...at, kind: "operation", tone: "bad", title: `${title}: failed`, text: result }]
     : [];
 }
 
@@ -138,6 +252,7 @@ function askingConcerns(strings: readonly JoinString[], now: number): Concern[] 
     .filter(({ request }) => request.decision === "waiting")
     .map(({ request }) => ({
       id: request.id,
+      kind: "join",
       tone: "warn",
       title: `${titleOf(request)} asks to join`,
       text: `As ${rolesOf(request.roles).toLowerCase()}, from ${request.from}. Approve or reject it.`,
@@ -153,6 +268,7 @@ function mastersConcern(nodes: readonly Node[]): Concern[] {
   return [
     {
       id: "masters",
+      kind: "masters",
       tone: "idle",
       title: voters === 1 ? "There is one master" : "There are two masters",
       text: "Three survive the loss of one: connect more servers as masters.",

@@ -8,11 +8,12 @@ import { Empty } from "~/ui/Empty";
 import { cx } from "~/util/cx";
 import { exact, relative } from "~/util/time";
 import { useNow } from "~/util/useNow";
+import type { CountedEvent } from "./events";
 import styles from "./EventList.module.css";
 
 const ICONS = { notice: Info, warning: TriangleAlert, alarm: CircleAlert } as const;
 
-export function EventList(props: { events: readonly Event[]; newerThan?: string }) {
+export function EventList(props: { events: readonly CountedEvent[]; newerThan?: string }) {
   const now = useNow();
   const operations = useItems("operations").items;
   const nodes = useItems("nodes").items;
@@ -33,6 +34,9 @@ export function EventList(props: { events: readonly Event[]; newerThan?: string 
             <Icon size={15} className={styles[event.severity]} aria-label={event.severity} />
             <p className={styles["text"]}>
               <Advice text={textOf(event, operations, nodes)} />
+              {(event.times ?? 1) > 1 ? (
+                <span className={styles["times"]}> {event.times} times</span>
+              ) : null}
             </p>
             <time
               className={styles["time"]}

@@ -2,21 +2,37 @@ import { Popover } from "@base-ui/react/popover";
 import { Bell } from "lucide-react";
 import { useState } from "react";
 import { Link } from "react-router";
+import { groupsOf } from "~/pages/fleet/attention";
+import { ConcernList } from "~/pages/fleet/AttentionCard";
+import { useConcerns } from "~/pages/fleet/useConcerns";
 import { IconButton } from "~/ui/IconButton";
+import { plural } from "~/util/words";
 import { EventList } from "./EventList";
+import { unreadOf, withoutRepeats } from "./events";
 import styles from "./NotificationsButton.module.css";
 import { useSeen } from "./seen";
 import { useEvents } from "./useEvents";
 
-/** The bell button: the number of unread events and a list of the newest. */
+const LATEST = 20;
+
+/** The bell. It counts the problems that last and the unread incidents, one for each row. */
 export function NotificationsButton() {
   const { events } = useEvents();
   const [seen, mark] = useSeen();
   const [before, setBefore] = useState(seen);
   const [open, setOpen] = useState(false);
-  const fresh = events.filter((e) => e.createdAt > seen);
-  const alarm = fresh.some((e) => e.severity === "alarm");
-  const name = fresh.length === 0 ? "Notifications" : `Notifications, ${fresh.length} new`;
+  // A failed operation has no cause that could end, so it counts as an incident.
+  const problems = groupsOf(
+    useConcerns().concerns.filter(
+      (c) => (c.tone === "bad" || c.tone === "warn") && c.kind !== "operation",
+    ),
+  );
+  const unread = unreadOf(events, seen);
+  const count = problems.length + unread.length;
+  const alarm =
+    problems.some((p) => p.tone === "bad") || unread.some((e) => e.severity === "alarm");
+  const name = count === 0 ? "Notifications" : `Notifications, ${plural(count, "problem")}`;
+  const incidents = unreadOf(events, before);
 
   function change(next: boolean) {
     setOpen(next);
@@ -37,9 +53,9 @@ export function NotificationsButton() {
             icon={
               <>
                 <Bell size={16} />
-                {fresh.length === 0 ? null : (
+                {count === 0 ? null : (
                   <span className={alarm ? styles["alarm"] : styles["count"]} aria-hidden>
-                    {fresh.length > 99 ? "99+" : fresh.length}
+                    {count}
                   </span>
                 )}
               </>
@@ -49,16 +65,25 @@ export function NotificationsButton() {
       />
       <Popover.Portal>
         <Popover.Positioner sideOffset={6} align="end" className={styles["place"]}>
-          <Popover.Popup className={styles["popup"]}>
+          <Popover.Popup
+            className={styles["popup"]}
+            onClick={(event) => (event.target as Element).closest("a") && setOpen(false)}
+          >
             <div className={styles["head"]}>
               <Popover.Title className={styles["title"]}>Notifications</Popover.Title>
-              <Link to="/clusters/self/notifications" onClick={() => setOpen(false)}>
-                See all
-              </Link>
+              <Link to="/clusters/self/notifications">See all</Link>
             </div>
             {/* Focusable, so that the keyboard can scroll it. */}
-            <section className={styles["list"]} aria-label="Newest events" tabIndex={0}>
-              <EventList events={events.slice(0, 30)} newerThan={before} />
+            <section className={styles["list"]} aria-label="Problems and events" tabIndex={0}>
+              <h3 className={styles["part"]}>
+                {problems.length + incidents.length === 0
+                  ? "Nothing needs attention"
+                  : "Needs attention"}
+              </h3>
+              {problems.length > 0 ? <ConcernList groups={problems} /> : null}
+              {incidents.length > 0 ? <EventList events={incidents} newerThan={before} /> : null}
+              <h3 className={styles["part"]}>Latest</h3>
+              <EventList events={withoutRepeats(events).slice(0, LATEST)} />
             </section>
           </Popover.Popup>
         </Popover.Positioner>
