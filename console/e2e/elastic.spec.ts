@@ -20,7 +20,8 @@ const PAGES = [
   "/elastic/shop?tab=logs",
   "/elastic/shop?tab=rollouts",
   "/elastic?dialog=new-elastic",
-  "/settings/instances",
+  "/clusters/self/images",
+  "/clusters/self/secrets",
 ];
 
 test("an elastic cluster is created, gets another image, and is deleted", async ({
@@ -31,8 +32,8 @@ test("an elastic cluster is created, gets another image, and is deleted", async 
   await enter("/");
   // The form picks its default image from the data that is loaded when it opens.
   await expect(page.getByText(/^\d+ clusters$/)).toBeVisible();
-  await page.getByRole("link", { name: "Clusters", exact: true }).click();
-  await expect(page.getByRole("table", { name: "Clusters" })).toBeVisible();
+  await page.getByRole("link", { name: "Elastic clusters", exact: true }).click();
+  await expect(page.getByRole("table", { name: "Elastic clusters" })).toBeVisible();
   const web = page.getByRole("row", { name: /^web/ });
   await page.getByRole("button", { name: "New elastic cluster" }).click();
   await page.getByLabel("Name", { exact: true }).fill("web");

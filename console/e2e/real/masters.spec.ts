@@ -176,7 +176,8 @@ test.describe.serial("a linked cluster", () => {
   });
 
   test("an image is uploaded through the link", async () => {
-    await page.getByRole("link", { name: "For instances" }).click();
+    await page.getByRole("button", { name: "Compute" }).click();
+    await page.getByRole("link", { name: "Images" }).click();
     await press("Get an image");
     await press("Upload a file…");
     await fill("Name", "disk");
@@ -192,6 +193,7 @@ test.describe.serial("a linked cluster", () => {
   });
 
   test("it is deleted from the console alone", async () => {
+    await page.getByRole("link", { name: "Settings" }).click();
     await page.getByRole("link", { name: "Cluster", exact: true }).click();
     await press("Delete cluster…");
     await press("Set up backups…");

@@ -10,15 +10,19 @@ const ElasticListPage = lazy(() => import("~/pages/elastic/ElasticListPage"));
 const ElasticPage = lazy(() => import("~/pages/elastic/ElasticPage"));
 const FilesPage = lazy(() => import("~/pages/files/FilesPage"));
 const FirewallPage = lazy(() => import("~/pages/firewall/FirewallPage"));
+const FlavorsPage = lazy(() => import("~/pages/flavors/FlavorsPage"));
+const ImagesPage = lazy(() => import("~/pages/images/ImagesPage"));
 const InboundsPage = lazy(() => import("~/pages/inbounds/InboundsPage"));
 const InstancePage = lazy(() => import("~/pages/instances/InstancePage"));
 const InstancesPage = lazy(() => import("~/pages/instances/InstancesPage"));
 const MapPage = lazy(() => import("~/pages/map/MapPage"));
+const NetworksPage = lazy(() => import("~/pages/networks/NetworksPage"));
 const NotificationsPage = lazy(() => import("~/pages/notifications/NotificationsPage"));
 const OperationsPage = lazy(() => import("~/pages/operations/OperationsPage"));
 const PanelsPage = lazy(() => import("~/pages/panels/PanelsPage"));
 const PlansPage = lazy(() => import("~/pages/plans/PlansPage"));
 const RoutesPage = lazy(() => import("~/pages/routes/RoutesPage"));
+const SecretsPage = lazy(() => import("~/pages/secrets/SecretsPage"));
 const SettingsPage = lazy(() => import("~/pages/settings/SettingsPage"));
 const UsersPage = lazy(() => import("~/pages/users/UsersPage"));
 const BackupsPage = lazy(() => import("~/pages/backups/BackupsPage"));
@@ -57,6 +61,10 @@ export function Pages() {
       <Route path="/clusters/self/plans" element={<PlansPage />} />
       <Route path="/clusters/self/instances" element={<InstancesPage />} />
       <Route path="/clusters/self/instances/:id" element={<InstancePage />} />
+      <Route path="/clusters/self/images" element={<ImagesPage />} />
+      <Route path="/clusters/self/flavors" element={<FlavorsPage />} />
+      <Route path="/clusters/self/networks" element={<NetworksPage />} />
+      <Route path="/clusters/self/secrets" element={<SecretsPage />} />
       <Route path="/clusters/self/backups" element={<BackupsPage />} />
       <Route path="/clusters/self/volumes" element={<VolumesPage />} />
       <Route path="/clusters/self/volumes/:id" element={<VolumePage />} />

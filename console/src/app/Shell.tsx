@@ -1,5 +1,6 @@
 import { Menu as MenuIcon } from "lucide-react";
-import { Suspense, lazy, useState } from "react";
+import { Suspense, lazy, useEffect, useRef, useState } from "react";
+import { useLocation } from "react-router";
 import { Dialog } from "~/ui/Dialog";
 import { IconButton } from "~/ui/IconButton";
 import { Skeleton } from "~/ui/Skeleton";
@@ -16,6 +17,18 @@ const Dialogs = lazy(() => import("./Dialogs"));
 export function Shell() {
   const [open, setOpen] = useState(false);
   const dialog = useDialog();
+  const { pathname, hash } = useLocation();
+  const page = useRef<HTMLElement>(null);
+  // The pages share one scrolling element, which the browser does not reset.
+  useEffect(() => {
+    const target = document.getElementById(hash.slice(1));
+    if (target === null) {
+      page.current?.scrollTo(0, 0);
+    } else {
+      target.scrollIntoView();
+    }
+    // oxlint-disable-next-line react/exhaustive-effect-dependencies -- Runs for each new page.
+  }, [pathname, hash]);
   return (
     <div className={styles["shell"]}>
       <a href="#page" className={styles["skip"]}>
@@ -36,7 +49,7 @@ export function Shell() {
           }
         />
         <ConnectionBanner />
-        <main id="page" className={styles["page"]} tabIndex={-1}>
+        <main id="page" ref={page} className={styles["page"]} tabIndex={-1}>
           <Suspense fallback={<Waiting />}>
             <Pages />
           </Suspense>

@@ -1,18 +1,24 @@
-import { NavLink } from "react-router";
+import { ChevronRight } from "lucide-react";
+import type { ReactNode } from "react";
+import { NavLink, useLocation } from "react-router";
 import { linked } from "~/api/paths";
 import { useItems, useStale } from "~/live/hooks";
 import { Logo } from "~/ui/Logo";
 import { Dot } from "~/ui/State";
 import { toneOf } from "~/ui/tone";
 import { cx } from "~/util/cx";
+import { useStored } from "~/util/useStored";
 import { AccountMenu } from "./AccountMenu";
 import { FleetLink } from "./FleetLink";
-import { CLUSTER, ELASTIC, FLEET, type NavEntry, SETTINGS, SALES } from "./nav";
+import { COMPUTE, FLEET, MAP, type NavEntry, SALES, SETTINGS, SYSTEM, VPN } from "./nav";
 import { useSession } from "./session";
 import styles from "./Sidebar.module.css";
 
 export function Sidebar(props: { onNavigate?: () => void }) {
-  const self = useItems("clusters").items.find((c) => c.self);
+  const clusters = useItems("clusters").items;
+  const self = clusters.find((c) => c.self);
+  const usesVpn = self !== undefined && self.counts.inbounds + self.counts.users > 0;
+  const usesCompute = useItems("images").items.length > 0 || clusters.some((c) => c.elastic);
   const { reseller } = useSession().session;
   const stale = useStale();
   const entry = (each: NavEntry) => (
@@ -20,25 +26,63 @@ export function Sidebar(props: { onNavigate?: () => void }) {
   );
   return (
     <nav className={styles["side"]} aria-label="Main">
-      <div className={styles["brand"]}>
-        <Logo size={22} />
-        Covey
-      </div>
-      {reseller ? null : (
-        <>
-          <ul className={styles["list"]}>
-            {linked === undefined ? [FLEET, ELASTIC].map(entry) : <Back />}
-          </ul>
-          <h2 className={styles["cluster"]}>
-            {self ? <Dot tone={stale ? "idle" : toneOf(self.status.state)} /> : null}
-            <span className={styles["clusterName"]}>{self?.name ?? "This cluster"}</span>
-          </h2>
-        </>
+      {/* The phone's menu has a title of its own. */}
+      {props.onNavigate ? null : (
+        <div className={styles["brand"]}>
+          <Logo size={22} />
+          Covey
+        </div>
       )}
-      <ul className={styles["list"]}>{(reseller ? SALES : CLUSTER).map(entry)}</ul>
+      <div className={styles["entries"]}>
+        {reseller ? (
+          <ul className={styles["list"]}>{SALES.map(entry)}</ul>
+        ) : (
+          <>
+            <ul className={styles["list"]}>{linked === undefined ? entry(FLEET) : <Back />}</ul>
+            <h2 className={styles["cluster"]}>
+              {self ? <Dot tone={stale ? "idle" : toneOf(self.status.state)} /> : null}
+              <span className={styles["clusterName"]}>{self?.name ?? "This cluster"}</span>
+            </h2>
+            <ul className={styles["list"]}>{entry(MAP)}</ul>
+            <Group label="VPN" entries={VPN} used={usesVpn || !usesCompute} render={entry} />
+            <Group label="Compute" entries={COMPUTE} used={usesCompute} render={entry} />
+            <Group label="System" entries={SYSTEM} used render={entry} />
+          </>
+        )}
+      </div>
       <ul className={cx(styles["list"], styles["last"])}>{entry(SETTINGS)}</ul>
       <AccountMenu />
     </nav>
+  );
+}
+
+/** Entries that fold. Until somebody chooses, they show if they are `used` or hold the page. */
+function Group(props: {
+  label: string;
+  entries: readonly NavEntry[];
+  used: boolean;
+  render(entry: NavEntry): ReactNode;
+}) {
+  const { label, entries } = props;
+  const { pathname } = useLocation();
+  const [chosen, choose] = useStored(`covey-sidebar-${label}`);
+  const here = entries.some(({ to }) => pathname.startsWith(to));
+  const open = chosen === null ? props.used || here : chosen === "open";
+  return (
+    <>
+      <button
+        type="button"
+        className={styles["group"]}
+        aria-expanded={open}
+        onClick={() => choose(open ? "closed" : "open")}
+      >
+        {label}
+        <ChevronRight size={12} aria-hidden />
+      </button>
+      <ul className={styles["list"]} aria-label={label} hidden={!open}>
+        {entries.map(props.render)}
+      </ul>
+    </>
   );
 }
 

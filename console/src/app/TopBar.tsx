@@ -4,7 +4,7 @@ import { useItems, useLive, useStale } from "~/live/hooks";
 import { NotificationsButton } from "~/pages/notifications/NotificationsButton";
 import { Dot, State } from "~/ui/State";
 import { FleetLink } from "./FleetLink";
-import { CLUSTER, ELASTIC, SETTINGS } from "./nav";
+import { CLUSTER, SETTINGS } from "./nav";
 import { useSession } from "./session";
 import styles from "./TopBar.module.css";
 
@@ -13,8 +13,8 @@ export function TopBar(props: { menu: ReactNode }) {
   const { pathname } = useLocation();
   const { reseller } = useSession().session;
   const stale = useStale();
-  const here = [ELASTIC, ...CLUSTER, SETTINGS].findLast((e) => pathname.startsWith(e.to));
-  const inCluster = pathname.startsWith("/clusters/");
+  const here = [...CLUSTER, SETTINGS].findLast((e) => pathname.startsWith(e.to));
+  const inCluster = CLUSTER.some((e) => pathname.startsWith(e.to));
   return (
     <header className={styles["bar"]}>
       {props.menu}
@@ -32,7 +32,17 @@ export function TopBar(props: { menu: ReactNode }) {
         {here && here.to !== "/clusters/self" ? (
           <>
             <Slash />
-            <span className={styles["here"]}>{here.label}</span>
+            {pathname === here.to || here === SETTINGS ? (
+              <span className={styles["here"]}>{here.label}</span>
+            ) : (
+              <Link
+                to={here.to}
+                className={styles["here"]}
+                aria-label={`Back to ${here.label.toLowerCase()}`}
+              >
+                {here.label}
+              </Link>
+            )}
           </>
         ) : null}
       </nav>

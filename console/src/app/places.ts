@@ -14,7 +14,7 @@ export const PLACES: ReadonlyMap<string, Place | null> = new Map([
   ...at("Map", MAP, "node", "nodes", "master", "masters", "links"),
   ...at("Fleet", "/", "cluster", "time"),
   ...at(
-    "Clusters",
+    "Elastic clusters",
     "/elastic",
     "loadbalancer",
     "cluster domain",
@@ -32,7 +32,7 @@ export const PLACES: ReadonlyMap<string, Place | null> = new Map([
   ...at("Notifications", `${MAP}/notifications`, "events"),
   ...at("Cluster settings", "/settings/cluster", "address", "backup", "cluster delete"),
   ...at("Alert settings", "/settings/alerts", "mail", "webhook"),
-  ...at("Secrets", "/settings/instances", "secret"),
+  ...at("Secrets and keys", `${MAP}/secrets`, "secret"),
   ...at("Join strings", "/settings/join-strings", "join-info"),
   ...at("Certificates", "/settings/certificates", "cert"),
   ...at("Upgrade", "/settings/upgrade", "upgrade"),

@@ -40,6 +40,6 @@ export function AccessFields(props: {
 
 const MAKE: ReactNode = (
   <>
-    There is none yet. <Link to="/settings/instances">Make one</Link>
+    There is none yet. <Link to="/clusters/self/secrets">Make one</Link>
   </>
 );

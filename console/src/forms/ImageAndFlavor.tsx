@@ -47,9 +47,7 @@ export function ImageAndFlavor(props: {
 /** Why no instance can be created yet. */
 export function missing(image: boolean, flavor: boolean): string | undefined {
   if (!image) {
-    return "There is no image yet: get one in the settings, under 'For instances'.";
+    return "There is no image yet: get one under Images.";
   }
-  return flavor
-    ? undefined
-    : "There is no flavor yet: make one in the settings, under 'For instances'.";
+  return flavor ? undefined : "There is no flavor yet: make one under Flavors.";
 }

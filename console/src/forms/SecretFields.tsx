@@ -50,7 +50,7 @@ export function SecretFields(props: {
       ))}
       <div>
         <Button
-          reason={names.length === 0 ? "Create a secret in the settings first." : undefined}
+          reason={names.length === 0 ? "Create one under Secrets and keys first." : undefined}
           onClick={() => onChange([...uses, { target: "", secret: names[0] ?? "" }])}
         >
           Use a secret

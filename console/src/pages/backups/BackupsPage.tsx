@@ -32,7 +32,7 @@ export default function BackupsPage() {
       {items?.length === 0 ? (
         <Empty title="No repository yet" icon={<Archive size={18} />} action={add}>
           A repository is a directory or bucket for backups of instances. The cluster's own backups
-          are <Link to="/settings/cluster">in the settings</Link>.
+          are <Link to="/settings/cluster#backups">in the settings</Link>.
         </Empty>
       ) : null}
       {items === undefined && !error ? <Skeleton rows={3} /> : null}

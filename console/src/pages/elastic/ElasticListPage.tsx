@@ -49,7 +49,7 @@ export default function ElasticListPage() {
   );
   return (
     <Page
-      title="Clusters"
+      title="Elastic clusters"
       text="Identical instances behind a load balancer that scale with load."
       actions={create}
     >
@@ -61,7 +61,7 @@ export default function ElasticListPage() {
         </Empty>
       ) : null}
       {clusters.length > 0 ? (
-        <TableFrame label="Clusters">
+        <TableFrame label="Elastic clusters">
           <Head columns={COLUMNS} />
           <tbody>
             {clusters.map((cluster) => (
@@ -89,7 +89,7 @@ function Row({ cluster }: { cluster: ElasticCluster }) {
           <div className={t["muted"]}>{elastic.imageName}</div>
         </div>
       </td>
-      <td data-label="State" className={t["grow"]}>
+      <td data-label="State" className={t["wraps"]}>
         <div className={styles["state"]}>
           <State state={status.state} />
           <div className={t["muted"]}>{status.why}</div>

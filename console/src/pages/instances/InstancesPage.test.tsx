@@ -12,7 +12,7 @@ test("a keypair and a network are created, and an instance gets both", async ({
   enter,
   cluster,
 }) => {
-  await enter("/settings/instances");
+  await enter("/clusters/self/secrets");
   const keypairs = page.getByRole("table", { name: "Keypairs" });
   await page.getByRole("button", { name: "New keypair" }).click();
   await page.getByLabel("Name").fill("ben");
@@ -24,6 +24,7 @@ test("a keypair and a network are created, and an instance gets both", async ({
     .fill(`ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAI${"A".repeat(43)} ben@desk`);
   await page.getByRole("button", { name: "Create keypair" }).click();
   await expect(keypairs).toContainText("ben@desk");
+  await page.getByRole("link", { name: "Networks", exact: true }).click();
   await page.getByRole("button", { name: "New network" }).click();
   await page.getByLabel("Name").fill("yard");
   await page.getByRole("button", { name: "Create network" }).click();
@@ -42,12 +43,12 @@ test("a keypair and a network are created, and an instance gets both", async ({
   await expect(page.getByRole("row", { name: "den" })).toContainText(/10\.201\.\d+\.\d+/);
   const { address } = await cluster.api<{ address: string }>("GET", "instances/den");
 
-  await page.getByRole("link", { name: "Settings" }).click();
-  await page.getByRole("link", { name: "For instances" }).click();
+  await page.getByRole("link", { name: "Networks", exact: true }).click();
   await yard.getByText("1 instance").click();
   await expect(yard).toContainText(address);
   await page.getByRole("button", { name: "Remove yard" }).click();
   await expect(page.getByText("yard is kept").first()).toBeVisible();
+  await page.getByRole("link", { name: "Secrets and keys", exact: true }).click();
   await page.getByRole("button", { name: "Remove ben" }).click();
   await expect(page.getByText("ben is kept").first()).toBeVisible();
 });
@@ -62,7 +63,7 @@ test("an image is downloaded from a URL with its checksum", async ({
   onTestFinished(() => void server.close());
   await once(server, "listening");
   const { port } = server.address() as AddressInfo;
-  await enter("/settings/instances");
+  await enter("/clusters/self/images");
   await page.getByRole("button", { name: "Get an image" }).click();
   await page.getByLabel("Name").fill("trixie");
   await page.getByLabel("From").fill(`http://127.0.0.1:${port}/trixie.qcow2`);
@@ -96,8 +97,7 @@ test("an instance gets a secret, which is then changed and cannot be deleted", a
   await page.getByRole("button", { name: "Create instance" }).click();
   await expect(page.getByRole("row", { name: "pg" })).toBeVisible();
 
-  await page.getByRole("link", { name: "Settings" }).click();
-  await page.getByRole("link", { name: "For instances" }).click();
+  await page.getByRole("link", { name: "Secrets and keys", exact: true }).click();
   const table = page.getByRole("table", { name: "Secrets" });
   await expect(table).toContainText("instance pg");
   await table.getByRole("button", { name: "Change…" }).first().click();
@@ -116,13 +116,14 @@ test("an image is pulled, a flavor is created, and an instance uses both", async
   page,
   enter,
 }) => {
-  await enter("/settings/instances");
+  await enter("/clusters/self/secrets");
   await page.getByRole("button", { name: "New secret" }).click();
   await page.getByLabel("Name").fill("registry");
   await page.getByLabel("Value").fill("a token");
   await page.getByLabel("Registry user").fill("ci");
   await page.getByRole("button", { name: "Create secret" }).click();
   await expect(page.getByRole("table", { name: "Secrets" })).toContainText("ci");
+  await page.getByRole("link", { name: "Images", exact: true }).click();
   await page.getByRole("button", { name: "Get an image" }).click();
   await page.getByLabel("Name").fill("nginx");
   await page.getByLabel("From").fill("a name with spaces");
@@ -134,6 +135,7 @@ test("an image is pulled, a flavor is created, and an instance uses both", async
   await expect(dialogOf(page)).toContainText("image nginx");
   await page.getByRole("button", { name: "Close" }).click();
   await expect(page.getByRole("table", { name: "Images" })).toContainText("nginx");
+  await page.getByRole("link", { name: "Flavors", exact: true }).click();
   await page.getByRole("button", { name: "New flavor" }).click();
   await page.getByLabel("Name").fill("tiny");
   await page.getByLabel("Memory").fill("lots");
@@ -151,8 +153,7 @@ test("an image is pulled, a flavor is created, and an instance uses both", async
   await page.getByRole("button", { name: "Create instance" }).click();
   await expect(page.getByRole("row", { name: "front" })).toContainText("nginx");
 
-  await page.getByRole("link", { name: "Settings" }).click();
-  await page.getByRole("link", { name: "For instances" }).click();
+  await page.getByRole("link", { name: "Images", exact: true }).click();
   await page.getByRole("button", { name: "Remove nginx" }).click();
   await page.getByRole("button", { name: "Delete image" }).click();
   await expect(dialogOf(page)).toContainText("in use by 'front'");

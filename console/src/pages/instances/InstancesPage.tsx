@@ -47,8 +47,11 @@ export default function InstancesPage() {
       {synced ? null : <Skeleton rows={3} />}
       {synced && items.length === 0 ? (
         <Empty title="No instance yet" icon={<Box size={18} />} action={create}>
-          An instance runs an image on the worker with the most free capacity. Images are{" "}
-          <Link to="/settings/instances">in the settings</Link>.
+          An instance runs{" "}
+          <Link to="/clusters/self/images" className="underlined">
+            an image
+          </Link>{" "}
+          on the worker with the most free capacity.
         </Empty>
       ) : null}
       {items.length > 0 ? (
@@ -79,7 +82,7 @@ function Row(props: { instance: Instance }) {
       <td className={t["name"]}>
         <Link to={`${INSTANCES_PAGE}/${instance.id}`}>{instance.name}</Link>
       </td>
-      <td data-label="State" className={t["grow"]}>
+      <td data-label="State" className={t["wraps"]}>
         <InstanceStatus instance={instance} />
       </td>
       <td data-label="Type">

@@ -8,7 +8,7 @@ import { useAction, fieldError } from "~/forms/useAction";
 import { useFields, notANumber } from "~/forms/useFields";
 import { limitOf, limitText, LIMIT_ERROR } from "~/forms/user";
 import { useItems } from "~/live/hooks";
-import type { Ends } from "~/pages/settings/Parts";
+import type { Ends } from "~/pages/parts/Parts";
 import { CheckList, Check } from "~/ui/CheckList";
 import { TextField, FieldRow } from "~/ui/Field";
 

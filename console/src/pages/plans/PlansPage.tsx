@@ -1,9 +1,9 @@
+import { Tags } from "lucide-react";
 import { apiPath } from "~/api/paths";
 import type { UserPlan } from "~/api/schema";
 import { resetLabel, planSummary } from "~/forms/terms";
 import { useList } from "~/live/useList";
-import { Parts, type Column } from "~/pages/settings/Parts";
-import { Page } from "~/ui/Page";
+import { Parts, type Column } from "~/pages/parts/Parts";
 import { PlanForm } from "./PlanForm";
 
 const COLUMNS: readonly Column<UserPlan>[] = [
@@ -24,19 +24,18 @@ function EditPlan(props: { item: UserPlan; onClose(): void }) {
 export default function PlansPage() {
   const list = useList(apiPath("plans"));
   return (
-    <Page title="Plans" text="Named sets of data limit, reset, duration, routes and devices.">
-      <Parts
-        title="All plans"
-        text="Changing a plan changes its users."
-        add="New plan"
-        empty="There is no plan yet."
-        list={list}
-        one={(id) => apiPath("plans/{userplan}", id)}
-        columns={COLUMNS}
-        form={PlanForm}
-        editor={EditPlan}
-        adminsOnly
-      />
-    </Page>
+    <Parts
+      title="Plans"
+      pageIcon={Tags}
+      text="Named sets of data limit, reset, duration, routes and devices."
+      add="New plan"
+      empty="Give many users the same limits. Changing a plan changes its users."
+      list={list}
+      one={(id) => apiPath("plans/{userplan}", id)}
+      columns={COLUMNS}
+      form={PlanForm}
+      editor={EditPlan}
+      adminsOnly
+    />
   );
 }

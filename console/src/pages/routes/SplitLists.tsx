@@ -5,7 +5,7 @@ import { asProblem } from "~/api/problem";
 import type { SplitList } from "~/api/types/vpn";
 import { useWriteReason } from "~/app/useWriteReason";
 import { useStreamed } from "~/live/useList";
-import { type Column, Parts } from "~/pages/settings/Parts";
+import { type Column, Parts } from "~/pages/parts/Parts";
 import { IconButton } from "~/ui/IconButton";
 import { warn } from "~/ui/toasts";
 import { exact } from "~/util/time";

@@ -41,7 +41,7 @@ export function Backups() {
   const unset = shown?.to === undefined ? UNSET : undefined;
   const running = made.some((o) => o.status.state === "Running");
   return (
-    <Card>
+    <Card id="backups">
       <CardHead
         title="Backups"
         text="The whole cluster in one encrypted file."

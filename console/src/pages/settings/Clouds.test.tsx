@@ -18,7 +18,7 @@ test("a cloud is added, and a cluster runs in it", async ({ page, enter, cluster
   await page.getByRole("button", { name: "Add cloud" }).click();
   await expect(page.getByRole("table", { name: "Clouds" })).toContainText("north");
 
-  await page.getByRole("link", { name: "Clusters" }).click();
+  await page.getByRole("link", { name: "Elastic clusters" }).click();
   await page.getByRole("button", { name: "New elastic cluster" }).first().click();
   await page.getByLabel("Name", { exact: true }).fill("mail");
   await page.getByLabel("Runs").click();

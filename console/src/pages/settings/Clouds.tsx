@@ -2,7 +2,7 @@ import { apiPath } from "~/api/paths";
 import type { Cloud } from "~/api/types/instance";
 import { useList } from "~/live/useList";
 import { NewCloud } from "./NewCloud";
-import { type Column, Parts } from "./Parts";
+import { type Column, Parts } from "~/pages/parts/Parts";
 
 const COLUMNS: readonly Column<Cloud>[] = [
   { name: "At", of: (cloud) => cloud.authUrl },

@@ -9,7 +9,7 @@ import { limitOf, limitText, LIMIT_ERROR } from "~/forms/user";
 import { TextField } from "~/ui/Field";
 import { bytes } from "~/util/bytes";
 import { plural } from "~/util/words";
-import type { Ends } from "./Parts";
+import type { Ends } from "~/pages/parts/Parts";
 
 /** Changes what a reseller may hand out. */
 export function EditQuota(props: Ends & { admin: Admin }) {

@@ -1,5 +1,6 @@
-import { Navigate, NavLink, Route, Routes } from "react-router";
+import { Navigate, NavLink, Route, Routes, useLocation } from "react-router";
 import { linked } from "~/api/paths";
+import { SETTINGS_TABS } from "~/app/nav";
 import { useSession } from "~/app/session";
 import { Notice } from "~/ui/Notice";
 import { useTitle } from "~/ui/Page";
@@ -12,41 +13,20 @@ import { Certificates } from "./Certificates";
 import { Clouds } from "./Clouds";
 import { ClusterSettings } from "./ClusterSettings";
 import { DeleteCluster } from "./DeleteCluster";
-import { Flavors } from "./Flavors";
-import { Images } from "./Images";
 import { JoinStrings } from "./JoinStrings";
-import { Keypairs } from "./Keypairs";
 import { Mail } from "./Mail";
-import { Networks } from "./Networks";
 import { Password } from "./Password";
 import styles from "./SettingsPage.module.css";
-import { Pools } from "./Pools";
 import { PublicCertificate } from "./PublicCertificate";
 import { LoginPolicy, SecondFactor } from "./SecondFactor";
-import { Secrets } from "./Secrets";
 import { Syslog } from "./Syslog";
 import { Tokens } from "./Tokens";
 import { Upgrade } from "./Upgrade";
 import { Webhook } from "./Webhook";
 
-/** `own` marks tabs about this console's accounts, which are hidden for a linked cluster. */
-const ALL_TABS = [
-  { to: "/settings", label: "Password", own: true },
-  { to: "/settings/cluster", label: "Cluster" },
-  { to: "/settings/alerts", label: "Alerts" },
-  { to: "/settings/administrators", label: "Administrators", own: true },
-  { to: "/settings/tokens", label: "API tokens", own: true },
-  { to: "/settings/join-strings", label: "Join strings" },
-  { to: "/settings/certificates", label: "Certificates" },
-  { to: "/settings/instances", label: "For instances" },
-  { to: "/settings/clouds", label: "Clouds" },
-  { to: "/settings/upgrade", label: "Upgrade" },
-  { to: "/settings/audit", label: "Audit", own: true },
-];
-const TABS = ALL_TABS.filter((tab) => linked === undefined || !tab.own);
-
 export default function SettingsPage() {
   useTitle("Settings");
+  const { pathname } = useLocation();
   const { session } = useSession();
   if (session.reseller) {
     return (
@@ -60,10 +40,10 @@ export default function SettingsPage() {
     <div className={styles["page"]}>
       <h1 className={styles["title"]}>Settings</h1>
       <nav className={styles["tabs"]} aria-label="Settings">
-        {TABS.map((tab) => (
+        {SETTINGS_TABS.map((tab) => (
           <NavLink
             key={tab.to}
-            ref={scrollIntoView}
+            ref={tab.to === pathname ? scrollIntoView : undefined}
             to={tab.to}
             end
             className={({ isActive }) => cx(styles["tab"], isActive && styles["on"])}
@@ -119,19 +99,7 @@ export default function SettingsPage() {
             </>
           }
         />
-        <Route
-          path="instances"
-          element={
-            <>
-              <Images />
-              <Flavors />
-              <Keypairs />
-              <Secrets />
-              <Networks />
-              <Pools />
-            </>
-          }
-        />
+        <Route path="instances" element={<Navigate to="/clusters/self/images" replace />} />
         <Route path="clouds" element={<Clouds />} />
         <Route path="upgrade" element={<Upgrade />} />
         <Route
@@ -164,7 +132,5 @@ function OwnLogin() {
 
 /** Scrolls the current tab into view: on a phone, the tabs are wider than the page. */
 function scrollIntoView(tab: HTMLElement | null) {
-  if (tab?.getAttribute("aria-current") === "page") {
-    tab.scrollIntoView({ block: "nearest" });
-  }
+  tab?.scrollIntoView({ block: "nearest" });
 }

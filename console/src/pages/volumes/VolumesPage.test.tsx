@@ -85,7 +85,7 @@ test("a snapshot is taken, rolled back to and deleted", async ({ page, enter }) 
 });
 
 test("a pool is created on the chosen workers and extended", async ({ page, enter }) => {
-  await enter("/settings/instances");
+  await enter("/clusters/self/volumes");
   await page.getByRole("button", { name: "New pool" }).click();
   await page.getByLabel("Name").fill("thin");
   await choose(page, "Type", "LVM thin");

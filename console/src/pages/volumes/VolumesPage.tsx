@@ -1,5 +1,4 @@
 import { HardDrive, Plus } from "lucide-react";
-import { Link } from "react-router";
 import { useDialog } from "~/app/useDialog";
 import { useWriteReason } from "~/app/useWriteReason";
 import { useItems } from "~/live/hooks";
@@ -7,6 +6,7 @@ import { Button } from "~/ui/Button";
 import { Empty } from "~/ui/Empty";
 import { Page } from "~/ui/Page";
 import { Skeleton } from "~/ui/Skeleton";
+import { Pools } from "./Pools";
 import { VolumeTable } from "./VolumeTable";
 
 export default function VolumesPage() {
@@ -28,11 +28,11 @@ export default function VolumesPage() {
       {synced ? null : <Skeleton rows={3} />}
       {synced && items.length === 0 ? (
         <Empty title="No volume yet" icon={<HardDrive size={18} />} action={create}>
-          A volume keeps its data when its instance is deleted. Storage pools are{" "}
-          <Link to="/settings/instances">in the settings</Link>.
+          A volume keeps its data when its instance is deleted.
         </Empty>
       ) : null}
       {items.length > 0 ? <VolumeTable volumes={items} /> : null}
+      <Pools />
     </Page>
   );
 }

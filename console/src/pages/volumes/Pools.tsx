@@ -15,7 +15,7 @@ import { CheckList } from "~/ui/CheckList";
 import { TextField } from "~/ui/Field";
 import { SelectField } from "~/ui/SelectField";
 import { warn } from "~/ui/toasts";
-import { type Column, type Ends, Parts } from "./Parts";
+import { type Column, type Ends, Parts } from "~/pages/parts/Parts";
 
 const DRIVERS: Record<Pool["driver"], { label: string; source: string; example: string }> = {
   directory: { label: "Directory", source: "Path", example: "/srv/volumes" },

@@ -2,9 +2,9 @@ import { apiPath } from "~/api/paths";
 import type { Keypair } from "~/api/types/instance";
 import { useList } from "~/live/useList";
 import { TextArea } from "~/ui/Field";
-import { NewPart } from "./NewPart";
-import { type Column, type Ends, Parts } from "./Parts";
-import styles from "./Parts.module.css";
+import { NewPart } from "~/pages/parts/NewPart";
+import { type Column, type Ends, Parts } from "~/pages/parts/Parts";
+import styles from "~/pages/parts/Parts.module.css";
 
 const COLUMNS: readonly Column<Keypair>[] = [
   {

@@ -1,3 +1,4 @@
+import { Disc3 } from "lucide-react";
 import { useCallback, useState } from "react";
 import { call } from "~/api/client";
 import type { BodyOf } from "~/api/operations";
@@ -15,24 +16,30 @@ import { IMAGE_TYPES } from "~/pages/instances/guest";
 import { Button } from "~/ui/Button";
 import { TextField } from "~/ui/Field";
 import { SelectField } from "~/ui/SelectField";
+import { State } from "~/ui/State";
 import { binary } from "~/util/bytes";
-import { type Column, type Ends, Parts } from "./Parts";
+import { type Column, type Ends, Parts } from "~/pages/parts/Parts";
 import { UploadImage } from "./UploadImage";
 
 const COLUMNS: readonly Column<Image>[] = [
   { name: "Type", of: ({ layout }) => IMAGE_TYPES[layout] },
   { name: "Size", of: ({ bytes }) => binary(bytes) },
-  { name: "State", of: ({ complete }) => (complete ? "Ready" : "Upload incomplete") },
+  {
+    name: "State",
+    of: ({ complete }) =>
+      complete ? <State state="Ready" /> : <State state="Upload incomplete" tone="warn" />,
+  },
 ];
 
 /** Lists the images that instances are created from. */
-export function Images() {
+export default function ImagesPage() {
   return (
     <Parts
       title="Images"
+      pageIcon={Disc3}
       text="Masters store images and distribute them to workers."
       add="Get an image"
-      empty="There is none yet. Get one from a registry, a URL or a file."
+      empty="An instance starts from an image. Get one from a registry, a URL or a file."
       list={useStreamed("images")}
       one={(id) => apiPath("images/{image}", id)}
       columns={COLUMNS}

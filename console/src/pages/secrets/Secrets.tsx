@@ -11,7 +11,7 @@ import { Button } from "~/ui/Button";
 import { Check } from "~/ui/CheckList";
 import { TextArea, TextField } from "~/ui/Field";
 import { showToast } from "~/ui/toasts";
-import { type Column, type Ends, Parts } from "./Parts";
+import { type Column, type Ends, Parts } from "~/pages/parts/Parts";
 
 /** Lists the secrets, and creates, changes and deletes them. No value is ever shown. */
 export function Secrets() {

@@ -9,7 +9,7 @@ import { useItems } from "~/live/hooks";
 import { FieldFrame, TextField } from "~/ui/Field";
 import { SelectField } from "~/ui/SelectField";
 import { showToast } from "~/ui/toasts";
-import type { Ends } from "./Parts";
+import type { Ends } from "~/pages/parts/Parts";
 
 const CHUNK_BYTES = 256 * 1024;
 /** Browsers hash a file only in one piece, in memory. */

@@ -1,3 +1,4 @@
+import { Cpu } from "lucide-react";
 import { useState } from "react";
 import { sender } from "~/api/client";
 import { apiPath } from "~/api/paths";
@@ -9,7 +10,7 @@ import { useFields } from "~/forms/useFields";
 import { useStreamed } from "~/live/useList";
 import { FieldRow, TextField } from "~/ui/Field";
 import { binary, bytes, parseBytes } from "~/util/bytes";
-import { type Column, type Ends, Parts } from "./Parts";
+import { type Column, type Ends, Parts } from "~/pages/parts/Parts";
 
 const COLUMNS: readonly Column<Flavor>[] = [
   { name: "Processors", of: ({ cpuMillis }) => cpuMillis / 1000 },
@@ -18,13 +19,14 @@ const COLUMNS: readonly Column<Flavor>[] = [
 ];
 
 /** Lists the flavors: the CPU, memory and disk sizes of instances. */
-export function Flavors() {
+export default function FlavorsPage() {
   return (
     <Parts
       title="Flavors"
+      pageIcon={Cpu}
       text="The CPU, memory and disk that an instance gets."
       add="New flavor"
-      empty="No flavors yet. Every instance needs one."
+      empty="Every instance needs a flavor, such as one processor and 512 MiB."
       list={useStreamed("flavors")}
       one={(id) => apiPath("flavors/{flavor}", id)}
       columns={COLUMNS}

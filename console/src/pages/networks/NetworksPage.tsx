@@ -1,11 +1,12 @@
+import { Network as NetworkIcon } from "lucide-react";
 import { apiPath } from "~/api/paths";
 import type { Network } from "~/api/types/instance";
 import { useList } from "~/live/useList";
 import { TextField } from "~/ui/Field";
 import { plural } from "~/util/words";
-import { NewPart } from "./NewPart";
-import { type Column, type Ends, Parts } from "./Parts";
-import styles from "./Parts.module.css";
+import { NewPart } from "~/pages/parts/NewPart";
+import { type Column, type Ends, Parts } from "~/pages/parts/Parts";
+import styles from "~/pages/parts/Parts.module.css";
 
 const COLUMNS: readonly Column<Network>[] = [
   { name: "Range", of: ({ range }) => <code>{range}</code> },
@@ -13,13 +14,14 @@ const COLUMNS: readonly Column<Network>[] = [
 ];
 
 /** Private networks of instances. */
-export function Networks() {
+export default function NetworksPage() {
   return (
     <Parts
       title="Networks"
+      pageIcon={NetworkIcon}
       text="Private networks that connect instances across workers."
       add="New network"
-      empty="There is none yet. Instances reach each other by published ports only."
+      empty="Without one, instances reach each other by published ports only."
       list={useList(apiPath("networks"))}
       one={(id) => apiPath("networks/{network}", id)}
       columns={COLUMNS}
