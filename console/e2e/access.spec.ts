@@ -81,7 +81,14 @@ test("open panels and menus pass axe", async ({ page, enter }) => {
   await check(page, "menu");
   await page.keyboard.press("Escape");
   await page.getByRole("button", { name: /^Notifications/ }).click();
-  await check(page, "notifications");
+  await checkThemes(page, "notifications");
+  await page.keyboard.press("Escape");
+  await expect(dialogOf(page)).toBeHidden();
+  await page.keyboard.press("Control+k");
+  await expect(page.getByRole("combobox", { name: "Search" })).toBeFocused();
+  await page.keyboard.type("fra");
+  await expect(dialogOf(page).getByRole("status")).toContainText("results");
+  await checkThemes(page, "search");
 });
 
 test.describe("a phone", () => {

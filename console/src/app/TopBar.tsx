@@ -5,6 +5,7 @@ import { NotificationsButton } from "~/pages/notifications/NotificationsButton";
 import { Dot, State } from "~/ui/State";
 import { FleetLink } from "./FleetLink";
 import { CLUSTER, SETTINGS } from "./nav";
+import { Search } from "./search/Search";
 import { useSession } from "./session";
 import styles from "./TopBar.module.css";
 
@@ -47,6 +48,7 @@ export function TopBar(props: { menu: ReactNode }) {
         ) : null}
       </nav>
       <LiveMark />
+      <Search />
       {reseller ? null : <NotificationsButton />}
     </header>
   );
