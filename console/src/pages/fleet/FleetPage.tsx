@@ -6,6 +6,7 @@ import { useWriteReason } from "~/app/useWriteReason";
 import { useItems } from "~/live/hooks";
 import { isElastic } from "~/pages/elastic/elastic";
 import { EventList } from "~/pages/notifications/EventList";
+import { withoutRepeats } from "~/pages/notifications/events";
 import { useEvents } from "~/pages/notifications/useEvents";
 import { CLUSTER_CONNECT, hasEnded } from "~/pages/operations/words";
 import { Button } from "~/ui/Button";
@@ -17,6 +18,7 @@ import { plural } from "~/util/words";
 import { AttentionCard } from "./AttentionCard";
 import { ClusterCard } from "./ClusterCard";
 import { ElasticLink } from "./ElasticLink";
+import { FirstSteps } from "./FirstSteps";
 import styles from "./FleetPage.module.css";
 import { LinkedCard } from "./LinkedCard";
 import { ProvisioningCard } from "./ProvisioningCard";
@@ -58,6 +60,7 @@ export function FleetPage() {
         </>
       }
     >
+      <FirstSteps />
       <div className={styles["columns"]}>
         <div className={styles["clusters"]}>
           {!synced ? <Skeleton rows={1} height={220} /> : null}
@@ -86,7 +89,7 @@ export function FleetPage() {
             action={<Link to="/clusters/self/notifications">See all</Link>}
           />
           <div className={styles["events"]}>
-            <EventList events={events.slice(0, LATEST)} />
+            <EventList events={withoutRepeats(events).slice(0, LATEST)} />
           </div>
         </Card>
       </div>
