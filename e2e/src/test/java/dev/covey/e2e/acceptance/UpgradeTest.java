@@ -20,9 +20,9 @@ final class UpgradeTest {
     }
 
     private static void threeMasters(TestMachines machines, UpgradeLab lab) {
-        Path first = lab.release("1.1.0", "");
-        lab.release("1.1.1", BREAK_SERVER);
-        lab.release("1.2.0", "");
+        Path first = lab.release("0.1.0", "");
+        lab.release("0.1.1", BREAK_SERVER);
+        lab.release("0.2.0", "");
         LabHost a = machines.host("a", 1);
         LabHost b = machines.host("b", 2);
         LabHost c = machines.host("c", 3);
@@ -37,19 +37,19 @@ final class UpgradeTest {
                 .as("a new cluster has a level to reach")
                 .isFalse();
 
-        assertThat(lab.refused(a, "covey upgrade --from /srv/covey-1.1.1 --node-timeout 10s"))
-                .contains("so the node returned to 1.1.0")
+        assertThat(lab.refused(a, "covey upgrade --from /srv/covey-0.1.1 --node-timeout 10s"))
+                .contains("so the node returned to 0.1.0")
                 .containsOnlyOnce("restarting");
-        lab.awaitVersions("1.1.0", "1.1.0", "1.1.0");
+        lab.awaitVersions("0.1.0", "0.1.0", "0.1.0");
         lab.awaitThreeVotes();
 
         lab.runDocumented(a, "--plan");
-        lab.awaitVersions("1.2.0", "1.2.0", "1.2.0");
+        lab.awaitVersions("0.2.0", "0.2.0", "0.2.0");
         assertThat(TestMachines.asked(a, "operations").toString()).contains("taken over");
         assertThat(c.run("ls -d /opt/covey-*").lines()).as("kept versions").hasSize(2);
 
         lab.run(a, "covey upgrade --back --node c");
-        lab.awaitVersions("1.2.0", "1.2.0", "1.1.0");
+        lab.awaitVersions("0.2.0", "0.2.0", "0.1.0");
 
         c.run("kill $(cat /var/lib/covey/run/supervisor.pid)");
         VpnTestCluster.until(
@@ -66,32 +66,32 @@ final class UpgradeTest {
     }
 
     private static void singleMaster(TestMachines machines, UpgradeLab lab) {
-        lab.release("1.1.0", UpgradeLab.COPY_LIBRARIES);
-        lab.release("1.1.1", UpgradeLab.COPY_LIBRARIES + BREAK_SERVER);
-        lab.release("1.2.0", UpgradeLab.COPY_LIBRARIES);
+        lab.release("0.1.0", UpgradeLab.COPY_LIBRARIES);
+        lab.release("0.1.1", UpgradeLab.COPY_LIBRARIES + BREAK_SERVER);
+        lab.release("0.2.0", UpgradeLab.COPY_LIBRARIES);
         lab.signer.run("""
-                for v in 1.1.0 1.1.1 1.2.0; do make_deb covey-$v $(machine) $v; done
+                for v in 0.1.0 0.1.1 0.2.0; do make_deb covey-$v $(machine) $v; done
                 mkdir -p apt/pool; mv covey-*/*.deb apt/pool
                 """);
         lab.signer.publishApt("Origin: test");
         LabHost host = machines.host("single", 1);
         host.startSystemd();
         lab.offerReleases(host);
-        lab.run(host, "cp -r %s/apt . && dpkg --unpack apt/pool/covey_1.1.0_*".formatted(lab.signer.folder()));
+        lab.run(host, "cp -r %s/apt . && dpkg --unpack apt/pool/covey_0.1.0_*".formatted(lab.signer.folder()));
         lab.create(host);
 
         assertThat(lab.refused(
-                        host, "covey upgrade --from 'deb /srv/apt stable main' --to 1.1.1" + " --node-timeout 10s"))
-                .contains("so the node returned to 1.1.0");
+                        host, "covey upgrade --from 'deb /srv/apt stable main' --to 0.1.1" + " --node-timeout 10s"))
+                .contains("so the node returned to 0.1.0");
         // The new version gets class caches if the running one has any.
         lab.run(host, "mkdir -p /opt/covey/cache && touch /opt/covey/cache/server.aot");
         lab.run(host, "covey upgrade && rm /opt/covey.previous/cache/server.aot");
-        lab.awaitVersions("1.2.0");
-        assertThat(lab.run(host, "covey --version; ls /opt/covey/cache")).contains("1.2.0", "server.aot");
+        lab.awaitVersions("0.2.0");
+        assertThat(lab.run(host, "covey --version; ls /opt/covey/cache")).contains("0.2.0", "server.aot");
 
         lab.run(host, "cd /opt/covey && " + BREAK_SERVER + " && systemctl restart covey");
         assertThat(lab.refused(host, "covey upgrade local --back")).contains("--force");
         lab.runDocumented(host, "--force");
-        lab.awaitVersions("1.1.0");
+        lab.awaitVersions("0.1.0");
     }
 }

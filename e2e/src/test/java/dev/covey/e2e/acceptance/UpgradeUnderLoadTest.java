@@ -46,7 +46,7 @@ final class UpgradeUnderLoadTest {
             first = new PackageBuilder(BuiltProgram.home(), folder).tarball().file();
             // Copies of the daemons make this a package of many chunks.
             lab.release(
-                    "1.2.0",
+                    "0.2.0",
                     UpgradeLab.COPY_LIBRARIES + "for p in xray covey-etcd; do cp -L bin/$p $p; mv $p bin; done");
             cluster = new SoakCluster(machines, List.of("one", "two"));
             masters = List.of(cluster.master, machines.host("second", 5), machines.host("third", 6));
@@ -65,17 +65,17 @@ final class UpgradeUnderLoadTest {
             List<String> daemons = daemons();
             try (TaskRunner tasks = new TaskRunner("writer")) {
                 var _ = tasks.every(Duration.ofMillis(200), writer::step);
-                step("1.1.0", writer, () -> {});
+                step("0.1.0", writer, () -> {});
                 cluster.workers.forEach(worker -> worker.run("rm -r /srv/covey-*"));
-                step("1.2.0", writer, () -> lab.runDocumented(cluster.master, "--plan"));
-                step("1.1.0", writer, () -> lab.runDocumented(cluster.master, "upgrade --back"));
+                step("0.2.0", writer, () -> lab.runDocumented(cluster.master, "--plan"));
+                step("0.1.0", writer, () -> lab.runDocumented(cluster.master, "upgrade --back"));
                 cluster.workers.forEach(lab::offerReleases);
-                step("1.2.0", writer, () -> eachNode("upgrade local --from"));
-                step("1.1.0", writer, () -> eachNode("upgrade local --back"));
+                step("0.2.0", writer, () -> eachNode("upgrade local --from"));
+                step("0.1.0", writer, () -> eachNode("upgrade local --back"));
             }
             assertThat(daemons()).as("the daemons' process ids").isEqualTo(daemons);
             verify(traffic);
-            lab.install(cluster.client, lab.release("1.0.9", ""));
+            lab.install(cluster.client, lab.release("0.0.9", ""));
             assertThat(lab.refused(
                             cluster.client, "covey join " + machines.value(cluster.master, "join-info --role worker")))
                     .contains("feature level 1");

@@ -7,7 +7,7 @@ public final class BuildVersion {
 
     private BuildVersion() {}
 
-    /** Returns a version such as {@code 1.1.0}, or {@code development} for an unpackaged build. */
+    /** Returns a version such as {@code 0.1.0}, or {@code development} for an unpackaged build. */
     public static String text() {
         return Optional.ofNullable(BuildVersion.class.getPackage().getImplementationVersion())
                 .map(v -> v.replace("-SNAPSHOT", ""))

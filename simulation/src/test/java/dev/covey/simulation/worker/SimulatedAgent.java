@@ -90,7 +90,7 @@ public final class SimulatedAgent {
         SingletonLeases leases = new SingletonLeases(body.clock()::nanos, body.containers());
         MasterSessionHandler.Dependencies dependencies = new MasterSessionHandler.Dependencies(
                 new MasterSessionHandler.AgentInfo(
-                        "1.1.0", body.ids().id(), List::of, metrics::metrics, body.clock(), body.ids()),
+                        "0.1.0", body.ids().id(), List::of, metrics::metrics, body.clock(), body.ids()),
                 desired,
                 report,
                 journal,

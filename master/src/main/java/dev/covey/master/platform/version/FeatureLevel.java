@@ -23,7 +23,7 @@ public record FeatureLevel(int number, ReleaseVersion minVersion, String feature
     public static final String ROW = "upgrade/feature-level";
 
     /** The features of the first release. */
-    private static final FeatureLevel INITIAL = new FeatureLevel(1, new ReleaseVersion(1, 1, 0), "");
+    private static final FeatureLevel INITIAL = new FeatureLevel(1, new ReleaseVersion(0, 1, 0), "");
 
     /** Returns the highest level of this release, at which new clusters start. */
     public static FeatureLevel latest() {
