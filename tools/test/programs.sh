@@ -121,6 +121,21 @@ export_client_generator() {
     export COVEY_OPENAPI_PYTHON=$home/bin/python
 }
 
+# Tells the test that needs it where cloud-init's package is. Only the test's host installs it: here
+# it would configure this machine at its next boot.
+export_cloud_init() {
+    local home
+    [[ $classes == *.PastedLineTest* ]] && is_root && have apt-get || return 0
+    home=$(cache_dir)/cloud-init
+    if [ ! -e "$home/cloud-init.deb" ]; then
+        say "getting cloud-init (apt), without installing it"
+        mkdir -p "$home" && (cd "$home" && apt-get download -qq cloud-init 2>/dev/null &&
+            mv cloud-init_*.deb cloud-init.deb) || return 0
+    fi
+    apt_install jq python3-{configobj,jinja2,jsonpatch,netifaces,oauthlib,requests,serial,yaml} &&
+        export COVEY_CLOUD_INIT=$home/cloud-init.deb
+}
+
 # Builds the images that the chosen tests boot, and tells the tests where they are.
 export_guest_images() {
     local extra=()

@@ -18,12 +18,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** "Add a server" is one pasted line on a machine that has neither Java nor this checkout. */
+/** "Add a server" is one line, pasted or in user data, on a machine that has neither Java nor this checkout. */
 @Tag("acceptance")
 @Tag("long")
 final class PastedLineTest {
@@ -58,6 +59,7 @@ final class PastedLineTest {
                 master.run(PROGRAM + "node remove bare --yes");
                 bare.run("rm /usr/bin/curl");
                 theLineMakesAWorker(COLD);
+                cloudInitMakesAWorker(lab);
             } catch (RuntimeException | AssertionError e) {
                 throw new AssertionError(e.getMessage() + "\n" + node.output(), e);
             }
@@ -120,10 +122,62 @@ final class PastedLineTest {
         String printed = bare.run(SOON, setting + invitation().path("command").asString());
 
         assertThat(printed).contains("Joined cluster 'covey' as 'bare'");
+        awaitReady("bare");
+    }
+
+    /** Runs cloud-init's stages on the example, as a first boot does. The first attempt finds no master. */
+    private void cloudInitMakesAWorker(NamespaceLab lab) {
+        String cloudInit = System.getenv("COVEY_CLOUD_INIT");
+        Assumptions.assumeTrue(cloudInit != null, "needs the package of cloud-init (COVEY_CLOUD_INIT)");
+        Path root = Path.of("..").toAbsolutePath().normalize();
+        String documented = FencedCodeBlock.of(root.resolve("docs/servers.md")).stream()
+                .map(block -> String.join("\n", block.body()))
+                .filter(text -> text.contains("JOIN_COMMAND"))
+                .findFirst()
+                .orElseThrow();
+        String userData = master.run(SOON, """
+                PATH=/opt/own/covey/bin:$PATH; cd /srv; ln -s %s/examples .
+                { %s
+                } 2>/dev/null; cat user-data
+                """.formatted(root, documented));
+        LabHost cloud = lab.host("cloud", 3, "/usr/lib/jvm");
+        cloud.run(SOON, """
+                set -e; dpkg-deb --fsys-tarfile %s | tar -C / --keep-directory-symlink -x
+                mkdir -p /var/lib/cloud/seed/nocloud; cd /var/lib/cloud/seed/nocloud
+                echo 'instance-id: first' >meta-data
+                cat >user-data <<'END'
+                %s
+                END
+                cat >/etc/cloud/cloud.cfg.d/99-lab.cfg <<END
+                datasource_list: [NoCloud]
+                network: {config: disabled}
+                cloud_init_modules: [write-files]
+                cloud_config_modules: [runcmd]
+                cloud_final_modules: [scripts-user]
+                END
+                cloud-init schema --config-file user-data
+                cloud-init init --local; cloud-init init; cloud-init modules --mode config
+                ip route add unreachable %s
+                """.formatted(cloudInit, userData, master.address()));
+        RunningProcess boot = cloud.start("boot", "env -i PATH=$PATH COVEY_WARM=no cloud-init modules --mode final");
+        String log = "cat /var/log/cloud-init*.log";
+        Awaitility.await("the first attempt fails")
+                .atMost(SOON)
+                .until(() -> cloud.run(log).contains("curl: (7)"));
+        cloud.run("ip route del unreachable " + master.address());
+
+        assertThat(boot.await(SOON)).as(() -> cloud.run(log)).isZero();
+        awaitReady("cloud");
+        assertThat(cloud.run(log + "; ls /run"))
+                .contains("Joined cluster 'covey' as 'cloud'")
+                .doesNotContain("covey1-", "\ncovey-join\n");
+    }
+
+    private void awaitReady(String name) {
         Awaitility.await("the worker is Ready")
                 .atMost(SOON)
                 .pollInterval(Duration.ofSeconds(1))
-                .until(() -> state("bare").equals("Ready"));
+                .until(() -> state(name).equals("Ready"));
     }
 
     private String state(String name) {
