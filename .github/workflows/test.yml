@@ -1,0 +1,46 @@
+# Runs what a developer runs. The scripts get the JDK, Maven, Node.js and the tests' programs.
+name: Test
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_call:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: test-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  test:
+    name: ./dev ${{ matrix.command }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        command: [lint, test, test --e2e]
+    # The tests need root on Debian, and make servers out of namespaces.
+    container:
+      image: debian:12
+      options: --privileged --init
+    steps:
+      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates curl git shellcheck
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@v6
+        with:
+          go-version: "1.26"
+          cache-dependency-path: go/*/go.sum
+      - run: git config --global --add safe.directory "$PWD"
+      - run: ./dev ${{ matrix.command }}
+      - if: failure()
+        uses: actions/upload-artifact@v5
+        with:
+          name: logs-${{ strategy.job-index }}
+          path: build/test
+          retention-days: 14
