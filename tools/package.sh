@@ -7,30 +7,83 @@ package_version() {
     sed -n 's:^  <version>\(.*\)</version>:\1:p' "$root/pom.xml" | sed 's/-SNAPSHOT/~snapshot/'
 }
 
-dev_package() {
-    local out=$root/build/package version
+# Every file in a package has this time, as the entries of the jars have (pom.xml).
+package_epoch=1767225600
+
+# Fills build/package. docs/releasing.md lists the files.
+dev_package() (
+    local out=$root/build/package version work go node runtime etcd fs
+    umask 022
     version=$(package_version)
     ensure_built
-    rm -rf "$out" && mkdir -p "$out"
-    make_package "$out" "$(machine)" "$version" || return 1
+    JAVA_HOME=$jdk
+    need_java
+    go=$(need_go) && node=$(find_node || get_node) || die "Packaging needs Go and Node.js."
+    export PATH=${go%/*}:$node:$PATH
+    work=$out/work
+    rm -rf "$out" && mkdir -p "$work/app" && cp -a "$app"/{bin,lib,share,runtime} "$work/app" ||
+        exit 1
+    trap 'rm -rf "$work"' EXIT
+    app=$work/app
+    add_manuals "$app/share" "$version" && list_libraries "$work" || exit 1
+    add_bill "$out" "$(machine)" "$jdk" "$app"/bin/{covey-etcd,covey-fs,xray} &&
+        make_package "$out" "$(machine)" "$version" || exit 1
     if [ "$(machine)" = amd64 ]; then
-        make_package "$out" arm64 "$version" "$(JAVA_HOME=$jdk runtime_for arm64)" \
-            "$(JAVA_HOME=$jdk need_etcd arm64)" "$(JAVA_HOME=$jdk need_fs arm64)" \
-            "$(JAVA_HOME=$jdk xray_for arm64)" ||
+        if runtime=$(runtime_for arm64) && etcd=$(need_etcd arm64) && fs=$(need_fs arm64); then
+            set -- "$runtime" "$etcd" "$fs" "$(xray_for arm64)"
+            add_bill "$out" arm64 "$@" && make_package "$out" arm64 "$version" "$@" || exit 1
+        else
             say "Cannot get all of a Java runtime, etcd and covey-fs for arm64:" \
                 "its package is left out. Install pip3, or run ./dev package on an arm64 machine."
+        fi
     fi
     index_release "$out" "$version"
+)
+
+# add_manuals SHARE VERSION: manual pages, completions and Covey's licence, as /usr/share has them.
+add_manuals() {
+    local scripts=$root/cli/src/main/resources/dev/covey/cli/command/completion
+    # The help names defaults that come from the environment.
+    env -i "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -cp "$app/lib/covey.jar" \
+        "$root/tools/package/ManPages.java" "$1/man/man1" "$2" \
+        "$(date -u -d "@$package_epoch" +%F)" &&
+        gzip -9n "$1"/man/man1/*.1 &&
+        install -D -m 644 "$scripts.bash" "$1/bash-completion/completions/covey" &&
+        install -D -m 644 "$scripts.zsh" "$1/zsh/vendor-completions/_covey" &&
+        install -D -m 644 "$scripts.fish" "$1/fish/vendor_completions.d/covey.fish" &&
+        install -D -m 644 "$root/LICENSE" "$1/legal/LICENSE"
+}
+
+# list_libraries FOLDER: what Maven and the console's bundler say of their libraries.
+list_libraries() {
+    say "listing the libraries"
+    run_maven -q -Dquick -pl node -am cyclonedx:makeAggregateBom -DoutputDirectory="$1" >&2 &&
+        cp "$root/console/dist/licenses.txt" "$1/console.txt" ||
+        die "Cannot list the libraries of the program and the console."
+}
+
+# add_bill FOLDER ARCHITECTURE RUNTIME GO_PROGRAM...: writes the bill of materials and the list of
+# licences into the folder, and into the program that is packed next. Expects $work and $version.
+add_bill() {
+    local name=$1/covey-linux-$2
+    node "$root/tools/package/sbom.mjs" "$name" "$version" "$2" "$app" "$work" "${@:3}" &&
+        cp "$name.cdx.json" "$app/share/legal/sbom.cdx.json" &&
+        cp "$name.licenses.txt" "$app/share/legal/third-party.txt"
 }
 
 # index_release FOLDER VERSION: writes the files that 'covey upgrade' reads. COVEY_SIGNING_KEY names
 # the GnuPG key that signs them.
 index_release() (
     cd "$1" && echo "$2" >VERSION || exit 1
-    sha256sum VERSION ./*.tar.gz ./*.deb 2>/dev/null | sed 's: \./: :' | tee SHA256SUMS
-    [ -z "${COVEY_SIGNING_KEY:-}" ] ||
-        gpg --yes --local-user "$COVEY_SIGNING_KEY" --output SHA256SUMS.gpg --detach-sign SHA256SUMS
+    find . -maxdepth 1 \( -name VERSION -o -name 'covey[-_]*' \) -printf '%P\n' | LC_ALL=C sort |
+        xargs sha256sum | tee SHA256SUMS
+    [ -z "${COVEY_SIGNING_KEY:-}" ] || sign_release .
 )
+
+sign_release() {
+    gpg --yes --local-user "$COVEY_SIGNING_KEY" --output "$1/SHA256SUMS.gpg" \
+        --detach-sign "$1/SHA256SUMS"
+}
 
 # xray_for ARCHITECTURE: the core for another kind of machine; without it the package has none.
 xray_for() {
@@ -57,37 +110,32 @@ make_package() {
 }
 
 # make_deb FOLDER ARCHITECTURE VERSION: from the tarball that is there.
-make_deb() {
-    local tree=$1/deb size
-    mkdir -p "$tree/DEBIAN" "$tree/usr/lib" "$tree/usr/bin" "$tree/usr/share/doc/covey"
-    tar -C "$tree/usr/lib" -xzf "$1/covey-linux-$2.tar.gz" || return 1
+make_deb() (
+    local tree=$1/deb from=$root/tools/package/debian part size
+    local shared=$tree/usr/lib/covey/share doc=$tree/usr/share/doc/covey
+    umask 022
+    trap 'rm -rf "$tree"' EXIT
+    mkdir -p "$tree"/{DEBIAN,usr/lib,usr/bin} "$doc" &&
+        tar -C "$tree/usr/lib" --no-same-owner -xzf "$1/covey-linux-$2.tar.gz" || exit 1
     ln -s ../lib/covey/bin/covey "$tree/usr/bin/covey"
-    cp "$root/LICENSE" "$tree/usr/share/doc/covey/copyright"
-    size=$(du -sk --apparent-size "$tree/usr" | cut -f1)
-    cat >"$tree/DEBIAN/control" <<CONTROL
-Package: covey
-Version: $3
-Architecture: $2
-Maintainer: The Covey authors <authors@covey.dev>
-Installed-Size: $size
-Depends: libc6, iproute2, nftables
-Recommends: fuse3, gpgv, openssh-client, wireguard-tools
-Suggests: grub-common, ovmf, qemu-system-x86, qemu-utils, restic
-Section: admin
-Priority: optional
-Description: turns separate servers into one cluster
- One program on every machine; together they hold a replicated database, place work,
- and serve a VPN. Brings its own Java runtime.
-CONTROL
-    printf '#!/bin/sh\nset -e\n/usr/lib/covey/bin/covey-warm >/dev/null 2>&1 </dev/null || true\n' \
-        >"$tree/DEBIAN/postinst"
-    printf '#!/bin/sh\nset -e\nrm -rf /usr/lib/covey/cache\n' >"$tree/DEBIAN/prerm"
-    printf '%s\n' "rm -f /usr/lib/covey/runtime/lib/server/classes*.jsa" >>"$tree/DEBIAN/prerm"
-    chmod 755 "$tree/DEBIAN/postinst" "$tree/DEBIAN/prerm"
-    find "$tree" -newermt '2026-01-01 00:00:00Z' -exec touch -h -d '2026-01-01 00:00:00Z' {} +
-    SOURCE_DATE_EPOCH=1767225600 dpkg-deb --root-owner-group -Zgzip -z6 --build "$tree" \
+    # Copies: a master packs /usr/lib/covey for new servers, which then get the same tarball.
+    for part in man bash-completion zsh fish; do
+        [ ! -d "$shared/$part" ] || cp -r "$shared/$part" "$tree/usr/share"
+    done
+    install -m 644 "$from/copyright" "$doc"
+    install -D -m 644 "$from/lintian-overrides" "$tree/usr/share/lintian/overrides/covey"
+    gzip -9n <"$root/CHANGELOG.md" >"$doc/NEWS.gz"
+    printf '%s (%s) stable; urgency=medium\n\n  * %s\n\n -- %s  %s\n' covey "$3" \
+        "NEWS.gz lists the changes." "$(sed -n 's/^Maintainer: //p' "$from/control")" \
+        "$(date -u -R -d "@$package_epoch")" | gzip -9n >"$doc/changelog.gz"
+    # Not du, which counts directories as large as this machine's file system makes them.
+    size=$(find "$tree/usr" -type f -printf '%s\n' |
+        awk '{ kb += int(($1 + 1023) / 1024) } END { print kb }')
+    sed "s/@VERSION@/$3/; s/@ARCHITECTURE@/$2/; s/@SIZE@/$size/" "$from/control" \
+        >"$tree/DEBIAN/control"
+    install -m 755 "$from"/{postinst,prerm} "$tree/DEBIAN"
+    (cd "$tree" && find usr -type f -print0 | LC_ALL=C sort -z | xargs -0 md5sum >DEBIAN/md5sums)
+    find "$tree" -exec touch -h -d "@$package_epoch" {} +
+    SOURCE_DATE_EPOCH=$package_epoch dpkg-deb --root-owner-group -Zgzip -z6 --build "$tree" \
         "$1/covey_$3_$2.deb" >/dev/null
-    local result=$?
-    rm -rf "$tree"
-    return $result
-}
+)

@@ -39,6 +39,9 @@ xray_module_version=v1.260327.0
 xray_sha256_amd64=23cd9af937744d97776ee35ecad4972cf4b2109d1e0fe6be9930467608f7c8ae
 xray_sha256_arm64=4d30283ae614e3057f730f67cd088a42be6fdf91f8639d82cb69e48cde80413c
 
+# actionlint checks the workflows in .github.
+actionlint_version=v1.7.12
+
 # gofakes3, for tests only: a server that speaks S3.
 gofakes3_version=v1.2.0
 

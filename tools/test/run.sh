@@ -7,6 +7,7 @@ all_layers=(static unit conformance scenarios store acceptance console)
 # Checks the scripts that people start, and all that those source.
 shellcheck_all=(shellcheck -a -x covey dev .ci/run tools/gates "$root"/node/src/main/package/bin/*
     node/src/main/resources/dev/covey/node/{bundle/install,upgrade/unpack}.sh
+    tools/package/{try-package,debian/postinst,debian/prerm}
     e2e/src/test/resources/dev/covey/e2e/acceptance/block-storage.sh
     tools/test/{storage-guest,guest/build} "$root"/tools/test/guest/tiny/*.sh)
 
@@ -200,6 +201,7 @@ dev_test() {
     need_java
     [ -z "$classes" ] || export_go_programs
     export_client_generator
+    export_cloud_init
     export_guest_images
     [ $heat = no ] || need_heat || excluded_tags+='|heat'
     trap stop_jobs INT TERM HUP
