@@ -15,11 +15,11 @@ dev_package() (
     local out=$root/build/package version work go node runtime etcd fs
     umask 022
     version=$(package_version)
-    ensure_built
-    JAVA_HOME=$jdk
     need_java
     go=$(need_go) && node=$(find_node || get_node) || die "Packaging needs Go and Node.js."
     export PATH=${go%/*}:$node:$PATH
+    ensure_built
+    JAVA_HOME=$jdk
     work=$out/work
     rm -rf "$out" && mkdir -p "$work/app" && cp -a "$app"/{bin,lib,share,runtime} "$work/app" ||
         exit 1
@@ -66,7 +66,8 @@ list_libraries() {
 # licences into the folder, and into the program that is packed next. Expects $work and $version.
 add_bill() {
     local name=$1/covey-linux-$2
-    node "$root/tools/package/sbom.mjs" "$name" "$version" "$2" "$app" "$work" "${@:3}" &&
+    XRAY_MODULE_VERSION=$xray_module_version node "$root/tools/package/sbom.mjs" \
+        "$name" "$version" "$2" "$app" "$work" "${@:3}" &&
         cp "$name.cdx.json" "$app/share/legal/sbom.cdx.json" &&
         cp "$name.licenses.txt" "$app/share/legal/third-party.txt"
 }

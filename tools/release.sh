@@ -76,7 +76,8 @@ check_package() (
     tree=$(mktemp -d) || exit 1
     trap 'rm -rf "$tree"' EXIT
     dpkg-deb --extract "$1" "$tree" &&
-        in_sandbox "$root/tools/package/try-package" "$tree" "$2" "${3%~snapshot}" >&2 ||
+        in_sandbox "$root/tools/package/try-package" "$tree" "$2" "${3%~snapshot}" \
+            "$xray_version" >&2 ||
         die "The package for $2 does not run."
 )
 

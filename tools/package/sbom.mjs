@@ -6,6 +6,7 @@ import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename } from "node:path";
+import { gunzipSync } from "node:zlib";
 
 /** Go modules do not declare a licence. Each of these phrases identifies one in their files. */
 const PHRASES = {
@@ -55,13 +56,13 @@ function java() {
 
 /** What a bundler has put into a page, from the list that it writes. */
 function npm(list) {
-  const [, ...fields] = text(list).split(/^## (\S+) - (\S+) \((.+)\)$/m);
+  const [, ...fields] = list.split(/^## (\S+) - (\S+)(?: \((.+)\))?$/m);
   const found = [];
   while (fields.length > 0) {
     const [name, version, expression, notice] = fields.splice(0, 4);
     const purl = `pkg:npm/${name.replace("@", "%40")}@${version}`;
     notices.set(purl, notice.trim());
-    found.push(component("library", name, version, purl, [{ expression }]));
+    found.push(component("library", name, version, purl, expression && [{ expression }]));
   }
   return found;
 }
@@ -71,6 +72,10 @@ function go(program) {
   // Outside any module, so that no go.mod has a say.
   const run = (...words) => execFileSync("go", words, { cwd: "/", encoding: "utf8" });
   const { Main, Deps = [], GoVersion } = JSON.parse(run("version", "-m", "-json", program));
+  // Xray's own releases record no version.
+  if (basename(program) === "xray" && Main.Version === "(devel)") {
+    Main.Version = process.env.XRAY_MODULE_VERSION;
+  }
   const modules = [Main, ...Deps]
     .map((each) => each.Replace ?? each)
     .filter(({ Path, Version }) => !Path.startsWith("covey.dev/") && Version !== "(devel)")
@@ -100,11 +105,12 @@ function javaRuntime() {
   return [component("platform", "OpenJDK", number, purl, licenses, { cpe })];
 }
 
-const site = `${app}/share/docs/licenses.txt`;
+const site = `${app}/share/docs`;
+const siteList = () => gunzipSync(readFileSync(`${site}/licenses.txt.gz`)).toString();
 const contents = new Map([
   ["lib", java()],
-  ["console", npm(`${lists}/console.txt`)],
-  ...(existsSync(site) ? [["share/docs", npm(site)]] : []),
+  ["console", npm(text(`${lists}/console.txt`))],
+  ...(existsSync(site) ? [["share/docs", npm(siteList())]] : []),
   ["runtime", javaRuntime()],
   // A package may lack Xray.
   ...programs.filter(existsSync).map((file) => [`bin/${basename(file)}`, go(file)]),
