@@ -89,7 +89,9 @@ final class UpgradeTest {
         lab.awaitVersions("0.2.0");
         assertThat(lab.run(host, "covey --version; ls /opt/covey/cache")).contains("0.2.0", "server.aot");
 
-        lab.run(host, "cd /opt/covey && " + BREAK_SERVER + " && systemctl restart covey");
+        lab.run(host, "cd /opt/covey && " + BREAK_SERVER);
+        // systemctl fails only if the program has exited before systemd notices its start.
+        lab.run(host, "systemctl restart covey || true");
         assertThat(lab.refused(host, "covey upgrade local --back")).contains("--force");
         lab.runDocumented(host, "--force");
         lab.awaitVersions("0.1.0");
