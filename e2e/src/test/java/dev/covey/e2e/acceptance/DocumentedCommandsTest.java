@@ -25,6 +25,7 @@ final class DocumentedCommandsTest {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     private static final List<String> ORDER = List.of(
             "README.md",
+            "docs/first-cluster.md",
             "docs/vpn.md",
             "docs/split-tunnelling.md",
             "docs/ways-in.md",
@@ -127,12 +128,13 @@ final class DocumentedCommandsTest {
             LabHost one = host("one", 1);
             LabHost frankfurt = host("frankfurt", 7);
             host("bare", 9);
+            host("laptop", 11);
             machines.startSite(machines.host("site", 20), 443);
             one.run("ip addr add 203.0.113.1/24 dev eth0");
             frankfurt.run("ip addr add 203.0.113.7/24 dev eth0");
             one.run("mkdir -p ~/.ssh && ssh-keygen -q -t ed25519 -N '' -f ~/.ssh/id_ed25519");
             machines.startSshd(frankfurt, one.run("cat ~/.ssh/id_ed25519.pub").strip());
-            for (String name : List.of("one", "bare")) {
+            for (String name : List.of("one", "bare", "laptop")) {
                 at(name).run(installed());
             }
         }
