@@ -12,6 +12,13 @@ sources() (
         -o "$@" 2>/dev/null
 )
 
+# What the documentation's site is made of, besides the program.
+site_sources() (
+    cd "$root" || return
+    find ./*.md docs examples site \( -name node_modules -o -name target \) -prune \
+        -o -type f "$@" 2>/dev/null
+)
+
 digest() (
     cd "$root" && sources -type f -print0 | LC_ALL=C sort -z | xargs -0 sha256sum | sha256sum
 )
@@ -22,7 +29,8 @@ is_fresh() {
     # shellcheck disable=SC1090
     . "$state"
     [ -x "$jdk/bin/java" ] && [ -x "$app/bin/covey" ] && [ -x "$app/bin/covey-etcd" ] &&
-        [ -z "$(sources -newer "$state" -print -quit)" ]
+        [ -z "$(sources -newer "$state" -print -quit)" ] &&
+        [ -z "$(site_sources -newer "$state" -print -quit)" ]
 }
 
 check_machine() {
@@ -105,6 +113,22 @@ add_xray() {
     xray=$(JAVA_HOME=$jdk find_xray || JAVA_HOME=$jdk get_xray) && ln -sf "$xray" "$app/bin/xray"
 }
 
+# add_site: puts the documentation beside the program, compressed as masters serve it. Covey runs
+# without it, so only ./dev minds a failure.
+add_site() {
+    local log=$root/build/site.log docs=$app/share/docs
+    [ -x "$root/tools/site" ] || return 0
+    say "building the documentation"
+    {
+        JAVA_HOME=$jdk "$root/tools/site" "$app" && rm -rf "$docs.new" &&
+            cp -r "$root/site/target/dist" "$docs.new" && gzip -rn "$docs.new" &&
+            rm -rf "$docs" && mv "$docs.new" "$docs"
+    } >"$log" 2>&1 </dev/null 9>&- && return 0
+    say "The documentation failed to build; Covey runs without it. The log is $log," \
+        "and ./dev site tries again."
+    return 1
+}
+
 build_all() {
     local now etcd fs log=$root/build/build.log
     check_machine
@@ -123,7 +147,8 @@ build_all() {
     publish
     add_xray
     # The class caches halve a master's start. The one for workers would take as long again.
-    "$app/bin/covey-warm" server >/dev/null 2>&1 </dev/null 9>&-
+    # The pipe carries nothing: it runs both at once, and unlike "&" it lets Ctrl-C end both.
+    add_site | "$app/bin/covey-warm" server >/dev/null 2>&1 </dev/null 9>&-
     printf 'digest=%q\njdk=%q\napp=%q\n' "$now" "$jdk" "$app" >"$state.new.text"
     touch -r "$state.new" "$state.new.text" && mv "$state.new.text" "$state"
 }
@@ -142,6 +167,7 @@ ensure_built() {
         [ -r "$state" ] && . "$state"
         if [ -n "$digest" ] && [ -x "${app:-}/bin/covey" ] && [ -x "${jdk:-}/bin/java" ] &&
             [ "$digest" = "$(digest)" ]; then
+            [ -z "$(site_sources -newer "$state" -print -quit)" ] || add_site
             touch -r "$state.new" "$state"
         else
             build_all

@@ -5,7 +5,8 @@
 all_layers=(static unit conformance scenarios store acceptance console)
 
 # Checks the scripts that people start, and all that those source.
-shellcheck_all=(shellcheck -a -x covey dev .ci/run tools/gates "$root"/node/src/main/package/bin/*
+shellcheck_all=(shellcheck -a -x covey dev .ci/run tools/{gates,site}
+    "$root"/node/src/main/package/bin/*
     node/src/main/resources/dev/covey/node/{bundle/install,upgrade/unpack}.sh
     tools/package/{try-package,debian/postinst,debian/prerm}
     e2e/src/test/resources/dev/covey/e2e/acceptance/block-storage.sh
@@ -99,6 +100,7 @@ run_checks() {
     elif [ ${#sources[@]} != 0 ]; then
         run_job static/compiler . tools/gates "$maven" "${sources[@]}"
     fi
+    run_job static/site . tools/site node/target/app
     run_job static/format . "$maven" -B -ntp -q spotless:check
 }
 

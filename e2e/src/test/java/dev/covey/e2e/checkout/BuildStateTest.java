@@ -81,6 +81,30 @@ final class BuildStateTest {
         assertThat(ensureBuilt()).isEqualTo("built");
     }
 
+    @Test
+    void aChangedDocumentRebuildsOnlyTheSite() throws IOException {
+        Files.createDirectories(root.resolve("build/app/share"));
+        BashRunner.program(root.resolve("tools/site"), """
+                dist=${0%/tools/site}/site/target/dist
+                mkdir -p "$dist" && echo page >"$dist/vpn.html"
+                """);
+        Files.writeString(root.resolve("README.md"), "# Covey");
+        assertThat(ensureBuilt()).isEmpty();
+        assertThat(root.resolve("build/app/share/docs/vpn.html.gz")).exists();
+    }
+
+    @Test
+    void aSiteThatFailsToBuildStopsNothingAndIsNotTriedAtEveryStart() throws IOException {
+        BashRunner.program(root.resolve("build/app/bin/covey-etcd"), "");
+        BashRunner.program(root.resolve("tools/site"), "exit 1");
+        Files.writeString(root.resolve("README.md"), "# Covey");
+        age(root.resolve("README.md"), "2026-01-03T00:00:00Z");
+        BashRunner.Result first = BashRunner.withTools(root, Map.of(), BUILD);
+        assertThat(first.exit()).isZero();
+        assertThat(first.err()).contains("The documentation failed to build");
+        assertThat(BashRunner.withTools(root, Map.of(), BUILD).err()).isEmpty();
+    }
+
     private String ensureBuilt() {
         BashRunner.Result result = BashRunner.withTools(root, Map.of(), BUILD);
         assertThat(result.exit()).as(result.err()).isZero();
