@@ -42,6 +42,13 @@ final class AnswersTest {
     }
 
     @Test
+    void aRefusalEndsWithTheAddressOfItsDocumentation() {
+        master.answer(_ -> new Answer(507, "{\"detail\":\"It is full.\",\"documentation\":\"/docs/store#capacity\"}"));
+        assertThat(CliRunner.run(directory, "user", "create", "anna").err())
+                .matches("covey: It is full\\. Read more: https://[^/]+/docs/store#capacity\n");
+    }
+
+    @Test
     void aListIsReadPageByPageToItsEnd() {
         master.answer(asked -> {
             int page = asked.target().contains("continue=p1") ? 1 : 0;

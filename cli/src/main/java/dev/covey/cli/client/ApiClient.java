@@ -296,14 +296,14 @@ public final class ApiClient {
         return new Request(method, URI.create(at(path)).toASCIIString(), headers, content);
     }
 
-    private static Response successful(Response response) throws IOException {
+    private Response successful(Response response) throws IOException {
         if (response.status() >= 400) {
             throw refusal(response.status(), response.body().readNBytes(LARGEST));
         }
         return response;
     }
 
-    private static CliException refusal(int status, byte[] content) {
+    private CliException refusal(int status, byte[] content) {
         ExitCode exit = ExitCode.ofStatus(status);
         if (status == 404 && content.length == 0) {
             return new CliException(
@@ -315,7 +315,9 @@ public final class ApiClient {
             JsonNode problem = Json.readTree(content);
             String detail = problem.path("detail").asString("");
             String text = detail.isEmpty() ? problem.path("title").asString("") : detail;
-            return new CliException(exit, text, Optional.of(problem));
+            String page = problem.path("documentation").asString("");
+            String help = page.startsWith("/docs/") ? " Read more: " + target.server() + page : "";
+            return new CliException(exit, text + help, Optional.of(problem));
         } catch (ProblemException e) {
             return new CliException(exit, "The server answered with HTTP status " + status + ".");
         }

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 final class MarkdownLinksTest {
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
     private static final Pattern CODE = Pattern.compile("(?s)```.*?```|`[^`\n]*`");
+    private static final Pattern DOCUMENT = Pattern.compile("docs/[a-z0-9/-]+\\.md(#[a-z0-9-]+)?");
 
     @Test
     void everyLinkInTheDocumentsResolves() {
@@ -25,6 +26,23 @@ final class MarkdownLinksTest {
                     .filter(link -> !link.contains(":"))
                     .filter(link -> !leadsSomewhere(file, link))
                     .forEach(link -> violations.add(file.toString(), link));
+        }
+        violations.assertNone();
+    }
+
+    /** The console turns such a name into a link, and the API's errors carry it as a path. */
+    @Test
+    void everyDocumentThatTheProgramNamesExists() {
+        RuleViolations violations =
+                new RuleViolations("dead-help-link", "errors and the console send people there: mend it");
+        for (Path file : RepositoryFiles.files(".java", ".ts", ".tsx")) {
+            if (file.toString().matches(".*/src/main/.*|console/src/.*")) {
+                DOCUMENT.matcher(RepositoryFiles.text(file))
+                        .results()
+                        .map(MatchResult::group)
+                        .filter(link -> !leadsSomewhere(Path.of("README.md"), link))
+                        .forEach(link -> violations.add(file.toString(), link));
+            }
         }
         violations.assertNone();
     }

@@ -24,6 +24,7 @@ import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.Store;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -44,6 +45,7 @@ public record ApiDependencies(String self, Machine machine, State state, Trust t
      *
      * @param time cluster time, as far as this master knows it
      * @param images image contents on this master's disk
+     * @param documentation the folder of the built site; need not exist
      */
     public record Machine(
             Clock clock,
@@ -51,7 +53,8 @@ public record ApiDependencies(String self, Machine machine, State state, Trust t
             ClusterTime clusterTime,
             IdGenerator ids,
             TaskRunner tasks,
-            BlobStore images) {}
+            BlobStore images,
+            Path documentation) {}
 
     /**
      * The cluster's state.

@@ -62,6 +62,7 @@ import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.ApiRouter;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.ConsoleAssetHandler;
+import dev.covey.master.platform.api.DocumentationSite;
 import dev.covey.master.platform.api.ListHandler;
 import dev.covey.master.platform.api.LiveState;
 import dev.covey.master.platform.api.OpenApiEndpoint;
@@ -329,7 +330,11 @@ public final class MasterApi implements AutoCloseable {
 
         ApiRouter router() {
             ApiRouter.Delegates delegates = new ApiRouter.Delegates(
-                    live.leadership(), forwarder, linkedClusters.forwarder(), new ConsoleAssetHandler("/console/"));
+                    live.leadership(),
+                    forwarder,
+                    linkedClusters.forwarder(),
+                    new ConsoleAssetHandler("/console/"),
+                    new DocumentationSite(dependencies.machine().documentation()));
             return new ApiRouter(
                     endpoints(),
                     authenticator,

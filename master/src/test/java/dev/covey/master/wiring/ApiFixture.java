@@ -86,6 +86,9 @@ public final class ApiFixture implements AutoCloseable {
     /** Whether the API goes by {@link #clusterTime}, which holds jumps; set it before the start. */
     public boolean usesClusterTime;
 
+    /** The folder of the documentation's site; set it before the start. */
+    public Path documentation = Path.of("target", "no-documentation");
+
     /** Live figures. */
     public final ClusterMetrics telemetry = new ClusterMetrics();
 
@@ -188,7 +191,8 @@ public final class ApiFixture implements AutoCloseable {
                         clusterTime,
                         ids,
                         tasks,
-                        new BlobStore(Path.of("target", "images", ids.id()))),
+                        new BlobStore(Path.of("target", "images", ids.id())),
+                        documentation),
                 new ApiDependencies.State(store, new ResourceCache(), quorum, telemetry),
                 new ApiDependencies.Trust(
                         seals(),

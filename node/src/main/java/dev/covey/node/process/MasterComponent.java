@@ -62,6 +62,7 @@ import dev.covey.node.bundle.PackageBuilder;
 import dev.covey.node.contact.PendingAddresses;
 import dev.covey.node.directory.NodeFile;
 import dev.covey.node.imports.ImportProcess;
+import dev.covey.node.program.InstallDirectory;
 import dev.covey.node.upgrade.SignedReleases;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.pki.identity.TlsCredentials;
@@ -378,7 +379,8 @@ final class MasterComponent implements MemberComponent {
                         time,
                         context.ids(),
                         context.tasks(),
-                        context.images().blobs()),
+                        context.images().blobs(),
+                        InstallDirectory.documentation()),
                 new ApiDependencies.State(store, cache, store.quorum(), metrics),
                 new ApiDependencies.Trust(
                         keys,

@@ -20,6 +20,11 @@ public final class InstallDirectory {
         return find().resolve(System.getProperty("covey.etcd", "bin/covey-etcd"));
     }
 
+    /** Returns the folder of the documentation's site, which a build may have left out. */
+    public static Path documentation() {
+        return find().resolve("share/docs");
+    }
+
     /** Returns the program that mounts the configuration files. */
     public static Path fileSystem() {
         return find().resolve("bin/covey-fs");

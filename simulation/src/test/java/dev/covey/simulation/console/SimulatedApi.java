@@ -68,7 +68,8 @@ final class SimulatedApi {
                 new BlobStore(Path.of("target", "images", IdGenerator.secure().id()));
         var dependencies = new ApiDependencies(
                 self,
-                new ApiDependencies.Machine(clock, master.time()::now, master.time(), ids, tasks, images),
+                new ApiDependencies.Machine(
+                        clock, master.time()::now, master.time(), ids, tasks, images, Path.of("no-documentation")),
                 new ApiDependencies.State(store, new ResourceCache(), quorum(simulation, self), master.metrics()),
                 new ApiDependencies.Trust(
                         ScriptCommandParser.SEALS,

@@ -259,7 +259,7 @@ public final class InstanceReconciler implements StepLoop.Step {
                 "The cluster was restored and has no record of these containers on this worker: %s. Save any data you need, then delete them with podman or docker."
                         .formatted(names);
             case MACHINES ->
-                "The cluster was restored and has no record of these virtual machines on this worker: %s. See docs/guests.md."
+                "The cluster was restored and has no record of these virtual machines on this worker: %s. See docs/guests.md#after-a-restore-of-the-cluster."
                         .formatted(names);
         };
     }

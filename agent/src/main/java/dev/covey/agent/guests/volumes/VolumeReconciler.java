@@ -199,7 +199,7 @@ public final class VolumeReconciler implements StepLoop.Step {
                 .toList();
         if (!forgotten.isEmpty() && incarnation > 0) {
             warnings.add(
-                    "The cluster was restored and has no record of these disks on this worker: %s. See docs/guests.md."
+                    "The cluster was restored and has no record of these disks on this worker: %s. See docs/guests.md#after-a-restore-of-the-cluster."
                             .formatted(String.join(", ", forgotten)));
         }
         forgotten.forEach(remaining::remove);

@@ -140,7 +140,7 @@ public final class Scheduler {
         return switch (reason) {
             case VOLUMES -> "without its volumes, their pool or a replica";
             case CONTAINER_ENGINE -> "without Podman or Docker";
-            case HYPERVISOR -> "without QEMU (see docs/guests.md for the packages)";
+            case HYPERVISOR -> "without QEMU (see docs/guests.md#prepare-a-worker for the packages)";
             case CPU_MODEL ->
                 "with a processor below "
                         + hardware.map(MachineSettings::cpuModel).orElse("");

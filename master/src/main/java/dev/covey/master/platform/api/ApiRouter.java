@@ -45,12 +45,14 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
      *
      * @param clusterForwarder forwards to linked clusters
      * @param pages serves paths without an endpoint
+     * @param documentation serves the paths below {@code /docs}, to callers who have logged in
      */
     public record Delegates(
             StoreLeadership leadership,
             ActiveMasterForwarder forwarder,
             LinkedClusterForwarder clusterForwarder,
-            Function<ApiRequest, ApiResponse> pages) {}
+            Function<ApiRequest, ApiResponse> pages,
+            DocumentationSite documentation) {}
 
     /** Creates a router for the given endpoints. */
     public ApiRouter(
@@ -77,11 +79,17 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
         try {
             return enter(request);
         } catch (ProblemException e) {
-            return ProblemResponses.response(e.problem());
+            return refusal(request, e.problem());
         } catch (RuntimeException | StackOverflowError e) {
             LOG.error("{} {} failed", request.method(), safe(request.target().path()), e);
             return ProblemResponses.internal();
         }
+    }
+
+    /** Only a caller who has logged in learns of the documentation. */
+    private ApiResponse refusal(ApiRequest request, Problem problem) {
+        return ProblemResponses.response(
+                problem, request.isAuthenticated() ? delegates.documentation().pathFor(problem) : Optional.empty());
     }
 
     private ApiResponse enter(ApiRequest request) {
@@ -93,7 +101,7 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
         }
         Optional<RouteTable.Match<ApiEndpoint>> match = routes.lookup(request.method(), resolvedPath.segments());
         if (match.isEmpty()) {
-            return delegates.pages().apply(request);
+            return page(request);
         }
         ApiEndpoint endpoint = match.get().value();
         ApiCall call = call(request, match.get().variables(), endpoint.access(), endpoint.admitsResellers());
@@ -102,6 +110,23 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
         return whileAuthorized(
                 call,
                 endpoint.reach() == ForwardingPolicy.LOCAL ? handle(endpoint, call) : onActiveMaster(endpoint, call));
+    }
+
+    /** Whoever has not finished logging in gets the same below {@code /docs} as at any other path: the console. */
+    private ApiResponse page(ApiRequest request) {
+        boolean reads = DocumentationSite.isRequested(request)
+                && authenticator
+                        .caller(request, reader.local())
+                        .filter(caller -> caller.session()
+                                .filter(session -> session.mustChangePassword() || session.mustSetUpTotp())
+                                .isEmpty())
+                        .filter(caller -> !caller.actor().isReseller())
+                        .isPresent();
+        if (!reads) {
+            return delegates.pages().apply(request);
+        }
+        request.markAuthenticated();
+        return delegates.documentation().answer(request);
     }
 
     /** The linked cluster checks the caller's role again, and may have endpoints that this one lacks. */
@@ -183,7 +208,7 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
         }
         return endpoint.reach() == ForwardingPolicy.LIVE
                 ? attempt.get().orElseGet(() -> handle(endpoint, call))
-                : new FailoverRetry(delegates.leadership(), Clock.system())
+                : new FailoverRetry(delegates.leadership(), Clock.system(), problem -> refusal(call.request(), problem))
                         .run(call.isRepeatable(), attempt)
                         .orElseThrow(ApiRouter::noActiveMaster);
     }

@@ -23,14 +23,13 @@ public final class ConsoleAssetHandler implements Function<ApiRequest, ApiRespon
 
     private static final String INDEX = "index.html";
     private static final Pattern HASHED = Pattern.compile(".*[-.][A-Za-z0-9_-]{8,}\\.[a-z0-9]+$");
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,128}");
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9@._-]{1,128}");
     private static final List<String> API =
             List.of("v1", "sub", "healthz", "readyz", "metrics", "package", "install.sh");
 
-    private static final String POLICY =
-            "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:;"
-                    + " font-src 'self'; connect-src 'self'; manifest-src 'self'; worker-src 'self';"
-                    + " base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
+    static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:;"
+            + " font-src 'self'; connect-src 'self'; manifest-src 'self'; worker-src 'self';"
+            + " base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
 
     private static final Map<String, String> TYPES = Map.ofEntries(
             Map.entry("html", "text/html; charset=utf-8"),
@@ -86,7 +85,7 @@ public final class ConsoleAssetHandler implements Function<ApiRequest, ApiRespon
     }
 
     /** Accepts only plain file names, so the rest of the class path is unreachable. */
-    private static String name(List<String> segments) {
+    static String name(List<String> segments) {
         if (segments.isEmpty()) {
             return INDEX;
         }
@@ -118,7 +117,7 @@ public final class ConsoleAssetHandler implements Function<ApiRequest, ApiRespon
         return HASHED.matcher(name).matches() ? "public, max-age=31536000, immutable" : "no-cache";
     }
 
-    private static String type(String name) {
+    static String type(String name) {
         String ending = name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
         return TYPES.getOrDefault(ending, "application/octet-stream");
     }

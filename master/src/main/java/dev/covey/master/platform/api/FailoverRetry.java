@@ -1,7 +1,6 @@
 package dev.covey.master.platform.api;
 
 import dev.covey.master.platform.http.ApiResponse;
-import dev.covey.master.platform.http.ProblemResponses;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.store.LeadershipState;
@@ -10,10 +9,15 @@ import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Holds a write while the active master changes, so that a client sees a pause and no error. Thread-safe; blocks. */
-record FailoverRetry(StoreLeadership leadership, Clock clock) {
+/**
+ * Holds a write while the active master changes, so that a client sees a pause and no error. Thread-safe; blocks.
+ *
+ * @param refusal makes the response for an attempt that was refused
+ */
+record FailoverRetry(StoreLeadership leadership, Clock clock, Function<Problem, ApiResponse> refusal) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
     private static final Duration PAUSE = Duration.ofMillis(50);
@@ -56,14 +60,14 @@ record FailoverRetry(StoreLeadership leadership, Clock clock) {
         }
     }
 
-    private static Optional<ApiResponse> answer(Supplier<Optional<ApiResponse>> attempt) {
+    private Optional<ApiResponse> answer(Supplier<Optional<ApiResponse>> attempt) {
         try {
             return attempt.get();
         } catch (ProblemException e) {
             if (e.problem() instanceof Problem.Unknown) {
                 throw e;
             }
-            return Optional.of(ProblemResponses.response(e.problem()));
+            return Optional.of(refusal.apply(e.problem()));
         }
     }
 }

@@ -29,6 +29,7 @@ public final class ApiRequest {
     private final RequestBodySource body;
     private final RequestPeer peer;
     private final Runnable onAuthenticated;
+    private boolean authenticated;
     private int largestBody = LARGEST_ANONYMOUS_BODY;
     private byte @org.jspecify.annotations.Nullable [] bytes;
 
@@ -65,7 +66,13 @@ public final class ApiRequest {
             case "bulk" -> LARGEST_BULK_BODY;
             default -> LARGEST_BODY;
         };
+        authenticated = true;
         onAuthenticated.run();
+    }
+
+    /** Returns whether {@link #markAuthenticated} was called. */
+    public boolean isAuthenticated() {
+        return authenticated;
     }
 
     /** Returns the HTTP method. */

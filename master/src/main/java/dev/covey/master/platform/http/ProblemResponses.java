@@ -3,6 +3,7 @@ package dev.covey.master.platform.http;
 import dev.covey.model.Problem;
 import dev.covey.model.json.Json;
 import java.time.Duration;
+import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Converts problems to HTTP error responses (RFC 9457). This is the only place that maps them to status codes. */
@@ -14,7 +15,14 @@ public final class ProblemResponses {
 
     /** Returns the error response for a problem. */
     public static ApiResponse response(Problem problem) {
-        ApiResponse response = ApiResponse.of(status(problem), TYPE, Json.bytes(details(problem)));
+        return response(problem, Optional.empty());
+    }
+
+    /** Returns the error response for a problem, with the path of a page that helps with it. */
+    public static ApiResponse response(Problem problem, Optional<String> documentation) {
+        ObjectNode details = details(problem);
+        documentation.ifPresent(path -> details.put("documentation", path));
+        ApiResponse response = ApiResponse.of(status(problem), TYPE, Json.bytes(details));
         return switch (problem) {
             case Problem.Unavailable(String _, Duration retryAfter) ->
                 response.with("Retry-After", seconds(retryAfter));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.http.ProblemResponses;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.http.RequestPeer;
 import dev.covey.master.platform.http.RequestTarget;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Test;
 final class FailoverRetryTest {
 
     private final FailoverRetry standby =
-            new FailoverRetry(MemoryCluster.of("m1").store("m1"), Clock.system());
+            new FailoverRetry(MemoryCluster.of("m1").store("m1"), Clock.system(), ProblemResponses::response);
     private int attempts;
 
     /** The first answer is lost, the second attempt finds no master, the third gets a status. */
