@@ -3,6 +3,7 @@ import { Navigate, Route, Routes } from "react-router";
 import { linked } from "~/api/paths";
 import { FleetPage } from "~/pages/fleet/FleetPage";
 import { Empty } from "~/ui/Empty";
+import { ToDocumentation } from "./Documentation";
 import { FleetLink } from "./FleetLink";
 import { useSession } from "./session";
 
@@ -73,6 +74,7 @@ export function Pages() {
       <Route path="/clusters/self/operations" element={<OperationsPage />} />
       <Route path="/clusters/self/notifications" element={<NotificationsPage />} />
       <Route path="/settings/*" element={<SettingsPage />} />
+      <Route path="/docs/*" element={<ToDocumentation />} />
       <Route
         path="*"
         element={

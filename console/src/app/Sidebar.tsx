@@ -9,6 +9,7 @@ import { toneOf } from "~/ui/tone";
 import { cx } from "~/util/cx";
 import { useStored } from "~/util/useStored";
 import { AccountMenu } from "./AccountMenu";
+import { DocumentationEntry } from "./Documentation";
 import { FleetLink } from "./FleetLink";
 import { COMPUTE, FLEET, MAP, type NavEntry, SALES, SETTINGS, SYSTEM, VPN } from "./nav";
 import { useSession } from "./session";
@@ -51,6 +52,7 @@ export function Sidebar(props: { onNavigate?: () => void }) {
         )}
       </div>
       <ul className={cx(styles["list"], styles["last"])}>{entry(SETTINGS)}</ul>
+      {reseller ? null : <DocumentationEntry />}
       <AccountMenu />
     </nav>
   );

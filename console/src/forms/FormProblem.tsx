@@ -56,7 +56,7 @@ export function FormProblem(props: {
   }
   return (
     <Notice tone="bad" live>
-      <Advice text={problem.detail} />
+      <Advice text={problem.detail} documentation={problem.text("documentation")} />
     </Notice>
   );
 }
