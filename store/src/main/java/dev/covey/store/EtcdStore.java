@@ -58,7 +58,7 @@ public final class EtcdStore implements Store, AutoCloseable {
     private final CompletableFuture<Problem> ended = new CompletableFuture<>();
     private final Clock clock;
     private final SocketDirectory sockets;
-    private final LocalMember local;
+    final LocalMember local;
     private final PeerNetwork peers;
     private final EtcdSupervisor supervisor;
     private final FastElection election;
@@ -147,7 +147,7 @@ public final class EtcdStore implements Store, AutoCloseable {
         }
         checking.start();
         disk.start();
-        tasks.every(Duration.ofSeconds(10), new HistoryCompactor(local)::step);
+        tasks.every(Duration.ofSeconds(10), new HistoryCompactor(local, clock)::step);
     }
 
     private Duration control(long now) {

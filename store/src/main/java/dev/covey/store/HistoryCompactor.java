@@ -3,6 +3,8 @@ package dev.covey.store;
 import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.runtime.keyspace.KvTransaction;
 import dev.covey.runtime.store.RequestLog;
+import dev.covey.runtime.time.Clock;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
@@ -20,13 +22,25 @@ final class HistoryCompactor {
 
     private static final long GROWTH_BYTES = 8 << 20;
 
+    /** Old versions of disk rows hardly fill the mirror's history, so a quiet cluster would keep them for months. */
+    static final Duration MAX_AGE = Duration.ofHours(6);
+
     private final LocalMember local;
+    private final Clock clock;
     private long prunedAt;
     private long compactedAt;
     private long smallestBytes;
 
-    HistoryCompactor(LocalMember local) {
+    /** The revision at {@link #markedAt}, and the one that was marked before it. */
+    private long marked;
+
+    private long aged;
+    private long markedAt;
+
+    HistoryCompactor(LocalMember local, Clock clock) {
         this.local = local;
+        this.clock = clock;
+        this.markedAt = clock.nanos();
     }
 
     void step() {
@@ -54,10 +68,15 @@ final class HistoryCompactor {
         }
     }
 
-    /** etcd keeps the history that the mirror keeps, so its size is bounded at any write rate. */
+    /** etcd keeps the mirror's history, unless that is old, so its size is bounded at any write rate. */
     private void compactHistory() {
+        if (clock.since(markedAt).compareTo(MAX_AGE) >= 0) {
+            aged = marked;
+            marked = local.mirror.keys().revision();
+            markedAt = clock.nanos();
+        }
         long bytes = local.client.status().join().getDbSizeInUse();
-        long floor = local.mirror.keys().floor();
+        long floor = Math.max(local.mirror.keys().floor(), aged);
         smallestBytes = Math.min(smallestBytes, bytes);
         if (bytes - smallestBytes > GROWTH_BYTES && floor > compactedAt) {
             smallestBytes = bytes;

@@ -1,11 +1,13 @@
 package dev.covey.store;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.covey.runtime.net.SocketDirectory;
 import dev.covey.runtime.store.CommitOutcome;
 import dev.covey.runtime.store.RequestId;
 import dev.covey.runtime.store.StoreTestDsl;
+import dev.covey.runtime.time.FakeClock;
 import dev.covey.store.etcd.EtcdClient;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,6 +46,29 @@ class HistoryCompactorTest {
                     .atMost(Duration.ofMinutes(1))
                     .untilAsserted(() ->
                             assertThatThrownBy(() -> etcd.scan(first, _ -> {})).hasMessageContaining("compacted"));
+        }
+    }
+
+    @Test
+    void oldVersionsOfDiskRowsAreCompactedBeforeTheMirrorsHistoryIsFull(@TempDir Path root) {
+        try (TestCluster cluster = new TestCluster(root, Duration.ofSeconds(10))) {
+            EtcdStore store = cluster.active();
+            EtcdClient etcd = store.local.client;
+            FakeClock clock = new FakeClock();
+            HistoryCompactor compactor = new HistoryCompactor(store.local, clock);
+            long first = store.view().revision();
+            var rewrite = StoreTestDsl.change(StoreTestDsl.put("z/a/1", "x".repeat(250_000)));
+            for (int round = 1; round <= 2; round++) {
+                etcd.scan(first, _ -> {});
+                IntStream.range(0, 40).forEach(_ -> StoreTestDsl.get(store.commit(rewrite)));
+                long written = round * 40L * 250_000;
+                TestCluster.until("etcd has grown", () -> etcd.status().join().getDbSizeInUse() > written);
+                clock.advance(HistoryCompactor.MAX_AGE);
+                compactor.step();
+            }
+
+            assertThatThrownBy(() -> etcd.scan(first, _ -> {})).hasMessageContaining("compacted");
+            assertThat(store.view().keys().floor()).isLessThanOrEqualTo(first);
         }
     }
 }
