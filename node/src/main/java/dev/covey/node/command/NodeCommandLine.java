@@ -32,6 +32,7 @@ public final class NodeCommandLine {
         commands.put("import", ImportCommands::create);
         commands.put("reconnect", () -> new CommandLine(new ReconnectCommand()));
         commands.put("doctor", () -> new CommandLine(new DoctorCommand()));
+        commands.put("support-bundle", () -> new CommandLine(new SupportBundleCommand()));
         commands.put("leave", () -> new CommandLine(new LeaveCommand()));
         commands.put("uninstall", () -> new CommandLine(new UninstallCommand()));
     }
