@@ -1765,6 +1765,20 @@ export interface Node {
   } | null;
 }
 
+export interface NodeHistory {
+  from: string;
+  to: string;
+  stepSeconds: number;
+  points: {
+    at: string;
+    cpu: number;
+    memoryUsedBytes: number;
+    diskUsedBytes: number;
+    bytesPerSecond: number;
+    online: number;
+  }[];
+}
+
 export interface NodeList {
   items: Node[];
   continue?: string;
@@ -3152,6 +3166,9 @@ export interface Paths {
   };
   "metrics": {
     GET: { query: { filter?: string; sort?: string }; answer: MetricsList };
+  };
+  "nodes/{node}/history": {
+    GET: { query: { seconds?: number }; answer: NodeHistory };
   };
   "upgrade": {
     GET: { answer: Upgrade };

@@ -8,6 +8,7 @@ export type {
   Webhook,
   Time,
   Node,
+  NodeHistory,
   Masters,
   JoinRequest,
   JoinString,

@@ -24,6 +24,9 @@ public record TokenScope(List<String> kinds, List<Verb> verbs) {
         DELETE
     }
 
+    /** The kind that covers only the metrics for Prometheus. */
+    public static final String METRICS = "metrics";
+
     public TokenScope {
         kinds = kinds.stream().distinct().sorted().toList();
         verbs = verbs.stream().distinct().sorted().toList();

@@ -196,7 +196,7 @@ final class PastedLineTest {
         assertThat(bare.run(ask + "/healthz")).contains("ok");
         assertThat(bare.run(ask + "/readyz")).contains("worker");
         assertThat(bare.exitOf(SOON, ask + "/readyz?active=true")).isNotZero();
-        assertThat(bare.run(ask + "/metrics")).contains("covey_ready{node=\"bare\"} 1.0");
+        assertThat(bare.run(ask + "/metrics")).contains("covey_agent_ready{node=\"bare\"} 1.0");
         assertThat(bare.exitOf(SOON, ask + "/v1/clusters")).isNotZero();
         assertThat(master.exitOf(SOON, "curl -fsk -m 5 https://10.77.0.2:8443/healthz"))
                 .as("others may not ask")

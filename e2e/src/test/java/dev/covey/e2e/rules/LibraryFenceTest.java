@@ -55,7 +55,7 @@ final class LibraryFenceTest {
                 fence("net.minidev.", 0),
                 fence("de.siegmar.", 1, "master.platform.kinds"),
                 fence("io.nayuki.", 2, "master", "cli", "node"),
-                fence("io.micrometer.", 1, "master", "node"),
+                fence("io.prometheus.", 1, "master.platform.metrics"),
                 fence("picocli.", ANY, "cli", "node"),
                 fence("org.apache.hc.", 2, "cli.client", "agent.guests.docker"),
                 fence("org.jline.", 1, "cli"),

@@ -8,12 +8,15 @@ import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.HistoryPeriod;
 import dev.covey.master.platform.api.ListHandler;
 import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.ResourceList;
+import dev.covey.master.platform.metrics.NodeHistoryView;
 import dev.covey.master.platform.metrics.NodeMetrics;
+import dev.covey.master.platform.metrics.TimeSeriesArchive;
 import dev.covey.master.vpn.InboundView;
 import dev.covey.master.vpn.RouteKind.RouteView;
 import dev.covey.model.InboundSpec;
@@ -22,6 +25,7 @@ import dev.covey.model.NodeSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -30,10 +34,12 @@ import java.util.function.Predicate;
 public final class OverviewEndpoints {
 
     private final CommandExecutor executor;
+    private final TimeSeriesArchive archive;
 
     /** Creates the endpoints. */
-    public OverviewEndpoints(CommandExecutor executor) {
+    public OverviewEndpoints(CommandExecutor executor, TimeSeriesArchive archive) {
         this.executor = executor;
+        this.archive = archive;
     }
 
     /** Returns the endpoints. */
@@ -51,7 +57,23 @@ public final class OverviewEndpoints {
                         SELF + "/metrics",
                         AccessLevel.VIEWER,
                         EndpointDoc.lists("overview", "Returns the latest metrics of all nodes.", NodeMetrics.class),
-                        this::metrics));
+                        this::metrics),
+                ApiEndpoint.live(
+                        SELF + "/nodes/{node}/history",
+                        AccessLevel.VIEWER,
+                        EndpointDoc.reads(
+                                        "nodes",
+                                        "Returns the CPU, memory, disk, traffic and users of a node over time.",
+                                        NodeHistoryView.class)
+                                .with(HistoryPeriod.SECONDS),
+                        this::history));
+    }
+
+    private ApiResponse history(ApiCall call) {
+        Duration period = HistoryPeriod.of(call);
+        ReadResult result = executor.reading(call);
+        String node = result.resources().find(Type.NODE, call.variable("node")).id();
+        return result.mark(ApiResponse.json(NodeHistoryView.of(archive.read(node, period))));
     }
 
     private ApiResponse topology(ApiCall call) {

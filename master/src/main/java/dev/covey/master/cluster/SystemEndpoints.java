@@ -1,5 +1,6 @@
 package dev.covey.master.cluster;
 
+import dev.covey.master.cluster.monitoring.MasterMetricsExporter;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
@@ -8,9 +9,11 @@ import dev.covey.master.platform.api.LiveState;
 import dev.covey.master.platform.api.QueryParameter;
 import dev.covey.master.platform.api.StoreReader;
 import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.metrics.MetricsPage;
 import dev.covey.model.HostPort;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.TokenScope;
 import dev.covey.pki.join.AccessTicket;
 import dev.covey.runtime.quorum.QuorumView;
 import dev.covey.runtime.store.LeadershipState;
@@ -79,9 +82,8 @@ public final class SystemEndpoints {
                 ApiEndpoint.reads(
                         "/metrics",
                         AccessLevel.NEARBY,
-                        EndpointDoc.reads(TAG, "Returns metrics in Prometheus format.", TEXT),
-                        call -> ApiResponse.of(
-                                200, MasterMetricsExporter.TYPE, exporter.text().getBytes(StandardCharsets.UTF_8))),
+                        EndpointDoc.reads(TokenScope.METRICS, "Returns metrics in Prometheus format.", TEXT),
+                        call -> ApiResponse.of(200, MetricsPage.CONTENT_TYPE, exporter.scrape())),
                 ApiEndpoint.reads(
                         "/install.sh",
                         AccessLevel.PUBLIC,

@@ -4,16 +4,18 @@ import dev.covey.master.elastic.autoscaler.LoadSample;
 import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.platform.metrics.ClusterMetrics;
 import dev.covey.master.platform.metrics.NodeMetrics.BalancerMetrics;
+import dev.covey.master.platform.metrics.TimeSeriesArchive;
 import dev.covey.master.platform.metrics.TimeSeriesStore;
 import dev.covey.model.LoadBalancerSpec;
 import dev.covey.model.NoStatus;
 import dev.covey.model.Resource;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** Records and returns the size, load and traffic of elastic clusters over time. Safe for use by many threads. */
 public record ElasticMetrics(ClusterMetrics metrics) {
@@ -33,12 +35,12 @@ public record ElasticMetrics(ClusterMetrics metrics) {
             List<LoadSample> loads,
             List<Resource<LoadBalancerSpec, NoStatus>> balancers,
             Instant now) {
-        TimeSeriesStore series = metrics.series();
-        series.add(cluster, DESIRED, now, state.size());
-        series.add(cluster, HEALTHY, now, state.healthy());
+        Map<String, Double> values = new HashMap<>();
+        values.put(DESIRED, (double) state.size());
+        values.put(HEALTHY, (double) state.healthy());
         loads.stream()
                 .filter(load -> load.ago().isZero() && load.heard() > 0)
-                .forEach(load -> series.add(cluster, LOAD, now, load.share()));
+                .forEach(load -> values.put(LOAD, load.share()));
         List<BalancerMetrics> traffic = balancers.stream()
                 .flatMap(balancer ->
                         metrics
@@ -48,44 +50,40 @@ public record ElasticMetrics(ClusterMetrics metrics) {
                                 .flatMap(node -> node.balancers().stream())
                                 .filter(rates -> rates.id().equals(balancer.id())))
                 .toList();
-        if (!traffic.isEmpty()) {
-            series.add(
-                    cluster,
-                    REQUESTS,
-                    now,
-                    traffic.stream()
-                            .mapToDouble(BalancerMetrics::requestsPerSecond)
-                            .sum());
-            series.add(
-                    cluster,
-                    ERRORS,
-                    now,
-                    traffic.stream()
-                            .mapToDouble(BalancerMetrics::errorsPerSecond)
-                            .sum());
+        for (BalancerMetrics rates : traffic) {
+            values.merge(REQUESTS, rates.requestsPerSecond(), Double::sum);
+            values.merge(ERRORS, rates.errorsPerSecond(), Double::sum);
         }
+        // Standbys do not hear of these, so a failover loses what is not saved.
+        metrics.series().add(cluster, TimeSeriesStore.SavedStep.MINUTE, now, values);
     }
 
     void remove(String cluster) {
         metrics.series().remove(cluster);
     }
 
-    ElasticMetricsView history(String cluster, Instant now, Duration period) {
-        Function<String, Map<Instant, Double>> read = name -> metrics.series().averages(cluster, name, now, period);
-        Map<Instant, Double> healthy = read.apply(HEALTHY);
-        Map<Instant, Double> load = read.apply(LOAD);
-        Map<Instant, Double> requests = read.apply(REQUESTS);
-        Map<Instant, Double> errors = read.apply(ERRORS);
-        List<ElasticMetricsView.Point> points = read.apply(DESIRED).entrySet().stream()
-                .filter(step -> healthy.containsKey(step.getKey()))
-                .map(step -> new ElasticMetricsView.Point(
-                        step.getKey(),
-                        step.getValue(),
-                        healthy.getOrDefault(step.getKey(), 0.0),
-                        Optional.ofNullable(load.get(step.getKey())),
-                        Optional.ofNullable(requests.get(step.getKey())),
-                        Optional.ofNullable(errors.get(step.getKey()))))
+    /** Returns the load that a cluster's autoscaler sees, unless it is unknown now. */
+    public Optional<Double> load(String cluster, Instant now) {
+        return Optional.ofNullable(
+                        metrics.series().since(cluster, now.minus(MAX_AGE)).get(LOAD))
+                .map(NavigableMap::lastEntry)
+                .map(Map.Entry::getValue);
+    }
+
+    static ElasticMetricsView view(TimeSeriesArchive.Averages averages) {
+        List<ElasticMetricsView.Point> points = averages.steps().entrySet().stream()
+                .map(step -> point(step.getKey(), step.getValue()))
                 .toList();
-        return new ElasticMetricsView(now.minus(period), now, TimeSeriesStore.stepSeconds(period), points);
+        return new ElasticMetricsView(averages.from(), averages.to(), averages.stepSeconds(), points);
+    }
+
+    private static ElasticMetricsView.Point point(Instant at, Map<String, Double> values) {
+        return new ElasticMetricsView.Point(
+                at,
+                values.getOrDefault(DESIRED, 0.0),
+                values.getOrDefault(HEALTHY, 0.0),
+                Optional.ofNullable(values.get(LOAD)),
+                Optional.ofNullable(values.get(REQUESTS)),
+                Optional.ofNullable(values.get(ERRORS)));
     }
 }

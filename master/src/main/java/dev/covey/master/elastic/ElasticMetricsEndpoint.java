@@ -5,24 +5,16 @@ import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
-import dev.covey.master.platform.api.QueryParameter;
+import dev.covey.master.platform.api.HistoryPeriod;
 import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.http.ApiResponse;
-import dev.covey.master.platform.metrics.TimeSeriesStore;
-import dev.covey.model.FieldChecks;
+import dev.covey.master.platform.metrics.TimeSeriesArchive;
 import dev.covey.model.Type;
 import java.time.Duration;
-import java.time.InstantSource;
 
-/** Serves the history of an elastic cluster's metrics, which only the active master has. */
-public record ElasticMetricsEndpoint(CommandExecutor executor, InstantSource time) {
-    private static final long MIN_SECONDS = 60;
-    private static final long MAX_SECONDS = TimeSeriesStore.RETENTION.toSeconds();
-    private static final QueryParameter SECONDS = QueryParameter.number(
-                    "seconds", "How far back the history goes. Default: 3600.")
-            .between(MIN_SECONDS, MAX_SECONDS);
-
+/** Serves the history of an elastic cluster's metrics, from the active master. */
+public record ElasticMetricsEndpoint(CommandExecutor executor, TimeSeriesArchive archive) {
     /** Returns the endpoint. */
     public ApiEndpoint endpoint() {
         return ApiEndpoint.live(
@@ -32,24 +24,17 @@ public record ElasticMetricsEndpoint(CommandExecutor executor, InstantSource tim
                                 "clusters",
                                 "Returns the size, load, request rate and error rate of an elastic cluster over time.",
                                 ElasticMetricsView.class)
-                        .with(SECONDS),
+                        .with(HistoryPeriod.SECONDS),
                 this::history);
     }
 
     private ApiResponse history(ApiCall call) {
-        String text = SECONDS.of(call).orElse("3600");
-        long seconds = text.matches("[0-9]{1,9}") ? Long.parseLong(text) : 0;
-        FieldChecks.that(
-                seconds >= MIN_SECONDS && seconds <= MAX_SECONDS,
-                SECONDS.name(),
-                "a number from %d to %d".formatted(MIN_SECONDS, MAX_SECONDS),
-                text);
+        Duration period = HistoryPeriod.of(call);
         ReadResult result = executor.reading(call);
         var cluster = result.resources().require(Type.CLUSTER, call.variable("id"));
         if (cluster.spec().elastic().isEmpty()) {
             throw CommandPreconditions.conflict("not_elastic", "This cluster is not elastic.");
         }
-        return result.mark(ApiResponse.json(new ElasticMetrics(executor.live().metrics())
-                .history(cluster.id(), time.instant(), Duration.ofSeconds(seconds))));
+        return result.mark(ApiResponse.json(ElasticMetrics.view(archive.read(cluster.id(), period))));
     }
 }

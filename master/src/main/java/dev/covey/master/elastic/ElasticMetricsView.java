@@ -8,7 +8,7 @@ import java.util.Optional;
  * The size, load and traffic of an elastic cluster over time.
  *
  * @param stepSeconds The period that each point averages.
- * @param points Oldest first. Steps before this master became active are absent.
+ * @param points Oldest first. Steps without a measurement are absent.
  */
 public record ElasticMetricsView(Instant from, Instant to, int stepSeconds, List<Point> points) {
     /**

@@ -10,6 +10,7 @@ import dev.covey.master.platform.api.StoreReader;
 import dev.covey.master.platform.auth.LocalRoot;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.metrics.ClusterMetrics;
+import dev.covey.master.platform.metrics.TimeSeriesArchive;
 import dev.covey.master.vpn.SiteProbe;
 import dev.covey.master.vpn.uploads.ImportUploads;
 import dev.covey.pki.identity.MasterKeys;
@@ -39,6 +40,11 @@ import org.jspecify.annotations.Nullable;
  * @param self this master's node id
  */
 public record ApiDependencies(String self, Machine machine, State state, Trust trust, External outside) {
+
+    /** Returns the reader of the charts' history. */
+    TimeSeriesArchive archive() {
+        return new TimeSeriesArchive(state.store(), state.metrics().series(), machine.time());
+    }
 
     /**
      * Facilities of the local machine.

@@ -44,7 +44,7 @@ record GuestApiWiring(ApiDependencies dependencies, StoreReader reader, CommandE
         all.addAll(kinds.of(KeypairKind.declare()));
         all.addAll(kinds.of(SecretKind.declare(dependencies.trust().seals())));
         all.addAll(kinds.of(NetworkKind.declare()));
-        all.add(new ElasticMetricsEndpoint(executor, dependencies.machine().time()).endpoint());
+        all.add(new ElasticMetricsEndpoint(executor, dependencies.archive()).endpoint());
         all.addAll(new DomainEndpoints(
                         reader,
                         kinds,

@@ -2,7 +2,6 @@ package dev.covey.master.wiring;
 
 import dev.covey.master.cluster.ClusterEndpoints;
 import dev.covey.master.cluster.FleetEndpoints;
-import dev.covey.master.cluster.MasterMetricsExporter;
 import dev.covey.master.cluster.OverviewEndpoints;
 import dev.covey.master.cluster.StatusEndpoint;
 import dev.covey.master.cluster.SystemEndpoints;
@@ -41,6 +40,8 @@ import dev.covey.master.cluster.membership.NodeEndpoints;
 import dev.covey.master.cluster.membership.SshConnectHandler;
 import dev.covey.master.cluster.membership.connectivity.DialBackProber;
 import dev.covey.master.cluster.membership.connectivity.MemberProber;
+import dev.covey.master.cluster.monitoring.MasterMetricsExporter;
+import dev.covey.master.cluster.monitoring.RequestStatistics;
 import dev.covey.master.cluster.notifications.EmailSender;
 import dev.covey.master.cluster.notifications.MailEndpoints;
 import dev.covey.master.cluster.notifications.SyslogEndpoints;
@@ -77,6 +78,7 @@ import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.kinds.KindEndpoints;
 import dev.covey.master.platform.kinds.ResourceKind;
+import dev.covey.master.platform.metrics.TimeSeriesSaver;
 import dev.covey.master.platform.server.EmbeddedHttpServer;
 import dev.covey.master.platform.server.ListenerPolicy;
 import dev.covey.master.platform.server.ListenerSet;
@@ -133,6 +135,8 @@ public final class MasterApi implements AutoCloseable {
 
     private static final Duration PORT_CHECK_INTERVAL = Duration.ofSeconds(2);
 
+    private static final Duration HISTORY_INTERVAL = Duration.ofMinutes(1);
+
     private static final Logger LOG = LoggerFactory.getLogger(MasterApi.class);
 
     private final Function<ApiRequest, ApiResponse> handler;
@@ -166,7 +170,7 @@ public final class MasterApi implements AutoCloseable {
                 dependencies.self(),
                 dependencies.machine().time());
         var links = new SubscriptionRoute(access::publishedPaths, new OldLinkTable(clock), wiring::subscription);
-        handler = wiring.counted(new ConsoleGate(
+        handler = wiring.requests.around(new ConsoleGate(
                 access,
                 links,
                 wiring.reader::local,
@@ -179,7 +183,7 @@ public final class MasterApi implements AutoCloseable {
                 wiring.reader::local, dependencies.self(), dependencies.trust().seals()::open);
         oldLinkPorts = new OldLinkListeners(panels, links, terse, clock, tasks);
         Function<HostPort, EmbeddedHttpServer> onlyLinks = at -> EmbeddedHttpServer.start(
-                terse.with(at.port(), terse.policy()), wiring.counted(links::onOwnPort), clock, tasks);
+                terse.with(at.port(), terse.policy()), wiring.requests.around(links::onOwnPort), clock, tasks);
         subscriptionPort = new SubscriptionListener(
                 wiring.reader::local, dependencies.self(), listen.host(), new ListenerSet(onlyLinks, clock));
         local = socket.flatMap(path -> listenLocally(path, handler, dependencies.machine()));
@@ -189,9 +193,21 @@ public final class MasterApi implements AutoCloseable {
                     subscriptionPort.reconcile();
                 }),
                 wiring.mirror().start(tasks),
-                new TrafficCompactor(dependencies.state().store()).start(tasks),
+                saveHistories(dependencies),
                 wiring.linkedClusters.startPolling(tasks, wiring.commands),
                 wiring.failedLogins.start(tasks));
+    }
+
+    /** Both share a timer, so that an idle master wakes up once for them. */
+    private static TaskRunner.Cancel saveHistories(ApiDependencies dependencies) {
+        ApiDependencies.State state = dependencies.state();
+        var traffic = new TrafficCompactor(state.store());
+        var metrics = new TimeSeriesSaver(
+                state.store(), state.metrics().series(), dependencies.machine().time());
+        return dependencies.machine().tasks().every(HISTORY_INTERVAL, () -> {
+            traffic.run();
+            metrics.run();
+        });
     }
 
     private static Optional<EmbeddedHttpServer> listenLocally(
@@ -256,7 +272,7 @@ public final class MasterApi implements AutoCloseable {
         private final ListHandler lists;
         private final KindEndpoints kinds;
         private final RequestAuthenticator authenticator;
-        private final MasterMetricsExporter exporter;
+        private final RequestStatistics requests;
         private final JoinCommandFormatter formatter;
         private final ActiveMasterForwarder forwarder;
         private final LinkedClusterWiring linkedClusters;
@@ -287,7 +303,7 @@ public final class MasterApi implements AutoCloseable {
                     executor, new WatchStreams(state.store(), reader, live, linkedClusters.cache(), machine.clock()));
             this.kinds = new KindEndpoints(executor, lists, commands, machine.clock());
             this.failedLogins = new FailedLoginAudit(state.store(), machine.time(), machine.ids());
-            this.exporter = new MasterMetricsExporter(reader, live);
+            this.requests = new RequestStatistics(machine.clock());
             this.forwarder = dependencies.outside().forwarder().apply(reader);
             this.formatter = new JoinCommandFormatter(
                     dependencies.trust().authorities(), dependencies.trust().serverPin(), dependencies.self());
@@ -303,15 +319,10 @@ public final class MasterApi implements AutoCloseable {
 
         /** Only an up-to-date master may say that a link does not exist. */
         SubscriptionResponse subscription(SubscriptionRequest request) {
-            return reader.confirmingDenial(() -> subscriptions.answer(request), response -> response.status() == 404);
-        }
-
-        Function<ApiRequest, ApiResponse> counted(Function<ApiRequest, ApiResponse> handler) {
-            return request -> {
-                ApiResponse response = handler.apply(request);
-                exporter.answered(response.status());
-                return response;
-            };
+            SubscriptionResponse answer =
+                    reader.confirmingDenial(() -> subscriptions.answer(request), response -> response.status() == 404);
+            requests.countSubscription(answer.status());
+            return answer;
         }
 
         /** Each has its own limit of readers, so that users' pages cannot keep administrators out. */
@@ -384,7 +395,7 @@ public final class MasterApi implements AutoCloseable {
             all.addAll(new SystemEndpoints(
                             reader,
                             live,
-                            exporter,
+                            new MasterMetricsExporter(reader, live, linkedClusters.cache(), requests),
                             dependencies.outside().packages(),
                             () -> formatter.here(reader.local()))
                     .endpoints());
@@ -492,7 +503,7 @@ public final class MasterApi implements AutoCloseable {
                             machine.time(),
                             machine.ids())
                     .endpoints());
-            all.addAll(new OverviewEndpoints(executor).endpoints());
+            all.addAll(new OverviewEndpoints(executor, dependencies.archive()).endpoints());
             all.addAll(new UpgradeEndpoints(
                             executor,
                             new NodeUpgradeClient(external.broker()),

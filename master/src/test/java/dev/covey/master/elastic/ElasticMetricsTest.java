@@ -3,6 +3,7 @@ package dev.covey.master.elastic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.platform.metrics.NodeMetrics;
+import dev.covey.master.platform.metrics.TimeSeriesArchive;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.Type;
 import java.time.Duration;
@@ -15,8 +16,8 @@ final class ElasticMetricsTest {
     private final ElasticFixture web = new ElasticFixture(2).with(2, 2, "one", ElasticSpec.Rollout.LAZY);
 
     private List<ElasticMetricsView.Point> points() {
-        return new ElasticMetrics(web.metrics)
-                .history(ElasticFixture.WEB, web.bench.clock.instant(), Duration.ofHours(1))
+        var archive = new TimeSeriesArchive(web.bench.store, web.metrics.series(), web.bench.clock);
+        return ElasticMetrics.view(archive.read(ElasticFixture.WEB, Duration.ofHours(1)))
                 .points();
     }
 

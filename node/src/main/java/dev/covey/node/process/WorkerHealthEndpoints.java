@@ -2,6 +2,8 @@ package dev.covey.node.process;
 
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.ApiResponse;
+import dev.covey.master.platform.metrics.MachineUsage;
+import dev.covey.master.platform.metrics.MetricsPage;
 import dev.covey.model.json.Json;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
@@ -19,7 +21,7 @@ final class WorkerHealthEndpoints {
 
     WorkerHealthEndpoints(NodeContext context, AgentComponent agent) {
         this.agent = agent;
-        this.node = context.node().name().replace("\\", "\\\\").replace("\"", "\\\"");
+        this.node = context.node().name();
         this.role = context.node().witness() ? "witness" : "worker";
     }
 
@@ -27,7 +29,7 @@ final class WorkerHealthEndpoints {
         return switch (request.target().path()) {
             case "/healthz" -> ApiResponse.json(Json.object().put("status", "ok"));
             case "/readyz" -> ready(request);
-            case "/metrics" -> ApiResponse.of(200, "text/plain; version=0.0.4; charset=utf-8", Json.utf8(metrics()));
+            case "/metrics" -> ApiResponse.of(200, MetricsPage.CONTENT_TYPE, metrics());
             default -> ApiResponse.bare(404);
         };
     }
@@ -41,24 +43,18 @@ final class WorkerHealthEndpoints {
         return ApiResponse.json(ready && !wrong ? 200 : 503, body);
     }
 
-    private String metrics() {
+    private byte[] metrics() {
         var now = agent.metrics();
-        long users =
-                now.getOnlineList().stream().mapToLong(each -> each.getUsers()).sum();
-        Runtime java = Runtime.getRuntime();
-        StringBuilder text = new StringBuilder();
-        figure(text, "covey_ready", agent.ready() ? 1 : 0);
-        figure(text, "covey_core_up", agent.serves() ? 1 : 0);
-        figure(text, "covey_node_cpu", now.getCpu());
-        figure(text, "covey_node_online", (double) users);
-        figure(text, "covey_node_bytes_per_second", (double) (now.getRxBytesPerSecond() + now.getTxBytesPerSecond()));
-        figure(text, "covey_node_memory_used_bytes", (double) now.getMemoryUsedBytes());
-        figure(text, "covey_node_disk_used_bytes", (double) now.getDiskUsedBytes());
-        figure(text, "covey_java_heap_used_bytes", (double) (java.totalMemory() - java.freeMemory()));
-        return text.toString();
-    }
-
-    private void figure(StringBuilder text, String name, double value) {
-        text.append("# TYPE %s gauge\n%s{node=\"%s\"} %s\n".formatted(name, name, node, value));
+        MetricsPage page = new MetricsPage();
+        page.flag("covey_agent_ready", "Whether the node is ready, as /readyz says.", agent.ready(), "node", node);
+        page.flag("covey_agent_vpn_core_up", "Whether the node's VPN core serves.", agent.serves(), "node", node);
+        new MachineUsage(
+                        now.getCpu(),
+                        now.getMemoryUsedBytes(),
+                        now.getMemoryTotalBytes(),
+                        now.getDiskUsedBytes(),
+                        now.getDiskTotalBytes())
+                .addTo(page, node);
+        return page.render();
     }
 }

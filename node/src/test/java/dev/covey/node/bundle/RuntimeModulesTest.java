@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** The Java runtime of the package is linked from a list of modules, in {@code covey-bundle}. */
 final class RuntimeModulesTest {
 
-    /** Only a gauge of Micrometer that nobody binds touches the desktop. */
+    /** Only unused parts of libraries touch the desktop: JavaBeans, and images in mail. */
     private static final Set<String> LEFT_OUT = Set.of("java.desktop");
 
     private static final ModuleFinder JAVA = ModuleFinder.ofSystem();

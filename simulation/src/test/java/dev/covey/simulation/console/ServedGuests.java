@@ -148,7 +148,9 @@ final class ServedGuests implements AutoCloseable {
         series.remove(resource);
         for (JsonNode sample : samples) {
             Instant at = Instant.parse(sample.path("at").asString());
-            sample.path("values").forEachEntry((name, value) -> series.add(resource, name, at, value.asDouble()));
+            sample.path("values")
+                    .forEachEntry((name, value) ->
+                            series.add(resource, TimeSeriesStore.SavedStep.MINUTE, at, Map.of(name, value.asDouble())));
         }
     }
 

@@ -30,6 +30,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** REST endpoints for administrators, API tokens and the audit log. */
 public record AccountEndpoints(
@@ -154,8 +155,8 @@ public record AccountEndpoints(
         var body = call.body(CreateTokenRequest.class);
         TokenScope scope =
                 new TokenScope(body.kinds().orElse(List.of()), body.verbs().orElse(List.of()));
-        List<String> known = kinds.declared().stream()
-                .map(kind -> kind.kind().plural())
+        List<String> known = Stream.concat(
+                        kinds.declared().stream().map(kind -> kind.kind().plural()), Stream.of(TokenScope.METRICS))
                 .filter(kind -> !TokenScope.isAccounts(kind))
                 .sorted()
                 .toList();

@@ -58,6 +58,11 @@ public record ConfigTree(StoreView view) {
         return files == 0 ? 0 : Math.max(files, revision(new Key(Kind.NODE, node).specRow()));
     }
 
+    /** Returns the size of the current files. */
+    public long usedBytes() {
+        return head().usedBytes();
+    }
+
     long revision(String key) {
         return view.get(key).map(StoreRow::modRevision).orElse(0L);
     }

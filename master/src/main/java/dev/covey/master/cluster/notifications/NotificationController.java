@@ -16,13 +16,16 @@ import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.RowChange;
 import dev.covey.runtime.store.StoreRow;
+import dev.covey.runtime.store.StoreView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Delivers events through one {@link NotificationChannel}, in order and at least once. Events from before the channel
@@ -67,6 +70,17 @@ public final class NotificationController implements Controller {
     /** Returns the controller that sends the audit log to the syslog server. */
     public static NotificationController syslog() {
         return new NotificationController(NotificationChannel.SYSLOG);
+    }
+
+    /** Returns the failed attempts since the last delivery, by the name of each channel that is set up. */
+    public static Map<String, Integer> failures(StoreView view) {
+        Map<String, Integer> failures = new TreeMap<>();
+        for (NotificationController each : List.of(mail(), webhook(), audit(), syslog())) {
+            view.get(each.row)
+                    .map(row -> Json.read(row.value(), NotificationCursor.class))
+                    .ifPresent(cursor -> failures.put(each.name(), cursor.failures()));
+        }
+        return failures;
     }
 
     @Override

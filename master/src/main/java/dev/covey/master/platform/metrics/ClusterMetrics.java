@@ -2,6 +2,7 @@ package dev.covey.master.platform.metrics;
 
 import dev.covey.master.platform.metrics.NodeMetrics.Beat;
 import dev.covey.master.platform.metrics.NodeMetrics.InboundMetrics;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -13,14 +14,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Holds the live metrics of all nodes in memory. Safe for use by many threads. */
 public final class ClusterMetrics {
-    private record Known(Beat beat, MetricsHistory history) {}
+    private record Known(Beat beat, MetricsHistory history, TrafficTotals totals) {}
 
     private final Map<String, Known> nodes = new TreeMap<>();
     private final Map<String, InboundMetrics> inbounds = new HashMap<>();
     private final TimeSeriesStore series = new TimeSeriesStore();
     private @Nullable Set<Long> online;
 
-    /** Returns the longer histories that features record. */
+    /** Returns the last hour of the nodes' load, and of what features record. */
     public TimeSeriesStore series() {
         return series;
     }
@@ -31,9 +32,18 @@ public final class ClusterMetrics {
         Known before = nodes.get(figures.node());
         MetricsHistory history = before == null ? new MetricsHistory() : before.history();
         history.add(figures);
+        series.add(
+                figures.node(),
+                TimeSeriesStore.SavedStep.FIVE_MINUTES,
+                figures.at(),
+                NodeHistoryView.measurements(figures));
+        TrafficTotals totals = before == null
+                ? TrafficTotals.ZERO
+                : before.totals()
+                        .plus(figures, Duration.between(before.beat().figures().at(), figures.at()));
         forgetInbounds(before);
         figures.inbounds().forEach(i -> inbounds.put(i.id(), i));
-        nodes.put(figures.node(), new Known(beat, history));
+        nodes.put(figures.node(), new Known(beat, history, totals));
         online = null;
     }
 
@@ -43,11 +53,10 @@ public final class ClusterMetrics {
         online = null;
     }
 
-    /** Drops all metrics after a leadership change. */
+    /** Drops the latest metrics after a leadership change. The {@link #series} stay true. */
     public synchronized void clear() {
         nodes.clear();
         inbounds.clear();
-        series.clear();
         online = null;
     }
 
@@ -72,6 +81,11 @@ public final class ClusterMetrics {
         return Optional.ofNullable(nodes.get(node))
                 .map(k -> k.history().points())
                 .orElse(List.of());
+    }
+
+    /** Returns the traffic of a node since it connected. */
+    public synchronized TrafficTotals totals(String node) {
+        return Optional.ofNullable(nodes.get(node)).map(Known::totals).orElse(TrafficTotals.ZERO);
     }
 
     /** Numbers of the users seen anywhere within the last minute. */

@@ -53,6 +53,10 @@ final class TimeSeries {
         return found;
     }
 
+    boolean endsBefore(Instant time) {
+        return (latest + 1) * stepSeconds <= time.getEpochSecond();
+    }
+
     private static int index(long step) {
         return Math.floorMod(step, STEPS);
     }

@@ -3,47 +3,51 @@ package dev.covey.master.platform.metrics;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Keeps named measurements of resources in the active master's memory: an hour in steps of ten seconds, and a day in
- * steps of four minutes. Each takes 3 KB until its resource is removed. Safe for use by many threads.
+ * Keeps the last hour of resources' named measurements in memory, in steps of ten seconds. Each takes 1.5 KB.
+ * {@link TimeSeriesArchive} keeps them for longer. Safe for use by many threads.
  */
 public final class TimeSeriesStore {
-    /** How far back the coarsest steps reach. */
-    public static final Duration RETENTION = Duration.ofDays(1);
+    static final int STEP_SECONDS = 10;
+    private static final Duration RETENTION = Duration.ofSeconds((long) STEP_SECONDS * TimeSeries.STEPS);
 
-    private static final List<Integer> STEP_SECONDS = List.of(10, (int) RETENTION.toSeconds() / TimeSeries.STEPS);
+    /** The step in which a resource's measurements are saved, and so how often they are written. */
+    public enum SavedStep {
+        MINUTE(60),
+        FIVE_MINUTES(300);
 
-    private record SeriesKey(String name, int stepSeconds) {}
+        final int seconds;
 
-    private final Map<String, Map<SeriesKey, TimeSeries>> resources = new HashMap<>();
-
-    /** Returns the finest step that covers a period. */
-    public static int stepSeconds(Duration period) {
-        return STEP_SECONDS.stream()
-                .filter(step -> (long) step * TimeSeries.STEPS >= period.toSeconds())
-                .findFirst()
-                .orElse(STEP_SECONDS.getLast());
-    }
-
-    /** Records a measurement of the resource with this id. */
-    public synchronized void add(String resource, String name, Instant at, double value) {
-        Map<SeriesKey, TimeSeries> all = resources.computeIfAbsent(resource, _ -> new HashMap<>());
-        for (int step : STEP_SECONDS) {
-            all.computeIfAbsent(new SeriesKey(name, step), _ -> new TimeSeries(step))
-                    .add(at, value);
+        SavedStep(int seconds) {
+            this.seconds = seconds;
         }
     }
 
-    /** Returns the averages of the period before now, by the start of their step. Unmeasured steps are absent. */
-    public synchronized NavigableMap<Instant, Double> averages(
-            String resource, String name, Instant now, Duration period) {
-        TimeSeries series = resources.getOrDefault(resource, Map.of()).get(new SeriesKey(name, stepSeconds(period)));
-        return series == null ? new TreeMap<>() : series.since(now.minus(period));
+    private record Measured(SavedStep step, Map<String, TimeSeries> series) {}
+
+    private final Map<String, Measured> resources = new HashMap<>();
+
+    /** Records measurements, by name, of the resource with this id. */
+    public synchronized void add(String resource, SavedStep step, Instant at, Map<String, Double> values) {
+        Map<String, TimeSeries> series = resources
+                .computeIfAbsent(resource, _ -> new Measured(step, new HashMap<>()))
+                .series();
+        values.forEach((name, value) ->
+                series.computeIfAbsent(name, _ -> new TimeSeries(STEP_SECONDS)).add(at, value));
+    }
+
+    /** Returns a resource's averages by name and by the start of their step. Unmeasured steps are absent. */
+    public synchronized Map<String, NavigableMap<Instant, Double>> since(String resource, Instant from) {
+        Map<String, NavigableMap<Instant, Double>> found = new TreeMap<>();
+        Measured measured = resources.get(resource);
+        if (measured != null) {
+            measured.series().forEach((name, series) -> found.put(name, series.since(from)));
+        }
+        return found;
     }
 
     /** Drops the measurements of a deleted resource. */
@@ -51,7 +55,14 @@ public final class TimeSeriesStore {
         resources.remove(resource);
     }
 
-    synchronized void clear() {
-        resources.clear();
+    /** Drops the resources that were not measured for an hour, and returns the others. */
+    synchronized Map<String, SavedStep> prune(Instant now) {
+        Instant oldest = now.minus(RETENTION);
+        resources
+                .values()
+                .removeIf(each -> each.series().values().stream().allMatch(series -> series.endsBefore(oldest)));
+        Map<String, SavedStep> left = new TreeMap<>();
+        resources.forEach((id, each) -> left.put(id, each.step()));
+        return left;
     }
 }

@@ -5,14 +5,11 @@ import dev.covey.runtime.keyspace.Bytes;
 import dev.covey.runtime.keyspace.KeyRange;
 import dev.covey.runtime.keyspace.KeyValue;
 import dev.covey.runtime.store.CommitCondition;
-import dev.covey.runtime.store.CommitOutcome;
+import dev.covey.runtime.store.DiskRowWriter;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.Store;
-import dev.covey.runtime.store.StoreTransaction;
 import dev.covey.runtime.store.StoreView;
 import dev.covey.runtime.store.UnavailableException;
-import dev.covey.runtime.task.TaskRunner;
-import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +17,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.Gatherers;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,12 +24,11 @@ import org.slf4j.LoggerFactory;
  * On the active master, merges the traffic log into rows by day and deletes the oldest days. Each row records how much
  * of the log it includes, so the work can be interrupted anywhere and repeated. Blocks; for one thread at a time.
  */
-public final class TrafficCompactor {
+public final class TrafficCompactor implements Runnable {
     /** The most days with traffic that are kept. */
     static final int MAX_DAYS = 366;
 
     private static final Logger LOG = LoggerFactory.getLogger(TrafficCompactor.class);
-    private static final Duration INTERVAL = Duration.ofMinutes(1);
     private static final long MAX_BYTES = 128 << 20;
 
     /** What etcd and the encryption add to a row, roughly. It also bounds the number of keys. */
@@ -46,6 +41,7 @@ public final class TrafficCompactor {
     private static final int ROWS_A_COMMIT = 5;
 
     private final Store store;
+    private final DiskRowWriter writer;
     private final long maxBytes;
 
     /** A revision at which the log was empty. */
@@ -60,15 +56,13 @@ public final class TrafficCompactor {
 
     TrafficCompactor(Store store, long maxBytes) {
         this.store = store;
+        this.writer = new DiskRowWriter(store, TrafficKeys.DAYS);
         this.maxBytes = maxBytes;
     }
 
-    /** Runs it once a minute. Without new traffic it reads nothing from the disk. */
-    public TaskRunner.Cancel start(TaskRunner tasks) {
-        return tasks.every(INTERVAL, this::run);
-    }
-
-    void run() {
+    /** Run it once a minute. Without new traffic it reads nothing from the disk. */
+    @Override
+    public void run() {
         try {
             boolean more = store.leadership().leadershipState().isActive()
                     && !store.view().holds(new CommitCondition.PrefixUnchanged(TrafficKeys.LOG, emptyAt));
@@ -94,13 +88,13 @@ public final class TrafficCompactor {
                 .gather(Gatherers.windowFixed(ROWS_A_COMMIT))
                 .forEach(rows -> {
                     StoreView now = store.view();
-                    commit(
+                    writer.commit(
                             now,
                             rows.stream()
                                     .map(row -> merge(now, row.getKey(), row.getValue()))
                                     .toList());
                 });
-        delete(log.stream());
+        writer.delete(log.stream());
         LocalDate day = TrafficKeys.day(log.getLast());
         if (!day.equals(trimmedOn)) {
             trim();
@@ -147,23 +141,7 @@ public final class TrafficCompactor {
         while (sizes.size() > MAX_DAYS || (bytes > maxBytes && sizes.size() > 1)) {
             var oldest = sizes.pollFirstEntry();
             bytes -= oldest.getValue();
-            delete(store.readDisk(store.view(), TrafficKeys.under(TrafficKeys.DAYS + oldest.getKey())));
-        }
-    }
-
-    private void delete(Stream<KeyValue> rows) {
-        rows.<RowMutation>map(row -> new RowMutation.Delete(row.key().utf8()))
-                .gather(Gatherers.windowFixed(StoreTransaction.MAX_CHANGES))
-                .forEach(changes -> commit(store.view(), changes));
-    }
-
-    private void commit(StoreView basis, List<RowMutation> changes) {
-        var unchanged = new CommitCondition.PrefixUnchanged(TrafficKeys.DAYS, basis.revision());
-        CommitOutcome outcome = store.commit(StoreTransaction.of(List.of(unchanged), changes, "history", "compaction"))
-                .toCompletableFuture()
-                .join();
-        if (!(outcome instanceof CommitOutcome.Done)) {
-            throw new UnavailableException(outcome.toString());
+            writer.delete(store.readDisk(store.view(), TrafficKeys.under(TrafficKeys.DAYS + oldest.getKey())));
         }
     }
 }

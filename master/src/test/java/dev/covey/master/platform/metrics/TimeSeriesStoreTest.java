@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.entry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 final class TimeSeriesStoreTest {
@@ -15,11 +16,12 @@ final class TimeSeriesStoreTest {
     private final TimeSeriesStore store = new TimeSeriesStore();
 
     private void add(long second, double value) {
-        store.add("shop", "load", START.plusSeconds(second), value);
+        store.add("shop", TimeSeriesStore.SavedStep.MINUTE, START.plusSeconds(second), Map.of("load", value));
     }
 
     private Map<Instant, Double> read(long second, Duration period) {
-        return store.averages("shop", "load", START.plusSeconds(second), period);
+        return Objects.requireNonNull(
+                store.since("shop", START.plusSeconds(second).minus(period)).get("load"));
     }
 
     @Test
@@ -28,7 +30,6 @@ final class TimeSeriesStoreTest {
         add(5, 2);
         add(30, 6);
         assertThat(read(30, HOUR)).containsExactly(entry(START, 1.5), entry(START.plusSeconds(30), 6.0));
-        assertThat(read(30, Duration.ofDays(1))).containsExactly(entry(START, 3.0));
     }
 
     @Test
