@@ -1,8 +1,7 @@
 import { type KeyboardEvent, type PointerEvent, useState } from "react";
 import { cx } from "~/util/cx";
-import { clock } from "~/util/time";
 import styles from "./TimeChart.module.css";
-import { type Step, pathsOf, roundUp, xOf, yOf } from "./timeScale";
+import { type Step, labelOf, pathsOf, roundUp, xOf, yOf } from "./timeScale";
 
 export interface Series {
   name: string;
@@ -34,7 +33,9 @@ export function TimeChart(props: {
   /** Oldest first. */
   markers?: readonly Marker[];
   /** The text below the chart while no marker is chosen. */
-  note: string;
+  note?: string;
+  /** For a side panel. */
+  compact?: boolean;
 }) {
   const { title, from, to, series, format, limits = [], markers = [] } = props;
   const [pointed, point] = useState<number>();
@@ -49,7 +50,7 @@ export function TimeChart(props: {
   }
 
   return (
-    <figure className={styles["chart"]} aria-label={title}>
+    <figure className={cx(styles["chart"], props.compact && styles["compact"])} aria-label={title}>
       <figcaption className={styles["head"]}>
         <span className={styles["title"]}>{title}</span>
         {series.map(({ name, steps, current, look }) => {
@@ -112,12 +113,20 @@ export function TimeChart(props: {
           )}
         </div>
         <div className={styles["times"]} aria-hidden>
-          <span>{minuteOf(from)}</span>
-          <span>{pointed === undefined ? minuteOf((from + to) / 2) : <b>{clock(pointed)}</b>}</span>
+          <span>{labelOf(scale, from)}</span>
+          <span>
+            {pointed === undefined ? (
+              labelOf(scale, (from + to) / 2)
+            ) : (
+              <b>{labelOf(scale, pointed, true)}</b>
+            )}
+          </span>
           <span>now</span>
         </div>
       </div>
-      <p className={styles["why"]}>{marker?.text ?? props.note}</p>
+      {props.note === undefined ? null : (
+        <p className={styles["why"]}>{marker?.text ?? props.note}</p>
+      )}
     </figure>
   );
 }
@@ -130,10 +139,6 @@ function stepAt(steps: readonly Step[], time: number): Step | undefined {
 function latest(steps: readonly Step[], now: number): Step | undefined {
   const last = steps.at(-1);
   return last !== undefined && now - last.until <= last.until - last.at ? last : undefined;
-}
-
-function minuteOf(at: number): string {
-  return clock(at).slice(0, 5);
 }
 
 /** The chart is one tab stop; the arrow keys move between points. */

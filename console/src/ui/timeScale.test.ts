@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { pathsOf, roundUp, xOf } from "./timeScale";
+import { labelOf, pathsOf, roundUp, xOf } from "./timeScale";
 
 const scale = { from: 1000, to: 2000, top: 4 };
 
@@ -17,6 +17,16 @@ it("steps are joined, and a time without a value leaves a gap", () => {
 
 it("a time outside the period stays inside the chart", () => {
   expect([xOf(scale, 0), xOf(scale, 3000)]).toEqual([0, 100]);
+});
+
+it("the axis of a week shows dates", () => {
+  const at = new Date(2031, 4, 3, 14, 5).getTime();
+  const week = { from: at, to: at + 7 * 86_400_000, top: 1 };
+  expect([labelOf(scale, at), labelOf(week, at), labelOf(week, at, true)]).toEqual([
+    "14:05",
+    "3 May",
+    "3 May 14:05",
+  ]);
 });
 
 it("a scale ends at a round number", () => {

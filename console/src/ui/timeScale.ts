@@ -1,3 +1,5 @@
+import { clock, day } from "~/util/time";
+
 /** A value that holds from `at` until `until`, both in milliseconds. */
 export interface Step {
   at: number;
@@ -20,6 +22,16 @@ export function xOf({ from, to }: Scale, at: number): number {
 /** The position of a value, in percent from the top edge. */
 export function yOf({ top }: Scale, value: number): number {
   return percentOf(1 - value / top);
+}
+
+/** A time on the axis: "14:05", or "3 May" in a period of days. An exact one adds the next unit. */
+export function labelOf({ from, to }: Scale, at: number, exact = false): string {
+  const minute = clock(at).slice(0, 5);
+  if (to - from <= 86_400_000) {
+    return exact ? clock(at) : minute;
+  }
+  const date = day(at).replace(/ \d+$/, "");
+  return exact ? `${date} ${minute}` : date;
 }
 
 /** SVG paths in a 100 by 100 view box. A time without a value leaves a gap. */

@@ -4,25 +4,16 @@ import { apiPath } from "~/api/paths";
 import { asProblem } from "~/api/problem";
 import type { Elastic, ElasticMetrics } from "~/api/types/cluster";
 import { Card } from "~/ui/Card";
+import { PERIODS, refreshMillis, stepsOf } from "~/ui/chartPeriods";
 import { Notice } from "~/ui/Notice";
 import { Segments } from "~/ui/Segments";
 import { Skeleton } from "~/ui/Skeleton";
 import { TimeChart } from "~/ui/TimeChart";
-import type { Step } from "~/ui/timeScale";
 import { percent } from "~/util/bytes";
 import { relative } from "~/util/time";
 import { useParam } from "~/util/useParam";
 import styles from "./Elastic.module.css";
 import type { ElasticCluster } from "./elastic";
-
-const PERIODS = [
-  { value: "10m", label: "10 min", seconds: 600 },
-  { value: "1h", label: "1 hour", seconds: 3600 },
-  { value: "1d", label: "1 day", seconds: 86_400 },
-] as const;
-
-/** The master's finest step. A history is no event, so it is read again when it has grown. */
-const STEP_MILLIS = 10_000;
 
 const compact = new Intl.NumberFormat("en", { notation: "compact", maximumSignificantDigits: 3 });
 
@@ -38,7 +29,7 @@ export function ElasticCharts({ cluster }: { cluster: ElasticCluster }) {
         signal,
       }),
     staleTime: 0,
-    refetchInterval: STEP_MILLIS,
+    refetchInterval: refreshMillis(seconds),
     placeholderData: keepPreviousData,
   });
   return (
@@ -60,11 +51,8 @@ export function ElasticCharts({ cluster }: { cluster: ElasticCluster }) {
 
 function Charts({ elastic, metrics }: { elastic: Elastic; metrics: ElasticMetrics }) {
   const period = { from: Date.parse(metrics.from), to: Date.parse(metrics.to) };
-  const steps = (name: Exclude<keyof ElasticMetrics["points"][number], "at">): Step[] =>
-    metrics.points.flatMap((point) => {
-      const [at, value] = [Date.parse(point.at), point[name]];
-      return value === null ? [] : [{ at, until: at + metrics.stepSeconds * 1000, value }];
-    });
+  const steps = (name: Exclude<keyof ElasticMetrics["points"][number], "at">) =>
+    stepsOf(metrics, (point) => point[name]);
   const markers = elastic.decisions
     .toReversed()
     .filter(({ at }) => Date.parse(at) >= period.from)

@@ -1,13 +1,33 @@
 import type { ReactNode } from "react";
 import { SAMPLES } from "~/live/history";
 import { useHistory } from "~/live/hooks";
+import { PERIODS } from "~/ui/chartPeriods";
+import { Segments } from "~/ui/Segments";
 import { Sparkline } from "~/ui/Sparkline";
 import { binary, percent, rate } from "~/util/bytes";
 import { cx } from "~/util/cx";
+import { useParam } from "~/util/useParam";
+import { NodeHistory } from "./NodeHistory";
 import styles from "./panel.module.css";
 
-/** Charts a node's metrics of the last 90 seconds. */
+const CHOICES = [{ value: "live", label: "Live", seconds: 0 }, ...PERIODS.slice(1)] as const;
+
+/** Charts a node's metrics: live, or over a period of up to a week. */
 export function NodeCharts(props: { node: string; worker: boolean }) {
+  const [chosen, choose] = useParam("period", { replace: true });
+  const { value, seconds } = CHOICES.find((each) => each.value === chosen) ?? CHOICES[0];
+  return (
+    <>
+      <div className={styles["periods"]}>
+        <Segments label="Period" value={value} choices={CHOICES} onChange={choose} />
+      </div>
+      {seconds === 0 ? <LiveCharts {...props} /> : <NodeHistory {...props} seconds={seconds} />}
+    </>
+  );
+}
+
+/** The last 90 seconds. */
+function LiveCharts(props: { node: string; worker: boolean }) {
   const history = useHistory(props.node);
   if (history === undefined) {
     return <p className={styles["sub"]}>This server has not reported metrics yet.</p>;

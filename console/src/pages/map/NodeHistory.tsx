@@ -1,0 +1,62 @@
+import { useQuery } from "@tanstack/react-query";
+import { call } from "~/api/client";
+import { apiPath } from "~/api/paths";
+import { asProblem } from "~/api/problem";
+import type { NodeHistory as History } from "~/api/types/cluster";
+import { refreshMillis, stepsOf } from "~/ui/chartPeriods";
+import { Notice } from "~/ui/Notice";
+import { Skeleton } from "~/ui/Skeleton";
+import { TimeChart } from "~/ui/TimeChart";
+import { bytes, percent, rate } from "~/util/bytes";
+import styles from "./panel.module.css";
+
+interface Measurement {
+  title: string;
+  field: Exclude<keyof History["points"][number], "at">;
+  format(value: number): string;
+  least: number;
+}
+
+const MEASUREMENTS: readonly Measurement[] = [
+  { title: "Traffic", field: "bytesPerSecond", format: rate, least: 1000 },
+  { title: "CPU", field: "cpu", format: percent, least: 1 },
+  { title: "Users online", field: "online", format: (n) => `${Math.round(n)}`, least: 2 },
+  { title: "Memory", field: "memoryUsedBytes", format: bytes, least: 1000 },
+  { title: "Disk", field: "diskUsedBytes", format: bytes, least: 1000 },
+];
+
+/** Charts what the masters remember of a node, also while it is lost. */
+export function NodeHistory(props: { node: string; worker: boolean; seconds: number }) {
+  const { node, worker, seconds } = props;
+  const { data, error } = useQuery({
+    queryKey: ["node-history", node, seconds],
+    queryFn: ({ signal }) =>
+      call(apiPath("nodes/{node}/history", node), { query: { seconds }, signal }),
+    staleTime: 0,
+    refetchInterval: refreshMillis(seconds),
+  });
+  return (
+    <div className={styles["history"]}>
+      {error ? (
+        <Notice tone="warn" title="The charts are not up to date.">
+          {asProblem(error).detail}
+        </Notice>
+      ) : null}
+      {data
+        ? MEASUREMENTS.filter(({ field }) => worker || field !== "online").map(
+            ({ field, ...chart }) => (
+              <TimeChart
+                key={field}
+                {...chart}
+                compact
+                from={Date.parse(data.from)}
+                to={Date.parse(data.to)}
+                series={[{ name: "Average", steps: stepsOf(data, (point) => point[field]) }]}
+              />
+            ),
+          )
+        : null}
+      {data || error ? null : <Skeleton rows={1} height={250} />}
+    </div>
+  );
+}
