@@ -78,6 +78,8 @@ affected_by_path() {
             docs/*/*) ;;
             docs/coming-from-a-vpn-panel.md) echo DocumentedCommandsTest PanelMoveTest ;;
             docs/upgrading.md) echo DocumentedCommandsTest UpgradeTest UpgradeUnderLoadTest ;;
+            docs/monitoring.md) echo DocumentedCommandsTest PrometheusMetricsTest ;;
+            */share/monitoring/*) echo PrometheusMetricsTest ;;
             README.md | docs/*.md)
                 echo DocumentedCommandsTest ProxmoxProblemsTest StableAddressTest
                 ;;
