@@ -23,6 +23,7 @@ import tools.jackson.databind.JsonNode;
  */
 public record ApiTarget(String server, String token, Optional<Path> caFile, Optional<Path> socket) {
 
+    private static final Path ROOTS_DIRECTORY = Path.of("/var/lib/covey");
     private static final Pattern SERVER =
             Pattern.compile("https://([A-Za-z0-9.-]+|\\[[0-9A-Fa-f:.]+])(:[0-9]{1,5})?/?");
 
@@ -139,6 +140,11 @@ public record ApiTarget(String server, String token, Optional<Path> caFile, Opti
                     ExitCode.UNAVAILABLE,
                     "This node is not a master or is not running. Run the command on a master, or use"
                             + " 'covey login'. 'covey status' and 'covey doctor' work here.");
+        }
+        if (Files.exists(ROOTS_DIRECTORY) && !Files.isReadable(ROOTS_DIRECTORY)) {
+            return new CliException(
+                    ExitCode.UNAVAILABLE,
+                    "This machine's node belongs to root. Run the command with sudo, or use 'covey login'.");
         }
         return new CliException(
                 ExitCode.UNAVAILABLE,

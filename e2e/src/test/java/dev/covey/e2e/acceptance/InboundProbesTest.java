@@ -25,7 +25,7 @@ final class InboundProbesTest {
         LabHost site = machines.host("site", 20);
         machines.startSite(site, 443);
         RunningProcess up = machines.start(one, "up", "up --masquerade 10.77.0.20:444");
-        until("the cluster is up", () -> up.output().contains("Ports to open"));
+        until("the cluster is up", () -> up.output().contains("Ctrl-C to stop"));
         assertThat(up.output()).contains("the cluster will be Degraded");
         for (LabHost worker : List.of(two, machines.host("three", 3))) {
             String join =

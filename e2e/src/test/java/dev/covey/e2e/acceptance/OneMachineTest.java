@@ -19,6 +19,7 @@ final class OneMachineTest {
     private static final Duration SOON = Duration.ofMinutes(4);
     private static final String ADDRESS = "10.77.0.1";
     private static final String DATA = "/var/lib/covey";
+    private static final String NO_SITE = " --masquerade site.invalid";
 
     private NamespaceLab lab;
     private LabHost host;
@@ -53,7 +54,7 @@ final class OneMachineTest {
                 4,
                 "Covey needs 300 MiB at /mnt, and");
         assertThat(host.run("ls -A /mnt")).isEmpty();
-        assertThat(host.tried(SOON, "setpriv --reuid 65534 --clear-groups " + covey + "up"))
+        assertThat(host.tried(SOON, "setpriv --reuid 65534 --clear-groups " + covey + "up --data-dir " + DATA))
                 .contains("This user may not write to /var/lib. Run as root");
         refused("", "--link0 203.0.113.7,local=192.0.2.77", 4, "of this machine has the link address 192.0.2.77");
         refused("", "--masquerade 'a b'", 2, "--masquerade must be");
@@ -101,10 +102,10 @@ final class OneMachineTest {
 
     @Test
     void theServiceRestartsWhenKilledAndIsRemovedByUninstall() {
-        String first = host.run(SOON, covey + "up --service 2>&1");
+        String first = host.run(SOON, covey + "up --service" + NO_SITE + " 2>&1");
         assertThat(first).contains("Client link", "not the subscription", "It runs in the background");
         assertThat(first.indexOf("vless://")).isLessThan(first.indexOf("/sub/"));
-        // The default masquerade site is out of reach here, so probes would withdraw the link.
+        // The masquerade site does not answer, so probes would withdraw the link.
         host.run(SOON, covey + "inbound update inbound-1 --no-probes");
         String process = host.run("cat " + DATA + "/lock");
 
@@ -125,6 +126,36 @@ final class OneMachineTest {
         assertThat(host.run(SOON, covey + "uninstall --yes")).contains("no longer runs");
         assertThat(host.run("ps -e -o args=")).doesNotContain("covey", "xray");
         assertThat(host.exitOf(SOON, "test -e " + DATA + " || ls /etc/cron.d/covey*"))
+                .isNotZero();
+    }
+
+    @Test
+    void anOrdinaryUserNeedsNoOptionsAndGetsAnActiveClusterOffline() {
+        // The build only links to etcd, and the cache that holds the programs may be closed to others.
+        host.run("cd /opt/own/bin && cp --remove-destination \"$(readlink -f covey-etcd)\" covey-etcd || :; cp %s xray"
+                .formatted(TestMachines.program("xray", "COVEY_XRAY")));
+        host.run("install -d -o 65534 /home/anna");
+        String anna =
+                "cd /; setpriv --reuid 65534 --regid 65534 --clear-groups env -u XDG_DATA_HOME HOME=/home/anna JAVA_HOME=%s COVEY_XRAY= /opt/own/bin/covey "
+                        .formatted(System.getProperty("java.home"));
+
+        String printed = host.run(SOON, anna + "up --service 2>&1");
+        assertThat(printed)
+                .containsSubsequence("/home/anna/.local/share/covey", "Ports to open", "Only root", "covey demo");
+        assertThat(host.run(SOON, anna + "status"))
+                .containsPattern("State +Active")
+                .contains("0 inbounds");
+
+        // The node's own console stands in for a site that has come into reach.
+        String advice = printed.replaceAll("(?s).*covey (inbound create .*) HOST.*", "$1");
+        host.run(SOON, anna + advice + " " + ADDRESS + ":8443");
+        Awaitility.await("the first user has a link")
+                .atMost(SOON)
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> host.run(SOON, anna + "user link first -o json").contains("vless://"));
+
+        host.run(SOON, anna + "uninstall --yes");
+        assertThat(host.exitOf(SOON, "test -e /home/anna/.local/share/covey -o -e " + DATA))
                 .isNotZero();
     }
 
@@ -190,7 +221,8 @@ final class OneMachineTest {
         String apps = "COVEY_JAVA_OPTS+=' -Djavax.net.ssl.trustStore=/root/t/apps.p12"
                 + " -Djavax.net.ssl.trustStorePassword=changeit' ";
 
-        String printed = host.run(SOON, apps + covey + "up --service --public-address panel.test" + files("c", "c"));
+        String printed =
+                host.run(SOON, apps + covey + "up --service --public-address panel.test" + NO_SITE + files("c", "c"));
 
         assertThat(printed.indexOf("/sub/")).isPositive().isLessThan(printed.indexOf("vless://"));
         assertThat(printed).doesNotContain("Apps accept");

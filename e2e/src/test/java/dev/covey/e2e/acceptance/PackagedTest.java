@@ -77,7 +77,7 @@ final class PackagedTest {
                 .until(() -> !up.alive() || up.output().contains("Ctrl-C to stop"));
         assertThat(host.tried(SOON, NOTHING_SET + covey + "status" + here))
                 .as(up::output)
-                .contains("1 master, 1 worker", "1 inbound,");
+                .contains("1 master, 1 worker", "1 route,");
         host.run("kill $(cat " + data + "/lock)");
         assertThat(up.await(SOON)).isNotEqualTo(1);
     }

@@ -5,7 +5,9 @@ import dev.covey.cli.client.CliException;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.HostPort;
 import dev.covey.model.NodePorts;
+import dev.covey.model.ShellWords;
 import dev.covey.model.json.Json;
+import dev.covey.node.directory.NodeFile;
 import dev.covey.node.preflight.PreflightChecks;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +28,7 @@ final class DefaultVpnSetup {
     static final String USER = "first";
 
     private static final String API = "/v1/clusters/self";
+    private static final String DEFAULT_SITE = "www.microsoft.com";
     private static final int HTTPS = 443;
 
     private final ApiClient client;
@@ -40,8 +43,11 @@ final class DefaultVpnSetup {
         return remarks;
     }
 
-    /** Creates the missing resources. A failed masquerade check only adds a warning. */
-    void create(String node, String masquerade, int port) {
+    /**
+     * Creates the missing resources. A site that the user has chosen is used even if it fails its check. If the default
+     * site fails, as it does offline, the inbound is left out, because nobody could connect to it.
+     */
+    void create(NodeFile node, @Nullable String masquerade, int port) {
         JsonNode routes = list("routes");
         if (routes.isEmpty()) {
             client.post(API + "/routes", Json.object().put("name", ROUTE));
@@ -54,13 +60,23 @@ final class DefaultVpnSetup {
         }
     }
 
-    private void inbound(String node, String masquerade, int port, String route) {
+    private void inbound(NodeFile node, @Nullable String masquerade, int port, String route) {
         ObjectNode body = Json.object();
-        body.put("name", "inbound-1").put("node", node).put("masquerade", masquerade);
+        body.put("name", "inbound-1").put("node", node.nodeId());
+        body.put("masquerade", masquerade == null ? DEFAULT_SITE : masquerade);
         body.put("port", port).put("route", route);
         try {
             client.post(API + "/inbounds", body);
         } catch (CliException exception) {
+            if (masquerade == null && exception.code().startsWith("masquerade_")) {
+                remarks.add("The VPN has no inbound yet: it needs a TLS 1.3 site to look like, and " + DEFAULT_SITE
+                        + " is out of reach.");
+                remarks.add("  Add one later:  covey inbound create inbound-1 --node %s --port %d --route %s"
+                                .formatted(ShellWords.quote(node.name()), port, ShellWords.quote(route))
+                        + " --masquerade HOST");
+                remarks.add("  Try it offline: covey demo");
+                return;
+            }
             remarks.add("The masquerade site failed its check: %s The inbound is made, but"
                             .formatted(exception.getMessage())
                     + " nobody can connect until the site answers: the cluster will be"
@@ -75,8 +91,10 @@ final class DefaultVpnSetup {
     }
 
     /** Validates the inbound options before anything is created. */
-    static void check(String masquerade, @Nullable Integer port) {
-        HostPort.parse("--masquerade", masquerade, HTTPS);
+    static void check(@Nullable String masquerade, @Nullable Integer port) {
+        if (masquerade != null) {
+            HostPort.parse("--masquerade", masquerade, HTTPS);
+        }
         if (port != null) {
             FieldChecks.port("--inbound-port", port);
         }

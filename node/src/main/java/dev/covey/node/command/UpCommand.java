@@ -77,17 +77,13 @@ final class UpCommand implements Runnable {
     }
 
     private void bootstrap(DataDirectory directory, OutputPrinter output) {
-        DefaultVpnSetup.check(site(), inboundPort);
+        DefaultVpnSetup.check(masquerade, inboundPort);
         NodePlan plan = options.planEvenOffline();
         String cluster = name == null ? "covey" : name;
         output.note("Creating cluster '%s' in %s.".formatted(cluster, directory.root()));
         plan.warnings().forEach(output::note);
         CreateCommand.bootstrap(directory, cluster, plan, false);
         SecretFile.write(directory.firstSteps(), "to do\n");
-    }
-
-    private String site() {
-        return masquerade == null ? "www.microsoft.com" : masquerade;
     }
 
     /** Rejects or warns about bootstrap options that cannot change an existing cluster. */
@@ -99,11 +95,11 @@ final class UpCommand implements Runnable {
                     "Cannot start cluster '%s': %s holds cluster '%s'. Leave --name out, or choose another --data-dir."
                             .formatted(name, directory.root(), there)));
         }
-        DefaultVpnSetup.check(site(), inboundPort);
+        DefaultVpnSetup.check(masquerade, inboundPort);
         boolean asked = masquerade != null || inboundPort != null;
         if (asked && !Files.exists(directory.firstSteps())) {
-            output.note("The first inbound already exists, so --masquerade and --inbound-port have no"
-                    + " effect. Use 'covey inbound update'.");
+            output.note("--masquerade and --inbound-port apply only to the first start. Use 'covey inbound create'"
+                    + " or 'covey inbound update'.");
         }
     }
 
@@ -116,15 +112,19 @@ final class UpCommand implements Runnable {
         ApiClient client = NodeRunner.client(directory);
         options.syncToCluster(client, node);
         String password = "";
+        DefaultVpnSetup steps = new DefaultVpnSetup(client);
         if (Files.exists(directory.firstSteps())) {
-            DefaultVpnSetup steps = new DefaultVpnSetup(client);
             int port = inboundPort == null ? DefaultVpnSetup.port(node.listen(), node.ports()) : inboundPort;
-            steps.create(node.nodeId(), site(), port);
-            steps.remarks().forEach(output::note);
+            steps.create(node, masquerade, port);
             password = password(directory);
             SecretFile.delete(directory.firstSteps());
         }
         new WelcomeBanner(client, output).print(node, password);
+        // These come last, because the QR code pushes earlier lines off the screen.
+        if (!"root".equals(System.getProperty("user.name"))) {
+            output.note("Only root gets port 443, the firewall, private networks for instances and a start at boot.");
+        }
+        steps.remarks().forEach(output::note);
     }
 
     /** Returns the password once on a terminal; otherwise the path of the file that holds it until the first login. */

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Runs a node under a shell script that restarts it, for machines without systemd. If cron is installed, it also starts
- * at boot.
+ * Runs a node under a shell script that restarts it, for ordinary users and machines without systemd. With root and
+ * cron, it also starts at boot.
  */
 final class SupervisedService implements SystemService {
 
@@ -159,7 +159,7 @@ final class SupervisedService implements SystemService {
 
     /** The folder alone proves nothing: packages create it even without cron. */
     private static boolean hasCron() {
-        return Files.isDirectory(CRON)
+        return Files.isWritable(CRON)
                 && Stream.of("/usr/sbin/cron", "/usr/sbin/crond").map(Path::of).anyMatch(Files::exists);
     }
 
@@ -179,8 +179,8 @@ final class SupervisedService implements SystemService {
     public String remark() {
         return hasCron()
                 ? "It runs in the background, also after a reboot."
-                : "It runs in the background. No systemd and no cron here: start it again after a"
-                        + " reboot with 'covey up --service'.";
+                : "It runs in the background. Starting at boot needs root, and systemd or cron: after a"
+                        + " reboot, run 'covey up --service' again.";
     }
 
     @Override

@@ -49,7 +49,7 @@ public interface SystemService {
      * @param home the installation directory
      */
     static SystemService of(Path home, Path dataDirectory) {
-        return Files.isDirectory(Path.of("/run/systemd/system"))
+        return Files.isDirectory(Path.of("/run/systemd/system")) && "root".equals(System.getProperty("user.name"))
                 ? new SystemdService(home, dataDirectory)
                 : new SupervisedService(home, dataDirectory);
     }
