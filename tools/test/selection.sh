@@ -69,6 +69,7 @@ affected_by_path() {
                 echo console ConsoleInBrowserTest GuestInBrowserTest
                 ;;
             go/etcd/* | tools/etcd.sh) echo store conformance OneMachineTest ;;
+            */covey-demo | node/src/main/java/*/demo/*) echo DemoTest ;;
             go/fs/*) echo ConfigFilesTest ;;
             tools/gates | tools/GateKeys.java) echo static/compiler GateKeysTest ;;
             console/* | tools/node.sh) echo console ;;

@@ -22,7 +22,8 @@ final class CommandListRenderer {
                     "apply export import config admin oidc token audit syslog backup cert mail webhook operation operations"),
             new Group(
                     "This machine",
-                    "up create join server doctor support-bundle reconnect leave uninstall login logout completion help"));
+                    "up demo create join server doctor support-bundle reconnect leave uninstall login logout"
+                            + " completion help"));
 
     private CommandListRenderer() {}
 

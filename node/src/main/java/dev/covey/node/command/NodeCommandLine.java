@@ -1,5 +1,6 @@
 package dev.covey.node.command;
 
+import dev.covey.node.demo.DemoCommand;
 import dev.covey.node.imports.ImportCommands;
 import dev.covey.node.upgrade.LocalUpgradeCommand;
 import dev.covey.node.upgrade.SwitchVersionCommand;
@@ -15,6 +16,7 @@ public final class NodeCommandLine {
     /** Registers the local node commands. */
     public static void addTo(Map<String, Supplier<CommandLine>> commands) {
         commands.put("up", () -> new CommandLine(new UpCommand()));
+        commands.put("demo", () -> new CommandLine(new DemoCommand()));
         commands.put("create", () -> new CommandLine(new CreateCommand()));
         commands.put("join", () -> new CommandLine(new JoinCommand()));
         commands.put("server", () -> new CommandLine(new ServerCommand()));

@@ -1,0 +1,21 @@
+package dev.covey.agent.platform.host;
+
+import java.io.IOException;
+import java.lang.foreign.Arena;
+
+/** Creates network namespaces (unshare(2)). */
+public final class NetworkNamespace {
+    private static final long CLONE_NEWNET = 0x4000_0000;
+
+    private NetworkNamespace() {}
+
+    /**
+     * Moves the calling platform thread to an empty network. Its open sockets stay where they are; new sockets, threads
+     * and processes follow it. Needs root.
+     */
+    public static void enterNew() throws IOException {
+        try (Arena arena = Arena.ofConfined()) {
+            long _ = new LibraryCalls(arena).call("unshare", CLONE_NEWNET);
+        }
+    }
+}

@@ -1,0 +1,169 @@
+package dev.covey.node.demo;
+
+import dev.covey.agent.platform.host.NetworkNamespace;
+import dev.covey.model.NodePorts;
+import dev.covey.model.Problem;
+import dev.covey.model.ProblemException;
+import dev.covey.model.disk.DurableFiles;
+import dev.covey.node.preflight.PreflightChecks;
+import dev.covey.runtime.ids.IdGenerator;
+import java.io.File;
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Runs the demo's processes on this machine. With root, each server has its own network, mounts and processes;
+ * otherwise all share loopback. Closing it, or the death of this process, removes everything. Thread-safe once
+ * {@link #isolate} has returned.
+ */
+final class DemoMachine implements AutoCloseable {
+
+    static final String LOOPBACK = "127.0.0.1";
+
+    /** Reserved for documentation (RFC 5737). No packet leaves the demo's namespaces. */
+    private static final String NETWORK = "203.0.113.";
+
+    private static final int PORTS_PER_SERVER = 10;
+
+    private final Path script;
+    private final Process guard;
+    private final Path directory;
+    private boolean isolated;
+
+    /** Below the ports that the kernel hands out, and different for demos that start at once. */
+    private int nextPort;
+
+    DemoMachine(Path home, IdGenerator ids) throws IOException {
+        script = home.toRealPath().resolve("bin/covey-demo");
+        guard = script("guard").redirectError(Redirect.INHERIT).start();
+        String made = guard.inputReader().readLine();
+        if (made == null) {
+            throw failed("Cannot create the demo's directory in /tmp.");
+        }
+        directory = Path.of(made);
+        nextPort = 10_000 + PORTS_PER_SERVER * (int) ids.below(900);
+    }
+
+    static ProblemException failed(String message) {
+        return new ProblemException(new Problem.Failed("demo_failed", message));
+    }
+
+    /** Moves the calling thread to the servers' own network, if this machine lets it. */
+    void isolate() throws IOException {
+        if (script("can_isolate")
+                        .redirectError(Redirect.DISCARD)
+                        .start()
+                        .onExit()
+                        .join()
+                        .exitValue()
+                == 0) {
+            NetworkNamespace.enterNew();
+            isolated = true;
+            run("switch", internetAddress());
+        }
+    }
+
+    boolean isIsolated() {
+        return isolated;
+    }
+
+    Path directory() {
+        return directory;
+    }
+
+    /** Returns the address at which the servers reach this process. */
+    String internetAddress() {
+        return isolated ? NETWORK + 100 : "127.0.0.100";
+    }
+
+    /** Returns a server that does not run yet; {@code number} ends its address. */
+    DemoServer server(String name, String zone, int number) {
+        return isolated
+                ? new DemoServer(name, zone, NETWORK + number, NodePorts.DEFAULT_BASE, directory.resolve(name))
+                : new DemoServer(name, zone, LOOPBACK, freePorts(), directory.resolve(name));
+    }
+
+    /** Returns the first of ten ports that are free on loopback. */
+    synchronized int freePorts() {
+        while (nextPort < 32_000) {
+            int first = nextPort;
+            nextPort += PORTS_PER_SERVER;
+            if (IntStream.range(first, nextPort).allMatch(port -> PreflightChecks.free(LOOPBACK, port))) {
+                return first;
+            }
+        }
+        throw failed("The demo finds no free ports on " + LOOPBACK + ".");
+    }
+
+    /** Starts a server, which runs {@code covey} with these arguments and this standard input. */
+    Process boot(DemoServer server, List<String> arguments, String input) throws IOException {
+        DurableFiles.createDirectories(server.directory());
+        DurableFiles.delete(server.data().ready());
+        ProcessBuilder builder =
+                isolated ? script("isolated_server", server.name(), server.address()) : script("plain_server");
+        builder.command().addAll(arguments);
+        return start(builder, server.directory(), Redirect.appendTo(server.log().toFile()), input);
+    }
+
+    /** Kills a server's processes. Its network stays and refuses connections, so the other servers notice at once. */
+    void kill(DemoServer server, Process booted) throws IOException {
+        if (isolated) {
+            run("keep_network", String.valueOf(booted.pid()));
+        }
+        run("end", server.directory().toString());
+    }
+
+    /** Kills a server after cutting its link, so that the other servers hear nothing. On loopback it only kills. */
+    void powerOff(DemoServer server) throws IOException {
+        if (isolated) {
+            run("ip", "link", "set", "dev", server.name(), "down");
+        }
+        run("end", server.directory().toString());
+    }
+
+    /** Starts a function of the script or any program, with its output in a file of the demo's directory. */
+    Process start(String log, String input, List<String> words) throws IOException {
+        Redirect output = Redirect.to(directory.resolve(log).toFile());
+        return start(script(words.toArray(String[]::new)), directory, output, input);
+    }
+
+    private static Process start(ProcessBuilder builder, Path where, Redirect output, String input) throws IOException {
+        Process process = builder.directory(where.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(output)
+                .start();
+        try (var in = process.getOutputStream()) {
+            in.write(input.getBytes(StandardCharsets.UTF_8));
+        }
+        return process;
+    }
+
+    /** Runs a function of the script or any program to its end. */
+    void run(String... words) throws IOException {
+        Process process = start(script(words), directory, Redirect.PIPE, "");
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (process.onExit().join().exitValue() != 0) {
+            throw failed("'%s' failed: %s".formatted(String.join(" ", words), output.strip()));
+        }
+    }
+
+    /** In a session of its own, a process gets no Ctrl-C: the guard ends all of them. */
+    private ProcessBuilder script(String... words) {
+        List<String> command = new ArrayList<>(List.of("setsid", "sh", script.toString()));
+        command.addAll(List.of(words));
+        return new ProcessBuilder(command).directory(new File("/"));
+    }
+
+    @Override
+    public void close() throws IOException {
+        guard.getOutputStream().close();
+        if (guard.onExit().join().exitValue() != 0) {
+            throw failed("Cannot remove all of the demo. Delete %s yourself.".formatted(directory));
+        }
+    }
+}

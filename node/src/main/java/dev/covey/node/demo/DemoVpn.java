@@ -1,0 +1,58 @@
+package dev.covey.node.demo;
+
+import dev.covey.runtime.task.TaskRunner;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** Sets up the demo's VPN: one route, an inbound on each worker, and users whose apps run. */
+record DemoVpn(DemoMachine machine, DemoCluster cluster, DemoTraffic traffic, DemoProgress progress) {
+
+    private static final List<String> USERS = List.of("anna", "ben", "carla", "dmitri", "elif", "farid");
+    private static final String ROUTE = "Europe";
+    private static final int HTTPS = 443;
+
+    /** Returns when every user has downloaded something. */
+    void start(Path xray, DemoInternet internet, TaskRunner tasks) throws IOException {
+        cluster.post("routes", Map.of("name", ROUTE, "algorithm", "roundRobin"));
+        cluster.firstWorkers().forEach(worker -> createInbound(worker, internet));
+        USERS.forEach(user -> cluster.post("users", Map.of("name", user, "dataLimitBytes", 500_000_000_000L)));
+        progress.until(
+                "the inbounds are active",
+                () -> cluster.get("routes/" + ROUTE).at("/status/live").asInt(0)
+                        == cluster.firstWorkers().size());
+        int port = machine.freePorts();
+        for (String user : USERS) {
+            String link = progress.retry(() -> cluster.get("users/" + user + "/link"))
+                    .path("subscriptionUrl")
+                    .asString();
+            var account = new DemoVpnApp.Account(user, URI.create(link).getPath(), port++);
+            new DemoVpnApp(account, xray, machine, cluster, traffic, internet).start(tasks);
+        }
+        long started = traffic.nanos();
+        progress.await(USERS.size() + " users download through 3 inbounds", () -> traffic.isServedSince(started));
+    }
+
+    private void createInbound(DemoServer worker, DemoInternet internet) {
+        String zone = worker.zone();
+        cluster.post(
+                "inbounds",
+                Map.of(
+                        "name",
+                        zone.substring(0, 1).toUpperCase(Locale.ROOT) + zone.substring(1),
+                        "node",
+                        worker.name(),
+                        "route",
+                        ROUTE,
+                        "port",
+                        machine.isIsolated() ? HTTPS : worker.ports().inbound(),
+                        "masquerade",
+                        internet.masquerade().address(),
+                        // Users reach only public addresses unless their inbound allows more.
+                        "allowedNetworks",
+                        List.of(machine.internetAddress())));
+    }
+}
