@@ -1,13 +1,15 @@
 // Takes pictures of every page: node scripts/shots.mjs [--base URL] [--out DIR] [--only A,B]
 // [--size wide,phone] [--theme light,dark] [--node NAME] [--inbound NAME] [--as FILE]
-// By default against `SEED=busy npm run preview`. For people to look at, and for the docs.
+// By default against `SEED=busy npm run preview`; with COVEY_DEMO_LINK set, against `covey demo`.
+// For people to look at, and for the docs (`./dev screenshots`).
 import { mkdir } from "node:fs/promises";
 import { parseArgs } from "node:util";
 import { chromium } from "@playwright/test";
 
+const demoLink = process.env.COVEY_DEMO_LINK;
 const { values: options } = parseArgs({
   options: {
-    base: { type: "string", default: "http://localhost:4173" },
+    base: { type: "string", default: demoLink ?? "http://localhost:4173" },
     out: { type: "string", default: "target/shots" },
     only: { type: "string" },
     user: { type: "string", default: "admin" },
@@ -32,7 +34,7 @@ const PAGES = [
   ["instances", "/clusters/self/instances"],
   ["instance", "/clusters/self/instances/database"], // with SEED=guests
   ["clusters", "/elastic"],
-  ["cluster", "/elastic/shop"], // with SEED=elastic
+  ["cluster", "/elastic/shop?period=10m"], // with SEED=elastic
   ["cluster-logs", "/elastic/shop?tab=logs"], // with SEED=elastic
   ["volumes", "/clusters/self/volumes"],
   ["volume", "/clusters/self/volumes/database-root"], // with SEED=guests
@@ -98,12 +100,14 @@ async function shoot(size, viewport, colorScheme) {
       console.error("console:", m.text(), m.location().url);
     }
   });
-  await page.goto("/");
-  await page.getByLabel("Password").waitFor();
-  await save(page, "login", size, colorScheme);
-  await page.getByLabel("Administrator").fill(options.user);
-  await page.getByLabel("Password").fill(options.password);
-  await page.getByRole("button", { name: "Log in" }).click();
+  await page.goto(demoLink ?? "/");
+  if (demoLink === undefined) {
+    await page.getByLabel("Password").waitFor();
+    await save(page, "login", size, colorScheme);
+    await page.getByLabel("Administrator").fill(options.user);
+    await page.getByLabel("Password").fill(options.password);
+    await page.getByRole("button", { name: "Log in" }).click();
+  }
   await page.getByTitle("Changes are shown as they happen.").waitFor();
   for (const [name, path, extra] of PAGES) {
     if (options.only === undefined || options.only.split(",").includes(name)) {
@@ -117,7 +121,8 @@ async function shoot(size, viewport, colorScheme) {
 async function visit(page, path, extra) {
   await page.goto(path);
   await page.getByTitle("Changes are shown as they happen.").waitFor();
-  await page.waitForTimeout(900);
+  // The map draws its small charts from what arrives while it is open.
+  await page.waitForTimeout(demoLink === undefined ? 900 : 20_000);
   if (extra?.inspect) {
     const card = page.getByRole("button", { name: extra.inspect, exact: true }).first();
     await card.focus();

@@ -1,0 +1,37 @@
+# shellcheck shell=bash
+# Makes the documents' pictures of the console from a running `covey demo`. Expects $root.
+
+# The pages of console/scripts/shots.mjs that the documents show, each with its file's name.
+pictures=(map:console cluster:demo-site)
+
+find_chromium() { command -v "${CHROMIUM:-chromium-headless-shell}" || command -v chromium; }
+
+dev_screenshots() {
+    local node facts picture shots=$root/build/screenshots
+    is_root || die "The pictures show the demo's site, so they need root."
+    CHROMIUM=$(find_chromium || { apt_install chromium >&2 && find_chromium; }) ||
+        die "The pictures need Chromium."
+    export CHROMIUM
+    have podman && have haproxy && have busybox || apt_install podman runc haproxy busybox-static
+    node=$(find_node || get_node) && in_console || return 1
+
+    coproc demo { exec "$root/covey" demo -o json; }
+    # shellcheck disable=SC2154,SC2064 # coproc sets it
+    trap "kill $demo_PID 2>/dev/null; wait" EXIT
+    read -r facts <&"${demo[0]}" || die "The demo did not start."
+    [[ $facts == *'"leftOut":[]'* ]] || die "The demo has left something out: ${facts#*leftOut}"
+    [[ $facts =~ \"console\":\"([^\"]*) ]] || die "The demo has printed no link."
+    # The charts should have something to show.
+    say "letting the demo run for ${COVEY_SCREENSHOTS_AFTER:=90} seconds"
+    sleep "$COVEY_SCREENSHOTS_AFTER"
+
+    (
+        cd "$root/console" && IFS=, &&
+            COVEY_DEMO_LINK=${BASH_REMATCH[1]} "$node/node" scripts/shots.mjs --out "$shots" \
+                --size wide --theme light --only "${pictures[*]%:*}"
+    ) || return 1
+    for picture in "${pictures[@]}"; do
+        cp "$shots/${picture%:*}-wide-light.png" "$root/docs/images/${picture#*:}.png" &&
+            say "wrote docs/images/${picture#*:}.png" || return 1
+    done
+}
