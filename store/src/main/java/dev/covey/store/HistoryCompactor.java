@@ -20,7 +20,8 @@ final class HistoryCompactor {
     /** In revisions, each of which may hold a hundred requests. */
     private static final int PRUNE_INTERVAL = 64;
 
-    private static final long GROWTH_BYTES = 8 << 20;
+    /** A compaction reads every key, so it waits until the database has grown by a quarter, and by this much. */
+    private static final long MIN_GROWTH_BYTES = 8 << 20;
 
     /** Old versions of disk rows hardly fill the mirror's history, so a quiet cluster would keep them for months. */
     static final Duration MAX_AGE = Duration.ofHours(6);
@@ -78,7 +79,7 @@ final class HistoryCompactor {
         long bytes = local.client.status().join().getDbSizeInUse();
         long floor = Math.max(local.mirror.keys().floor(), aged);
         smallestBytes = Math.min(smallestBytes, bytes);
-        if (bytes - smallestBytes > GROWTH_BYTES && floor > compactedAt) {
+        if (bytes - smallestBytes > Math.max(MIN_GROWTH_BYTES, smallestBytes / 4) && floor > compactedAt) {
             smallestBytes = bytes;
             compactedAt = floor;
             local.client.compact(floor).join();
