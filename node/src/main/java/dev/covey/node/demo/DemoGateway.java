@@ -76,10 +76,11 @@ final class DemoGateway {
     /** Opens a session as the login page does, and returns an answer that hands it to the browser. */
     private String logIn() throws IOException {
         String body = Json.text(Json.object().put("name", "admin").put("password", password));
-        String request = "POST /v1/session HTTP/1.0\r\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n%s";
+        String request = "POST /v1/session HTTP/1.0\r\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n%s"
+                .formatted(body.length(), body);
         try (Socket master = connectToMaster()) {
             master.setSoTimeout(6 * DemoTraffic.TIMEOUT_MILLIS);
-            master.getOutputStream().write(DemoTraffic.ascii(request.formatted(body.length(), body)));
+            master.getOutputStream().write(DemoTraffic.ascii(request));
             Matcher cookie = COOKIE.matcher(DemoTraffic.head(master.getInputStream()));
             // If the password was changed, the browser gets the login page.
             return "HTTP/1.1 303 See Other\r\nLocation: /clusters/self\r\nContent-Length: 0\r\n"

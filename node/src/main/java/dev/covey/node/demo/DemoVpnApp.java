@@ -5,6 +5,7 @@ import dev.covey.model.json.Json;
 import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
@@ -106,7 +107,7 @@ final class DemoVpnApp {
     }
 
     private Socket connect() throws IOException {
-        var socks = new InetSocketAddress(DemoMachine.LOOPBACK, account.socksPort());
+        var socks = new InetSocketAddress(InetAddress.ofLiteral(DemoMachine.LOOPBACK), account.socksPort());
         Socket socket = new Socket(new Proxy(Proxy.Type.SOCKS, socks));
         socket.connect(internet.downloads().socket().getLocalSocketAddress(), DemoTraffic.TIMEOUT_MILLIS);
         return socket;
