@@ -56,7 +56,7 @@ record ClusterCollector(MetricsPage page, ViewContext views, LinkedClusterCache 
         page.state("covey_cluster_state", "State of the cluster.", status.state());
         page.add(
                 "covey_cluster_warnings",
-                "Warnings that 'covey status' shows.",
+                "Warnings in the cluster's status.",
                 status.warnings().size());
     }
 
