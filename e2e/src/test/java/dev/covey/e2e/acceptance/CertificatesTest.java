@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,6 +27,7 @@ import tools.jackson.databind.JsonNode;
 final class CertificatesTest {
 
     private static final Duration SHORT = Duration.ofSeconds(20);
+    private static final Duration IN_USE = Duration.ofSeconds(10);
     private static final String DATA = "/var/lib/covey";
 
     @Test
@@ -56,21 +57,16 @@ final class CertificatesTest {
             cluster.join(four, "worker");
             until("all have shown theirs", () -> keys().size() == 4 && state("console") == 3);
 
-            awaitExpiryOfIdleConnections();
-            Set<String> lines = lines();
             Map<String, String> before = keys();
-            machines.covey(one, "cert rotate --all");
+            withoutEndingAConnection(one, "cert rotate --all");
             assertThat(keys().values()).doesNotContainAnyElementsOf(before.values());
-            assertThat(lines()).as("no connection ended").containsAll(lines);
 
             machines.covey(two, "route create forwarded-with-the-new-key");
 
-            assertThat(machines.covey(two, "cert rotate --database")).contains("the database's key is now");
-            assertThat(lines()).as("no connection ended").containsAll(lines);
+            assertThat(withoutEndingAConnection(two, "cert rotate --database")).contains("the database's key is now");
 
             String string = machines.value(one, "join-info");
-            machines.covey(one, "cert rotate --ca");
-            assertThat(lines()).as("no connection ended").containsAll(lines);
+            withoutEndingAConnection(one, "cert rotate --ca");
             assertThat(items("authority"))
                     .extracting(i -> i.path("state").asString())
                     .containsExactlyInAnyOrder("valid", "revoked");
@@ -165,30 +161,30 @@ final class CertificatesTest {
             return Json.readTree(Json.utf8(machines.covey(one, command + " -o json")));
         }
 
-        /** Masters close their idle connections to each other within a minute, with or without a rotation. */
-        private void awaitExpiryOfIdleConnections() {
-            long began = System.nanoTime();
-            long pastExpiryMillis = 75_000;
-            String list = "ss -Htni state established '( sport = :8444 or sport = :8445 )'";
-            Pattern silence = Pattern.compile(" lastrcv:(\\d+)");
-            until("each connection has expired, been used or outlived the expiry", () -> {
-                long waitedMillis = (System.nanoTime() - began) / 1_000_000;
-                return Stream.of(one, two, three)
-                        .flatMap(master -> silence.matcher(master.run(list)).results())
-                        .mapToLong(found -> Long.parseLong(found.group(1)))
-                        .allMatch(silentMillis -> silentMillis < waitedMillis || silentMillis > pastExpiryMillis);
-            });
+        /** Masters close idle connections to each other after a minute in any case, so only those in use count. */
+        private String withoutEndingAConnection(LabHost host, String command) {
+            Set<String> inUse = connections(IN_USE.toMillis());
+            // Four sessions, and two streams of etcd in each direction between any two masters.
+            assertThat(inUse).hasSizeGreaterThanOrEqualTo(16);
+            String printed = machines.covey(host, command);
+            assertThat(connections(Long.MAX_VALUE)).as("no connection ended").containsAll(inUse);
+            return printed;
         }
 
-        /** Agents' sessions and Raft's connections, by their ends. */
-        private Set<String> lines() {
-            Set<String> all = new TreeSet<>();
-            for (LabHost master : List.of(one, two, three)) {
-                String found = master.run(
-                        "ss -Htn state established '( sport = :8444 or sport = :8445 )' |" + " awk '{print $3, $4}'");
-                found.lines().forEach(all::add);
-            }
-            return all;
+        /** Agents' sessions and Raft's connections that were silent for less than a time, by their ends. */
+        private Set<String> connections(long silentMillis) {
+            String list = "ss -HOtni state established '( sport = :8444 or sport = :8445 )'";
+            return Stream.of(one, two, three)
+                    .flatMap(master -> master.run(list).lines())
+                    .filter(line -> Math.min(millis(line, "lastsnd"), millis(line, "lastrcv")) < silentMillis)
+                    .map(line -> String.join(" ", List.of(line.split("\\s+")).subList(2, 4)))
+                    .collect(Collectors.toSet());
+        }
+
+        /** ss leaves out a time of 0. */
+        private static long millis(String line, String name) {
+            Matcher found = Pattern.compile(" " + name + ":(\\d+)").matcher(line);
+            return found.find() ? Long.parseLong(found.group(1)) : 0;
         }
     }
 }
