@@ -97,15 +97,20 @@ final class CertificatesTest {
                             == 1);
         }
 
-        /** A stranger who has the worker's key holds a connection to each port of each master. */
+        /** A stranger who has the worker's key holds a connection to the API and the agents' port of each master. */
         private void nothingStaysOpen() {
             four.run("cp %s/pki/node.crt %1$s/pki/node.key /root".formatted(DATA));
+            // The database's port takes no worker's certificate at all.
+            assertThat(four.tried(SHORT, client(one, 8445) + " </dev/null 2>&1"))
+                    .contains("alert certificate unknown");
             // The agents' port comes last, because it closes a connection without calls after 15 s.
-            for (int port : new int[] {8443, 8445, 8444}) {
+            for (int port : new int[] {8443, 8444}) {
                 List.of(one, two, three).forEach(master -> hold(master, port));
             }
             String open = "pgrep -c openssl";
-            until("they are open", () -> four.tried(SHORT, open).strip().equals("9"));
+            String answered = "find /root -name 'answer-*' -size +0 | wc -l";
+            until("each has an answer", () -> four.run(answered).strip().equals("6"));
+            assertThat(four.run(open).strip()).isEqualTo("6");
             machines.covey(one, "node remove four --yes --force");
             long since = System.nanoTime();
             until("all have ended", () -> four.tried(SHORT, open).strip().equals("0"));
@@ -117,19 +122,24 @@ final class CertificatesTest {
                     .allSatisfy(i -> assertThat(i.path("state").asString()).isEqualTo("revoked"));
         }
 
-        /** As far as each protocol wants it, so that it is not ended for want of a word. */
+        /** Speaks enough of the port's protocol to get an answer and to stay connected. */
         private void hold(LabHost master, int port) {
             String words = port == 8443
                     ? "GET /healthz HTTP/1.1\\r\\nHost: x\\r\\n\\r\\n"
                     : "PRI * HTTP/2.0\\r\\n\\r\\nSM\\r\\n\\r\\n\\0\\0\\0\\4\\0\\0\\0\\0\\0";
+            String name = master.name() + "-" + port;
             four.start(
-                    "held-%s-%d".formatted(master.name(), port),
-                    "bash -c \"{ printf '%s'; sleep 600; } | openssl s_client -quiet -connect %s:%d %s -cert /root/node.crt -key /root/node.key\""
-                            .formatted(
-                                    words,
-                                    master.address(),
-                                    port,
-                                    port == 8443 ? "" : "-alpn h2 -servername " + TestMachines.serverName(master)));
+                    "held-" + name,
+                    "bash -c \"{ printf '%s'; sleep 600; } | %s >/root/answer-%s\""
+                            .formatted(words, client(master, port), name));
+        }
+
+        private static String client(LabHost master, int port) {
+            return "openssl s_client -quiet -connect %s:%d %s -cert /root/node.crt -key /root/node.key"
+                    .formatted(
+                            master.address(),
+                            port,
+                            port == 8443 ? "" : "-alpn h2 -servername " + TestMachines.serverName(master));
         }
 
         private List<JsonNode> items(String use) {
