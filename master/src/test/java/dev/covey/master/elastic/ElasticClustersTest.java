@@ -91,8 +91,8 @@ final class ElasticClustersTest {
                         .json()
                         .path("stepSeconds")
                         .asInt())
-                .isEqualTo(240);
-        for (String bad : List.of("0", "86401", "-1", "hour")) {
+                .isEqualTo(300);
+        for (String bad : List.of("0", "604801", "-1", "hour")) {
             assertThat(root.get(metrics + "?seconds=" + bad).status()).as(bad).isEqualTo(400);
         }
         assertThat(root.get(CLUSTERS + "/none/none/history").status()).isEqualTo(404);
