@@ -128,3 +128,18 @@ test("a user can be edited with the keyboard alone, starting at the login", asyn
   await expect(dialogOf(page)).toBeHidden();
   await expect(name).toBeFocused();
 });
+
+test("a page that cannot be fetched offers a reload", async ({ page, enter }) => {
+  await enter("/");
+  // React reports the error that the page then shows.
+  page.removeAllListeners("console");
+  await page.route("**/assets/UsersPage-*", (route) => route.abort());
+  await page
+    .getByRole("navigation")
+    .getByRole("link", { name: /^Users/ })
+    .click();
+  await expect(page.getByText("This page could not be shown")).toBeVisible();
+  await page.unrouteAll();
+  await page.getByRole("button", { name: "Reload" }).click();
+  await expect(page.getByRole("table", { name: "Users" })).toBeVisible();
+});

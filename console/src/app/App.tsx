@@ -5,6 +5,7 @@ import { BrowserRouter, useLocation } from "react-router";
 import { linked, pagesOf } from "~/api/paths";
 import { OIDC_PAGE, OidcReturn } from "~/pages/login/OidcLogin";
 import { ToastList } from "~/ui/ToastList";
+import { FailedPage } from "./FailedPage";
 import { Gate } from "./Gate";
 
 const QUERIES = {
@@ -27,7 +28,9 @@ export function App() {
     <CSPProvider disableStyleElements>
       <QueryClientProvider client={client}>
         <BrowserRouter basename={linked === undefined ? "/" : pagesOf(linked)}>
-          <FirstPage />
+          <FailedPage>
+            <FirstPage />
+          </FailedPage>
         </BrowserRouter>
         <ToastList />
       </QueryClientProvider>
