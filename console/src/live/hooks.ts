@@ -50,12 +50,13 @@ export function useItem<K extends KindName>(kind: K, id: string | undefined): Ki
   );
 }
 
-/** The metrics of one node. Only its callers rerender each second. */
+/** The metrics of one node, unless it is lost. Only its callers rerender each second. */
 export function useHistory(node: string): History | undefined {
   const { store } = useLive();
   const topic = `metrics:${node}`;
   const subscribe = useCallback((f: () => void) => store.subscribe(topic, f), [store, topic]);
-  return useSyncExternalStore(subscribe, () => store.history(node));
+  const lost = useItem("nodes", node)?.status.state === "Lost";
+  return useSyncExternalStore(subscribe, () => (lost ? undefined : store.history(node)));
 }
 
 const names = new Intl.Collator("en", { numeric: true, sensitivity: "base" });

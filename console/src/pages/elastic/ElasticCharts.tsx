@@ -1,4 +1,5 @@
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
+import { useState } from "react";
 import { call } from "~/api/client";
 import { apiPath } from "~/api/paths";
 import { asProblem } from "~/api/problem";
@@ -15,12 +16,18 @@ import { useParam } from "~/util/useParam";
 import styles from "./Elastic.module.css";
 import type { ElasticCluster } from "./elastic";
 
+const NEW_MILLIS = 30 * 60_000;
+
 const compact = new Intl.NumberFormat("en", { notation: "compact", maximumSignificantDigits: 3 });
 
 /** Charts an elastic cluster's size, load, requests and errors. */
 export function ElasticCharts({ cluster }: { cluster: ElasticCluster }) {
   const [chosen, choose] = useParam("period", { replace: true });
-  const { value, seconds } = PERIODS.find((each) => each.value === chosen) ?? PERIODS[1];
+  // A new cluster would fill only the edge of an hour.
+  const [usual] = useState(() =>
+    Date.now() - Date.parse(cluster.createdAt) < NEW_MILLIS ? PERIODS[0] : PERIODS[1],
+  );
+  const { value, seconds } = PERIODS.find((each) => each.value === chosen) ?? usual;
   const { data, error } = useQuery({
     queryKey: ["elastic-metrics", cluster.id, seconds],
     queryFn: ({ signal }) =>

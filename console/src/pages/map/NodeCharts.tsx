@@ -30,7 +30,7 @@ export function NodeCharts(props: { node: string; worker: boolean }) {
 function LiveCharts(props: { node: string; worker: boolean }) {
   const history = useHistory(props.node);
   if (history === undefined) {
-    return <p className={styles["sub"]}>This server has not reported metrics yet.</p>;
+    return <p className={styles["sub"]}>This server reports no metrics now.</p>;
   }
   const { latest } = history;
   const traffic = latest.rxBytesPerSecond + latest.txBytesPerSecond;

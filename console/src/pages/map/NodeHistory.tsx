@@ -7,7 +7,7 @@ import { refreshMillis, stepsOf } from "~/ui/chartPeriods";
 import { Notice } from "~/ui/Notice";
 import { Skeleton } from "~/ui/Skeleton";
 import { TimeChart } from "~/ui/TimeChart";
-import { bytes, percent, rate } from "~/util/bytes";
+import { binary, percent, rate } from "~/util/bytes";
 import styles from "./panel.module.css";
 
 interface Measurement {
@@ -21,8 +21,8 @@ const MEASUREMENTS: readonly Measurement[] = [
   { title: "Traffic", field: "bytesPerSecond", format: rate, least: 1000 },
   { title: "CPU", field: "cpu", format: percent, least: 1 },
   { title: "Users online", field: "online", format: (n) => `${Math.round(n)}`, least: 2 },
-  { title: "Memory", field: "memoryUsedBytes", format: bytes, least: 1000 },
-  { title: "Disk", field: "diskUsedBytes", format: bytes, least: 1000 },
+  { title: "Memory", field: "memoryUsedBytes", format: binary, least: 1000 },
+  { title: "Disk", field: "diskUsedBytes", format: binary, least: 1000 },
 ];
 
 /** Charts what the masters remember of a node, also while it is lost. */

@@ -33,6 +33,7 @@ export function NotificationsButton() {
     problems.some((p) => p.tone === "bad") || unread.some((e) => e.severity === "alarm");
   const name = count === 0 ? "Notifications" : `Notifications, ${plural(count, "problem")}`;
   const incidents = unreadOf(events, before);
+  const latest = withoutRepeats(events).filter((e) => !incidents.some(({ id }) => id === e.id));
 
   function change(next: boolean) {
     setOpen(next);
@@ -83,7 +84,7 @@ export function NotificationsButton() {
               {problems.length > 0 ? <ConcernList groups={problems} /> : null}
               {incidents.length > 0 ? <EventList events={incidents} newerThan={before} /> : null}
               <h3 className={styles["part"]}>Latest</h3>
-              <EventList events={withoutRepeats(events).slice(0, LATEST)} />
+              <EventList events={latest.slice(0, LATEST)} />
             </section>
           </Popover.Popup>
         </Popover.Positioner>

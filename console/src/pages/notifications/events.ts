@@ -19,6 +19,7 @@ const ENDS_WITH_ITS_CAUSE: ReadonlySet<string> = new Set([
   "instance_moved",
   "instance_replaced",
   "link_down",
+  "master_swap",
   "node_lost",
   "node_slow",
   "split_list_failed",

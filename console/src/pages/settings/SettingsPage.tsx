@@ -132,5 +132,5 @@ function OwnLogin() {
 
 /** Scrolls the current tab into view: on a phone, the tabs are wider than the page. */
 function scrollIntoView(tab: HTMLElement | null) {
-  tab?.scrollIntoView({ block: "nearest" });
+  tab?.scrollIntoView({ block: "nearest", inline: "center" });
 }

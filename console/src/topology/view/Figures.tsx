@@ -9,7 +9,7 @@ import styles from "./Figures.module.css";
 export function Figures(props: { node: string }) {
   const history = useHistory(props.node);
   if (history === undefined) {
-    return <p className={styles["none"]}>No metrics yet</p>;
+    return <p className={styles["none"]}>No live metrics</p>;
   }
   const { latest } = history;
   const memory = latest.memoryTotalBytes > 0 ? latest.memoryUsedBytes / latest.memoryTotalBytes : 0;

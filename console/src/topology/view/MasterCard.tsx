@@ -30,7 +30,7 @@ export function MasterCard(props: CardProps & { node: Node }) {
         {node.zone ? <span> · {node.zone}</span> : null}
       </p>
       <p className={styles["line"]}>
-        {history ? `CPU ${percent(history.latest.cpu)}` : "No metrics yet"}
+        {history ? `CPU ${percent(history.latest.cpu)}` : "No live metrics"}
         {node.status.version ? <span> · {node.status.version}</span> : null}
       </p>
     </article>
