@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * The target of an HTTP request: decoded path segments and query parameters (RFC 3986). Ambiguous input is rejected:
@@ -22,6 +23,7 @@ public record RequestTarget(String path, String rawQuery, List<String> segments,
 
     private static final int MAX_LENGTH = 8192;
     private static final int MAX_PARAMETERS = 32;
+    private static final Pattern FOLDER = Pattern.compile("/[a-z]+/");
 
     /** Copies the collections. */
     public RequestTarget {
@@ -65,7 +67,8 @@ public record RequestTarget(String path, String rawQuery, List<String> segments,
     }
 
     private static List<String> segments(String path) {
-        String inner = path.substring(1);
+        // People type "/docs/".
+        String inner = path.substring(1, path.length() - (FOLDER.matcher(path).matches() ? 1 : 0));
         if (inner.isEmpty()) {
             return List.of();
         }

@@ -63,6 +63,7 @@ final class DocumentationSiteTest {
         assertThat(script.header("Content-Encoding")).isEqualTo("gzip");
         assertThat(script.header("Cache-Control")).startsWith("private");
         assertThat(viewer.get("/docs").header("Location")).isEqualTo("/docs/introduction.html");
+        assertThat(viewer.get("/docs/").header("Location")).isEqualTo("/docs/introduction.html");
     }
 
     @Test
@@ -84,7 +85,7 @@ final class DocumentationSiteTest {
         root.patch("/v1/admins/victor", "{\"role\":\"reseller\"}");
         TestApiClient forger = nobody.with("Authorization", "Bearer forged");
         for (TestApiClient client : List.of(nobody, forger, browser("ben", temporary), viewer())) {
-            for (String path : List.of("", "/vpn", "/vpn.html", "/" + SEARCH)) {
+            for (String path : List.of("", "/", "/vpn", "/vpn.html", "/" + SEARCH)) {
                 TestApiClient.Answer docs = client.get("/docs" + path);
                 TestApiClient.Answer other = client.get("/other" + path);
                 assertThat(docs.status()).as(path).isEqualTo(other.status());
