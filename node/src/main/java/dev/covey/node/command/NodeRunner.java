@@ -121,13 +121,13 @@ final class NodeRunner {
         requireNode(directory);
         SystemService service = SystemService.of(InstallDirectory.find(), directory.root());
         Optional<String> holder = directory.holder();
+        if (holder.isPresent() && !service.installed()) {
+            throw new ProblemException(new Problem.Conflict(
+                    "already_running",
+                    "Cannot start %s as a service: process %s runs from it. Stop that one first."
+                            .formatted(directory.root(), holder.get())));
+        }
         if (holder.isEmpty() || restart || !SystemService.runs(InstallDirectory.find(), holder.get())) {
-            if (holder.isPresent() && !service.installed()) {
-                throw new ProblemException(new Problem.Conflict(
-                        "already_running",
-                        "Cannot start %s as a service: process %s runs from it. Stop that one first."
-                                .formatted(directory.root(), holder.get())));
-            }
             service.install();
         }
         awaitReady(directory);
