@@ -130,7 +130,8 @@ public final class DemoCommand implements Callable<Integer> {
         if (output().isMachineReadable()) {
             output().document(facts.put("dataDirectory", data.toString()));
         } else {
-            row("dataDirectory", "Command line", "export COVEY_DATA_DIR=" + data);
+            String sudo = System.getenv("SUDO_USER") == null ? "" : "sudo ";
+            row("dataDirectory", "Command line", sudo + "./covey status --data-dir " + data);
             facts.withArray("leftOut").forEach(part -> output().note("Left out: " + part.asString()));
         }
         return new DemoTour(machine, cluster, site, traffic, progress, output());

@@ -110,8 +110,9 @@ record DemoTour(
     }
 
     private void cutPower() throws IOException {
-        JsonNode node =
-                worker(Comparator.comparingInt(each -> each.at("/live/online").asInt(0)));
+        JsonNode node = worker(Comparator.<JsonNode>comparingInt(
+                        each -> each.at("/live/instances").size())
+                .thenComparingInt(each -> each.at("/live/online").asInt(0)));
         DemoServer worker = cluster.server(node);
         machine.powerOff(worker);
         progress.report(worker.name() + (machine.isIsolated() ? " has lost power" : " and its Xray are killed"));
