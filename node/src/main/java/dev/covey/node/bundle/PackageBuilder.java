@@ -109,7 +109,9 @@ public final class PackageBuilder {
                 packed();
             }
         } catch (IOException | ProblemException e) {
-            LOG.warn("Cannot package the program for other servers yet: {}", e.getMessage());
+            if (!Thread.currentThread().isInterrupted()) {
+                LOG.warn("Cannot package the program for other servers yet: {}", e.getMessage());
+            }
         }
     }
 

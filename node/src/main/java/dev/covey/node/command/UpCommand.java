@@ -122,7 +122,8 @@ final class UpCommand implements Runnable {
         new WelcomeBanner(client, output).print(node, password);
         // These come last, because the QR code pushes earlier lines off the screen.
         if (!"root".equals(System.getProperty("user.name"))) {
-            output.note("Only root gets port 443, the firewall, private networks for instances and a start at boot.");
+            output.note("Only root gets port 443, the firewall, private networks and a start at boot;"
+                    + " with sudo, this makes a second cluster.");
         }
         steps.remarks().forEach(output::note);
     }

@@ -46,6 +46,9 @@ final class WelcomeBanner {
         link.ipv6().ifPresent(host -> row("ipv6Console", "  (IPv6)", console(node, host)));
         if (!password.isEmpty()) {
             row("login", "Log in as", "admin, " + password);
+            if (!trusted(node)) {
+                lines(INDENT + "Your browser will warn of the certificate, which the cluster has made itself.");
+            }
         }
         firstUser(node);
         joinCommand();
@@ -63,7 +66,7 @@ final class WelcomeBanner {
             TaskRunner.pause(Duration.ofMillis(200));
             links = client.get(path).json();
         }
-        if (links.path("links").isEmpty()) {
+        if (links.path("links").isEmpty() && firstInbounds().findAny().isPresent()) {
             output.note("No worker serves an inbound yet; see 'covey inbound list'.");
             firstInbounds()
                     .map(inbound -> inbound.at("/status/why").asString(""))

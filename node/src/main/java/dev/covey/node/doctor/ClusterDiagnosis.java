@@ -122,7 +122,7 @@ final class ClusterDiagnosis {
         status.put(
                 "why",
                 absent
-                        ? "Nothing can be changed without quorum. Workers keep serving users."
+                        ? "Nothing can be changed without quorum. Workers that run keep serving users."
                                 + " Configuration files are read-only."
                         : "No master with quorum answers this machine. Configuration files are" + " read-only here.");
         status.putArray("warnings");

@@ -46,7 +46,7 @@ record NodeChecks(ClusterObservation seen) {
     private CheckResult process() {
         if (!seen.self().running()) {
             return CheckResult.bad(
-                    "process", "does not run", "Start it: 'systemctl start covey', or 'covey up --service'.");
+                    "process", "does not run", "Start it: 'covey up', or 'systemctl start covey' if it is a service.");
         }
         return seen.self().hung()
                 ? CheckResult.bad(

@@ -41,8 +41,7 @@ record QuorumVerdict(State state, String summary, String remedy) {
         boolean allStopped =
                 !seen.replies().isEmpty() && seen.replies().keySet().stream().allMatch(seen::stopped);
         return allStopped
-                ? new QuorumVerdict(
-                        State.ABSENT, "NO (no master runs)", "Start the masters: 'systemctl start covey' on each.")
+                ? new QuorumVerdict(State.ABSENT, "NO (no master runs)", "Start Covey on each master.")
                 : new QuorumVerdict(
                         State.UNKNOWN,
                         "unknown (no master answers this machine)",

@@ -2,6 +2,7 @@ package dev.covey.node.support;
 
 import dev.covey.model.json.Json;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -35,6 +36,9 @@ final class BundleWriter {
         String content;
         try {
             content = redacted.call();
+        } catch (NoSuchFileException e) {
+            missing.add(name + ": this node has no such file");
+            return false;
         } catch (Exception e) {
             missing.add(name + ": " + redactor.redact(e instanceof IOException ? e.toString() : "" + e.getMessage()));
             return false;
