@@ -9,6 +9,10 @@ mount --make-rprivate /
 mkdir -p "$dir/upper" "$dir/work" "$dir/merged"
 mount -t overlay overlay -o "lowerdir=/,upperdir=$dir/upper,workdir=$dir/work" "$dir/merged"
 cd "$dir/merged"
+# A cluster that the developer runs on the machine must not show through.
+for own in var/lib/covey etc/cron.d/covey* etc/systemd/system/{,*.wants/}covey*.service; do
+    [ -e "$dir/upper/$own" ] || [ -L "$dir/upper/$own" ] || rm -rf "./$own"
+done
 mount -t proc proc proc
 mount --rbind /dev dev
 mount --rbind /sys sys
