@@ -25,5 +25,5 @@ test("a node's charts show the master's history for up to a week", async ({
   await expect(chart("Traffic")).toContainText("Average 16 Mbit/s");
   await page.getByRole("button", { name: "1 week" }).click();
   await expect(page).toHaveURL(/period=1w/);
-  await expect(chart("Disk")).toContainText(/Average \d.* GB.*\d+ [A-Z][a-z]+now/);
+  await expect(chart("Disk")).toContainText(/Average \d.* GiB.*\d+ [A-Z][a-z]+now/);
 });

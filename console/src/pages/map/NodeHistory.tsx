@@ -15,14 +15,19 @@ interface Measurement {
   field: Exclude<keyof History["points"][number], "at">;
   format(value: number): string;
   least: number;
+  /** Values are charted in this unit, so that the scale ends at a round number. */
+  unit?: number;
 }
+
+const GIB = 2 ** 30;
+const SIZE = { unit: GIB, least: 0.5, format: (gib: number) => binary(gib * GIB) };
 
 const MEASUREMENTS: readonly Measurement[] = [
   { title: "Traffic", field: "bytesPerSecond", format: rate, least: 1000 },
   { title: "CPU", field: "cpu", format: percent, least: 1 },
   { title: "Users online", field: "online", format: (n) => `${Math.round(n)}`, least: 2 },
-  { title: "Memory", field: "memoryUsedBytes", format: binary, least: 1000 },
-  { title: "Disk", field: "diskUsedBytes", format: binary, least: 1000 },
+  { title: "Memory", field: "memoryUsedBytes", ...SIZE },
+  { title: "Disk", field: "diskUsedBytes", ...SIZE },
 ];
 
 /** Charts what the masters remember of a node, also while it is lost. */
@@ -44,14 +49,14 @@ export function NodeHistory(props: { node: string; worker: boolean; seconds: num
       ) : null}
       {data
         ? MEASUREMENTS.filter(({ field }) => worker || field !== "online").map(
-            ({ field, ...chart }) => (
+            ({ field, unit = 1, ...chart }) => (
               <TimeChart
                 key={field}
                 {...chart}
                 compact
                 from={Date.parse(data.from)}
                 to={Date.parse(data.to)}
-                series={[{ name: "Average", steps: stepsOf(data, (point) => point[field]) }]}
+                series={[{ name: "Average", steps: stepsOf(data, (point) => point[field] / unit) }]}
               />
             ),
           )
