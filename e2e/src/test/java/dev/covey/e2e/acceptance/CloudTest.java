@@ -72,7 +72,7 @@ final class CloudTest {
                     + " --drain 1 --vpn-route pool --masquerade www.example.com --no-wait");
             until("Nova has a server", () -> !userData("crowd-1").isEmpty());
             String script = userData("crowd-1");
-            assertThat(script).contains("COVEY_HOST='203.0.113.", "--node-name 'crowd-1'");
+            assertThat(script).contains("COVEY_HOST='203.0.113.", "--node-name=crowd-1 ");
             // What the server would do when it boots, on this machine.
             server.start("join --node-name crowd-1 " + joinString(script));
             until("it serves", () -> covey.run("route list -o json").contains("\"live\":1"));
