@@ -1,5 +1,7 @@
 package dev.covey.e2e.lab;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.covey.node.fixtures.FreePorts;
 import dev.covey.node.fixtures.ShellRunner;
 import java.io.IOException;
@@ -39,7 +41,8 @@ public final class LocalTestNode implements AutoCloseable {
             node = started;
             Awaitility.await("the node is ready")
                     .atMost(BOUND)
-                    .until(() -> started.output().contains("The node is ready."));
+                    .until(() -> !started.alive() || started.output().contains("The node is ready."));
+            assertThat(started.output()).contains("The node is ready.");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
