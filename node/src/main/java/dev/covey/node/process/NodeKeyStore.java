@@ -48,6 +48,7 @@ final class NodeKeyStore {
     private final ReloadableCredentials member;
     private volatile NodeIdentity current;
     private volatile TrustBundle lastBundle;
+    private volatile TrustBundle everTrusted;
     private volatile List<X509Certificate> console = List.of();
 
     NodeKeyStore(DataDirectory data, NodeFile node, Clock clock, IdGenerator ids) {
@@ -58,6 +59,7 @@ final class NodeKeyStore {
         this.current = directory.load().orElseThrow(() -> missing(data));
         this.masterKeyFiles = new MasterKeyFiles(data.pki());
         this.lastBundle = current.authorities();
+        this.everTrusted = directory.withFormer(current.authorities());
         List<P256Key> keys = Stream.concat(Stream.of(current.key()), directory.pendingKey().stream())
                 .toList();
         this.masterKeys = masterKeyFiles.load(keys, current.authorities());
@@ -80,6 +82,11 @@ final class NodeKeyStore {
     /** Returns the CAs that this node trusts. */
     TrustBundle authorities() {
         return current.authorities();
+    }
+
+    /** Returns those and the replaced ones, by which a client that has missed a rotation still names the cluster. */
+    TrustBundle everTrusted() {
+        return everTrusted;
     }
 
     /** Returns the credentials presented to other nodes, which are swapped on renewal. */
@@ -169,6 +176,7 @@ final class NodeKeyStore {
     private void take(NodeIdentity next) {
         directory.store(next);
         current = next;
+        everTrusted = directory.withFormer(next.authorities());
         member.swap(next.credentials());
     }
 

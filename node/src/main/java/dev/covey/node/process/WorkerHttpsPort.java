@@ -65,7 +65,7 @@ final class WorkerHttpsPort implements AutoCloseable {
                 new ServerNameKeyManager(
                         ReloadingKeyManager.ofHttpsPort(
                                 context.store().member(),
-                                context.store()::authorities,
+                                context.store()::everTrusted,
                                 new ReloadingKeyManager.Strangers(
                                         certificates.shown(), certificates.shown(), _ -> false)),
                         subscriptions.oldLinks()::certificate),

@@ -8,12 +8,15 @@ import dev.covey.pki.x509.PemCodec;
 import dev.covey.pki.x509.TrustBundle;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The directory {@code pki} of a node: {@code node.key}, {@code node.crt}, {@code authorities.crt}, and
- * {@code server.key}, mode 0700 with files of mode 0600; {@code node.key.next} while the key is being replaced. Each
- * file is replaced as a whole; a crash between two leaves a set that fits together. One process uses a directory.
+ * {@code server.key}, mode 0700 with files of mode 0600; {@code node.key.next} while the key is being replaced, and
+ * {@code former-authorities.crt} after a CA was replaced. Each file is replaced as a whole; a crash between two leaves
+ * a set that fits together. One process uses a directory.
  */
 public final class IdentityDirectory {
 
@@ -22,6 +25,7 @@ public final class IdentityDirectory {
     private final Path serverKey;
     private final Path certificate;
     private final Path authorities;
+    private final Path formerAuthorities;
 
     /** Opens the directory, creating it if necessary. */
     public IdentityDirectory(Path directory) {
@@ -31,6 +35,7 @@ public final class IdentityDirectory {
         serverKey = directory.resolve("server.key");
         certificate = directory.resolve("node.crt");
         authorities = directory.resolve("authorities.crt");
+        formerAuthorities = directory.resolve("former-authorities.crt");
     }
 
     /** Returns the node's key, generating and storing it on first use. */
@@ -95,12 +100,30 @@ public final class IdentityDirectory {
                 && pendingKey().filter(k -> pin.equals(k.pin())).isEmpty()) {
             throw new IllegalArgumentException("the identity is for another key");
         }
+        TrustBundle known = withFormer(load().map(NodeIdentity::authorities).orElse(identity.authorities()));
+        List<X509Certificate> former = known.certificates().stream()
+                .filter(each -> !identity.authorities().certificates().contains(each))
+                .toList();
+        if (!former.isEmpty()) {
+            SecretFile.write(formerAuthorities, PemCodec.text(former));
+        }
         // Trust both the old and the new CA while the certificate is replaced, so that it still
         // verifies after a crash between these steps.
         SecretFile.write(authorities, withOld(identity.authorities()).pem());
         SecretFile.write(certificate, PemCodec.text(identity.chain()));
         promoteNextKey(identity.certificate());
         SecretFile.write(authorities, identity.authorities().pem());
+    }
+
+    /** Adds the CAs that this node no longer trusts, newest first, as far as a bundle has room for them. */
+    public TrustBundle withFormer(TrustBundle trusted) {
+        List<X509Certificate> former = SecretFile.readText(formerAuthorities, PemCodec.MAX_LENGTH)
+                .map(PemCodec::certificates)
+                .orElse(List.of());
+        return new TrustBundle(Stream.concat(trusted.certificates().stream(), former.stream())
+                .distinct()
+                .limit(TrustBundle.MAX_CERTIFICATES)
+                .toList());
     }
 
     /** Deletes the certificate, keys and trust bundle after the node has left its cluster. */
@@ -110,6 +133,7 @@ public final class IdentityDirectory {
         SecretFile.delete(nextKey);
         SecretFile.delete(serverKey);
         SecretFile.delete(authorities);
+        SecretFile.delete(formerAuthorities);
     }
 
     private TrustBundle withOld(TrustBundle next) {

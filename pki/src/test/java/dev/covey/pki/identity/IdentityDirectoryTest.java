@@ -80,6 +80,22 @@ class IdentityDirectoryTest {
     }
 
     @Test
+    void replacedAuthoritiesAreRememberedUntilTheNodeLeaves() {
+        TestTrust second = TestTrust.cluster("c1");
+        TestTrust third = TestTrust.cluster("c1");
+        for (TestTrust each : List.of(trust, second, third)) {
+            directory.store(each.node("n1", directory.key(), NOW));
+        }
+        assertThat(new IdentityDirectory(place).withFormer(third.authorities()).certificates())
+                .containsExactly(
+                        third.authority().certificate(),
+                        second.authority().certificate(),
+                        trust.authority().certificate());
+        directory.wipe();
+        assertThat(place).isEmptyDirectory();
+    }
+
+    @Test
     void aCrashBetweenTheStepsOfAChangeLeavesAnIdentity() throws IOException {
         directory.store(trust.node("n1", directory.key(), NOW));
         Path certificate = place.resolve("node.crt");
