@@ -8,14 +8,19 @@ import static dev.covey.e2e.lab.HostCondition.SMALL_MTU;
 import dev.covey.node.fixtures.ShellRunner;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** What joins a host to the switch, with the network that the host sets up when it boots. */
 final class VirtualLink {
+
+    private static final AtomicInteger MADE = new AtomicInteger();
 
     private static final int GATEWAY = 254;
 
@@ -23,6 +28,14 @@ final class VirtualLink {
     private final String sw;
     private final int number;
     private final List<String> addresses = new ArrayList<>();
+
+    /** Outlasts a reboot. With a new one, the neighbours' ARP caches would cut the host off for up to a minute. */
+    private final String mac = "02:77:"
+            + HexFormat.ofDelimiter(":")
+                    .formatHex(ByteBuffer.allocate(4)
+                            .putInt(MADE.incrementAndGet())
+                            .array());
+
     private Optional<Process> line = Optional.empty();
     private final List<String> routes = new ArrayList<>();
     private final Set<HostCondition> conditions;
@@ -79,7 +92,7 @@ final class VirtualLink {
         String port = "p" + number;
         ShellRunner.must("ip", "netns", "add", net);
         int mtu = conditions.contains(SMALL_MTU) ? 1280 : 1500;
-        ip(net, "link add eth0 mtu %d type veth peer name %s netns %s".formatted(mtu, port, sw));
+        ip(net, "link add eth0 address %s mtu %d type veth peer name %s netns %s".formatted(mac, mtu, port, sw));
         ip(sw, "link set %s mtu %d master %s up".formatted(port, mtu, bridge));
         addresses.forEach(address -> ip(net, "addr add " + address + " dev eth0"));
         plug();
