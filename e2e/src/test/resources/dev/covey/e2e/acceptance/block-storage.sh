@@ -44,7 +44,7 @@ lvcreate --autobackup=n --thin --size=512M pve/data
 truncate -s 512M /run/tank
 zpool create -m none -o cachefile=none tank /run/tank
 
-covey create lab --node-name one &
+covey create lab --node-name one --listen 127.0.0.1 &
 await test -e "$COVEY_DATA_DIR/run/ready"
 await has_qemu
 covey image import counter counter.raw
