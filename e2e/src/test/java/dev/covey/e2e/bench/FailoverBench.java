@@ -55,6 +55,7 @@ final class FailoverBench {
             written.incrementAndGet();
         } catch (CliException e) {
             failed.incrementAndGet();
+            report.say("a write failed: " + e.getMessage());
         }
     }
 

@@ -29,6 +29,8 @@ import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.LeadershipState;
+import dev.covey.runtime.store.StoreLeadership;
 import dev.covey.runtime.store.memory.MemoryCluster;
 import java.io.IOException;
 import java.time.Duration;
@@ -36,7 +38,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -50,16 +54,46 @@ final class ForwardTest {
     private final MemoryCluster cluster = MemoryCluster.of("m1", "m2");
     private final ApiFixture active = elected();
     private final P256Key standbyKey = P256Key.generate();
+    private final StandbyView view = new StandbyView(cluster.store("m2").leadership());
     private final ApiFixture standby = new ApiFixture(
             cluster.store("m2"),
             "m2",
             reader -> new HttpsMasterForwarder(
                     reader,
-                    cluster.store("m2").leadership(),
+                    view,
                     _ -> false,
                     "m2",
                     (_, own) -> own,
                     timeout -> new NodeHttpsClient(client(), "cluster.test", timeout, Thread::startVirtualThread)));
+
+    /** What the standby knows of the leadership. A test can pin it. */
+    private static final class StandbyView implements StoreLeadership {
+        private final StoreLeadership actual;
+        private volatile Optional<LeadershipState> pinned = Optional.empty();
+
+        StandbyView(StoreLeadership actual) {
+            this.actual = actual;
+        }
+
+        void pin() {
+            pinned = Optional.of(actual.leadershipState());
+        }
+
+        @Override
+        public LeadershipState leadershipState() {
+            return pinned.orElseGet(actual::leadershipState);
+        }
+
+        @Override
+        public Registration onChange(Consumer<LeadershipState> consumer) {
+            return actual.onChange(consumer);
+        }
+
+        @Override
+        public CompletionStage<Void> confirm() {
+            return actual.confirm();
+        }
+    }
 
     private ApiFixture elected() {
         cluster.elect("m1");
@@ -221,6 +255,17 @@ final class ForwardTest {
         CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS).execute(() -> cluster.elect("m2"));
 
         assertThat(root.post(USERS, "{\"name\":\"ann\"}").status()).isEqualTo(201);
+    }
+
+    @Test
+    void aWriteWaitsUntilTheWinnerOfAnElectionIsActive() {
+        TestApiClient root = start();
+        assertThat(root.post(USERS, "{\"name\":\"ann\"}").status()).isEqualTo(201);
+        view.pin();
+        cluster.depose();
+        CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS).execute(() -> cluster.elect("m1"));
+
+        assertThat(root.post(USERS, "{\"name\":\"ben\"}").status()).isEqualTo(201);
     }
 
     @Test

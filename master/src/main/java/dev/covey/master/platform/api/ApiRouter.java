@@ -204,7 +204,9 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
             return forwarded ? Optional.empty() : delegates.forwarder().forward(call);
         };
         if (forwarded) {
-            return attempt.get().orElseThrow(ApiRouter::noActiveMaster);
+            return attempt.get()
+                    .orElseThrow(() -> new ProblemException(
+                            new Problem.Conflict(ForwardedHeaders.NOT_ACTIVE, "This master is not the active one.")));
         }
         return endpoint.reach() == ForwardingPolicy.LIVE
                 ? attempt.get().orElseGet(() -> handle(endpoint, call))

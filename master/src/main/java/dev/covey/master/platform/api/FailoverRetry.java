@@ -25,8 +25,8 @@ record FailoverRetry(StoreLeadership leadership, Clock clock, Function<Problem, 
 
     /**
      * Runs an attempt, which is empty if it reached no active master. If a forwarded request loses its answer and is
-     * repeatable, this sends it once more under its id. Only a success then replaces the unknown outcome: a refusal may
-     * be the effect of the first attempt.
+     * repeatable, this sends it again under its id. Only a success then replaces the unknown outcome: a refusal may be
+     * the effect of an earlier attempt.
      */
     Optional<ApiResponse> run(boolean repeatable, Supplier<Optional<ApiResponse>> attempt) {
         boolean forwards = !leadership.leadershipState().isActive();
@@ -36,9 +36,18 @@ record FailoverRetry(StoreLeadership leadership, Clock clock, Function<Problem, 
             if (!repeatable || !forwards) {
                 throw unknown;
             }
-            return Optional.of(untilAvailable(attempt)
+            return Optional.of(untilAvailable(() -> unlessLost(attempt))
                     .filter(response -> response.status() < 300)
                     .orElseThrow(() -> unknown));
+        }
+    }
+
+    /** A process that is ending closes its sockets one by one, so the next attempt can lose its answer too. */
+    private Optional<ApiResponse> unlessLost(Supplier<Optional<ApiResponse>> attempt) {
+        try {
+            return answer(attempt);
+        } catch (ProblemException lost) {
+            return Optional.empty();
         }
     }
 

@@ -43,6 +43,9 @@ public final class ForwardedHeaders {
     /** The problem code for these headers without the current certificate of a master. */
     public static final String NOT_A_MASTER = "not_a_master";
 
+    /** The problem code for a forwarded request that reached a master which is not active. Nothing was done. */
+    public static final String NOT_ACTIVE = "not_active";
+
     private static final Pattern ACTOR_PARTS = Pattern.compile("([^;]*);role=([a-z]+)(?:;owner=([^;]+))?");
 
     private ForwardedHeaders() {}

@@ -118,12 +118,13 @@ public final class HttpsMasterForwarder implements ActiveMasterForwarder {
         try {
             HttpRequest.Builder request = request(call, active.get());
             ApiResponse response = send(request);
-            if (refusesOurCertificate(response)) {
+            if (isProblem(response, 403, ForwardedHeaders.NOT_A_MASTER)) {
                 // Pooled connections still show the key that this node had before a rotation.
                 client = newClient.get();
                 response = send(request);
             }
-            return Optional.of(response);
+            // This master can learn of an election before its winner is ready.
+            return isProblem(response, 409, ForwardedHeaders.NOT_ACTIVE) ? Optional.empty() : Optional.of(response);
         } catch (IOException e) {
             LOG.debug("the active master at {} did not answer: {}", active.get(), e.toString());
             return NodeHttpsClient.wasNotSent(e) ? Optional.empty() : lost(call);
@@ -153,10 +154,10 @@ public final class HttpsMasterForwarder implements ActiveMasterForwarder {
         }
     }
 
-    private static boolean refusesOurCertificate(ApiResponse response) {
-        return response.status() == 403
+    private static boolean isProblem(ApiResponse response, int status, String code) {
+        return response.status() == status
                 && response.content() instanceof ApiResponse.Content.Bytes(byte[] problem)
-                && Json.readTree(problem).path("code").asString("").equals(ForwardedHeaders.NOT_A_MASTER);
+                && Json.readTree(problem).path("code").asString("").equals(code);
     }
 
     /** A read that was lost is as if it had not been sent; a write may have been done. */

@@ -28,11 +28,11 @@ final class FailoverRetryTest {
             new FailoverRetry(MemoryCluster.of("m1").store("m1"), Clock.system(), ProblemResponses::response);
     private int attempts;
 
-    /** The first answer is lost, the second attempt finds no master, the third gets a status. */
+    /** Two answers are lost, the third attempt finds no master, the fourth gets a status. */
     private Optional<ApiResponse> run(boolean repeatable, int status) {
         return standby.run(repeatable, () -> switch (++attempts) {
-            case 1 -> throw new ProblemException(new Problem.Unknown("id"));
-            case 2 -> Optional.empty();
+            case 1, 2 -> throw new ProblemException(new Problem.Unknown("id"));
+            case 3 -> Optional.empty();
             default -> Optional.of(ApiResponse.json(status, Json.object()));
         });
     }
