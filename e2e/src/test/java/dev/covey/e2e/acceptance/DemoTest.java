@@ -79,6 +79,10 @@ final class DemoTest {
         assertUndisturbed(step(process, 5));
         assertThat(activeMaster(facts)).isEqualTo(second.replace("-1", "-2"));
         assertUsersAreCountedAndTheLinkLogsIn(facts);
+        assertThat(api(facts).list("/v1/clusters/self/events").path("items").findValuesAsString("text"))
+                .as("events call things by their names")
+                .anyMatch(text -> text.contains("promote " + second.replace("-1", "-2")))
+                .noneMatch(text -> text.matches(".*\\p{XDigit}{8}(-\\p{XDigit}{4}){3}.*"));
 
         assertLeavesNothing(process, facts, "KILL");
     }

@@ -5,6 +5,7 @@ import dev.covey.model.EventSpec.Severity;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.OperationStatus.State;
+import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Admits new masters to the database and removes old ones, following the nodes' roles. Its one key stands for the
@@ -136,9 +138,19 @@ public final class QuorumController implements Controller {
 
     private static ReconcilePlan ended(ReconcileContext context, PendingQuorumChange row, EffectUpdate.Done done) {
         TransactionBuilder builder = context.newTransaction().delete(PendingQuorumChange.ROW);
-        String text = "The group of masters changed: " + row.description() + ".";
+        String text = "The group of masters changed: " + withNodeNames(context, row) + ".";
         context.event(builder, new EventSpec(Severity.NOTICE, "quorum_changed", "", text));
         return ReconcilePlan.of(builder, done.effect() + ": done").withRequeueAfter(OFTEN);
+    }
+
+    /** Returns the description with names for the node ids. A deleted node keeps its id. */
+    private static String withNodeNames(ReconcileContext context, PendingQuorumChange row) {
+        return Stream.of(row.description().split(" "))
+                .map(word -> context.resources()
+                        .get(Type.NODE, word)
+                        .map(Resource::name)
+                        .orElse(word))
+                .collect(Collectors.joining(" "));
     }
 
     private static ReconcilePlan failed(ReconcileContext context, PendingQuorumChange row, EffectUpdate.Failed failed) {
@@ -153,7 +165,7 @@ public final class QuorumController implements Controller {
                 cut);
         TransactionBuilder builder = context.newTransaction().put(PendingQuorumChange.ROW, next.bytes());
         if (!row.error().equals(cut)) {
-            String text = "The group of masters could not %s: %s".formatted(row.description(), cut);
+            String text = "The group of masters could not %s: %s".formatted(withNodeNames(context, row), cut);
             context.event(builder, new EventSpec(Severity.WARNING, "quorum_change_failed", "", text));
         }
         return ReconcilePlan.of(builder, row.description() + " failed: " + cut).withRequeueAfter(pause);
