@@ -119,7 +119,7 @@ public final class DemoCommand implements Callable<Integer> {
         progress.begin("Starting a cluster in " + machine.directory(), () -> "");
         DemoTraffic traffic = new DemoTraffic(clock);
         DemoCluster cluster = new DemoCluster(machine, progress);
-        DemoGateway gateway = new DemoGateway(cluster, tasks, cluster.create(), ids.id());
+        DemoGateway gateway = new DemoGateway(cluster, progress, tasks, cluster.create(), ids.id());
         DemoInternet internet = DemoInternet.start(machine.internetAddress(), tasks, clock.instant());
         new DemoVpn(machine, cluster, traffic, progress).start(xray, internet, tasks);
         Optional<DemoSite> site = startSite(machine, new DemoSite(machine, cluster, traffic), progress);

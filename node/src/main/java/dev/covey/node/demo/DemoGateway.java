@@ -12,6 +12,7 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.security.MessageDigest;
 import java.util.Arrays;
+import java.util.concurrent.CancellationException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLSocket;
@@ -26,13 +27,15 @@ final class DemoGateway {
     private static final int BUFFER_BYTES = 16_384;
 
     private final DemoCluster cluster;
+    private final DemoProgress progress;
     private final TaskRunner tasks;
     private final String password;
     private final String loginPath;
 
     /** Creates a gateway that logs in whoever asks for a path with the {@code secret}. */
-    DemoGateway(DemoCluster cluster, TaskRunner tasks, String password, String secret) {
+    DemoGateway(DemoCluster cluster, DemoProgress progress, TaskRunner tasks, String password, String secret) {
         this.cluster = cluster;
+        this.progress = progress;
         this.tasks = tasks;
         this.password = password;
         this.loginPath = "/?login=" + secret;
@@ -92,8 +95,9 @@ final class DemoGateway {
     private Socket connectToMaster() throws IOException {
         DemoServer master;
         try {
-            master = cluster.active();
-        } catch (CliException e) {
+            // During a failover the browser waits, instead of showing its own error page.
+            master = progress.retry(cluster::active);
+        } catch (CliException | CancellationException e) {
             throw new IOException(e);
         }
         var authorities =

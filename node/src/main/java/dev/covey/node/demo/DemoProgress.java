@@ -91,7 +91,7 @@ final class DemoProgress {
         }
     }
 
-    /** Repeats a call while no master is available. */
+    /** Repeats a call while no master is available. Any thread may call this. */
     <T> T retry(Supplier<T> call) {
         long since = clock.nanos();
         while (true) {

@@ -61,7 +61,7 @@ final class DemoSite {
         String create = "cluster create " + NAME + " --image " + VERSIONS.getFirst() + " --flavor small"
                 + " --min 2 --max " + MAX_SIZE + " --scale-by requests:10"
                 + " --port " + PORT + " --instance-port 80 --health-path /"
-                + " --drain 5 --shutdown-timeout 1 --min-ready 2 -- httpd -f -p 80 -h /www";
+                + " --drain 5 --shutdown-timeout 1 --min-ready 2 -- httpd -f -vv -p 80 -h /www";
         cluster.covey(create, "2 containers of the site are healthy");
         progress.until("two load balancers serve", () -> resolve() == 2);
         tasks.executeHeavy(() -> {
