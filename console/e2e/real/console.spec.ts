@@ -267,7 +267,7 @@ test("a viewer sees everything, and write actions are disabled with a reason", a
   await page.getByRole("button", { name: "Change password" }).click();
   await expect(following()).toBeVisible();
   await open("/clusters/self");
-  for (const name of ["New route", "New inbound", "Add a node", "Connect a server"]) {
+  for (const name of ["New route", "New inbound", "Join with a command", "Connect a server"]) {
     const button = page.getByRole("button", { name });
     await expect(button).toHaveAttribute("aria-disabled", "true");
     await expect(button).toHaveAccessibleDescription(/viewer/);

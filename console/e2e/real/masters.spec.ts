@@ -136,7 +136,7 @@ test.describe.serial("a linked cluster", () => {
   test("its master is swapped with a mailed code, and the dialog shows the result", async () => {
     await requestSwap("b");
     await press("Continue in background");
-    for (const name of ["New route", "New inbound", "Add a node", "Remove…"]) {
+    for (const name of ["New route", "New inbound", "Join with a command", "Remove…"]) {
       await expect(button(name)).toHaveAccessibleDescription(/master swap from a to b locks/);
     }
     await page.goBack();

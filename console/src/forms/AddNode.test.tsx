@@ -105,7 +105,7 @@ test("a waiting machine appears on the fleet page and is decided in the settings
   cluster,
 }) => {
   await enter("/settings/join-strings");
-  await page.getByRole("button", { name: "Add a node" }).click();
+  await page.getByRole("button", { name: "Join with a command" }).click();
   await make(page, "Up to 5 machines");
   const retry = await ask(page, cluster);
   await ask(page, cluster, "", "192.0.2.211");

@@ -55,7 +55,7 @@ export default function AddNode(props: { onClose(): void }) {
   return (
     <FormDialog
       scope="topology"
-      title="Add a node"
+      title="Join with a command"
       description="Creates a command to paste on the new machine. No SSH access is needed."
       submit="Create command"
       action={action}

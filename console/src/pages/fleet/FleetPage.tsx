@@ -38,10 +38,11 @@ export function FleetPage() {
       !hasEnded(o) &&
       !items.some((c) => c.name === o.parameters["name"]),
   );
+  const clusters = items.filter((cluster) => !isElastic(cluster));
   return (
     <Page
       title="Fleet"
-      text={synced ? plural(items.length + provisioning.length, "cluster") : "…"}
+      text={synced ? plural(clusters.length + provisioning.length, "cluster") : "…"}
       actions={
         <>
           <Button icon={<Link2 size={15} />} reason={reason} onClick={() => show("link-cluster")}>
@@ -69,8 +70,7 @@ export function FleetPage() {
               This master answers, but names no cluster. Run <code>covey status</code> on it.
             </Empty>
           ) : null}
-          {items
-            .filter((cluster) => !isElastic(cluster))
+          {clusters
             .toSorted((a, b) => Number(b.self) - Number(a.self))
             .map((cluster) => (
               <AnyCard key={cluster.id} cluster={cluster} />

@@ -49,7 +49,7 @@ export function MapBar(props: {
         reason={reason}
         onClick={() => onShow("join")}
       >
-        Add a node
+        Join with a command
       </Button>
       <Button
         size="small"

@@ -69,7 +69,7 @@ test("a swap disables what it locks, on every page, until it is cancelled", asyn
   await expect(page).toHaveURL(/dialog=operation/);
   const operation = location.search;
   const locked = {
-    "/clusters/self": ["New route", "New inbound", "Add a node", "Connect a server"],
+    "/clusters/self": ["New route", "New inbound", "Join with a command", "Connect a server"],
     "/clusters/self/inbounds": ["New inbound"],
     "/clusters/self/routes": ["New route"],
     "/clusters/self/routes?dialog=new-route": ["Create route"],

@@ -49,7 +49,7 @@ export function JoinStrings() {
         text="Each join string has a use limit and an expiry. Its secret is not stored."
         action={
           <Button icon={<Plus size={15} />} reason={locked} onClick={() => show("join")}>
-            Add a node
+            Join with a command
           </Button>
         }
       />
