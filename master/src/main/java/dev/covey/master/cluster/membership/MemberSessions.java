@@ -68,6 +68,7 @@ public final class MemberSessions implements DispatchFeature {
         roles.send(session);
         ObservedNode before = ObservedNode.of(context.dependencies().store().view(), session.node());
         session.setAlerts(before.alerts());
+        registration(session).version = register.getVersion();
         context.reports()
                 .write(new ObservedNode(register.getVersion(), before.warnings(), before.capacity(), before.alerts())
                         .put(session.node()));
@@ -80,7 +81,6 @@ public final class MemberSessions implements DispatchFeature {
         }
         StatusReport report = message.getReport();
         alerts.update(session, report);
-        ObservedNode node = ObservedNode.of(context.dependencies().store().view(), session.node());
         Optional<ObservedNode.Capacity> capacity = capacity(report);
         if (!capacity.map(MemberSessions::isPlausible).orElse(true)) {
             alarms.raise(
@@ -88,13 +88,23 @@ public final class MemberSessions implements DispatchFeature {
             capacity = Optional.empty();
         }
         context.reports()
-                .write(new ObservedNode(node.version(), report.getWarningsList(), capacity, session.alerts())
+                .write(new ObservedNode(
+                                registration(session).version, report.getWarningsList(), capacity, session.alerts())
                         .put(session.node()));
     }
 
     @Override
     public void everySecond() {
         roles.sendChanges();
+    }
+
+    private static Registration registration(AgentSession session) {
+        return session.attachment(Registration.class, Registration::new);
+    }
+
+    /** What an agent said when it connected. Its first report can arrive before the store has that. */
+    private static final class Registration {
+        String version = "";
     }
 
     private static boolean isPlausible(ObservedNode.Capacity capacity) {

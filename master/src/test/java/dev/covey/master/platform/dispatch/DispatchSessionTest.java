@@ -203,6 +203,20 @@ class DispatchSessionTest {
     }
 
     @Test
+    void aReportKeepsTheVersionOfARegistrationThatIsNotYetCommitted() {
+        bench.seed.inbound("i1", "w1", "");
+        bench.settle();
+        bench.cluster.hold();
+        registered("w1").report(1, "i1", 1, ItemStatus.State.ACTIVE);
+        bench.settle();
+        bench.cluster.release();
+        bench.pass(Duration.ofSeconds(1));
+
+        assertThat(ObservedInbound.of(bench.store.view(), "i1")).isPresent();
+        assertThat(ObservedNode.of(bench.store.view(), "w1").version()).isEqualTo("0.1.0");
+    }
+
+    @Test
     void aReportWhoseCommitIsLostIsWrittenAgain() {
         bench.seed.inbound("i1", "w1", "");
         FakeAgent agent = registered("w1");
