@@ -56,6 +56,10 @@ final class PeerLink implements AutoCloseable {
     private final StepLoop poller;
 
     private final Set<PeerTunnel> tunnels = ConcurrentHashMap.newKeySet();
+
+    /** etcd outlives this link, and would wait for ever to send a snapshot on a connection that nobody reads. */
+    private final Set<SocketChannel> accepted = ConcurrentHashMap.newKeySet();
+
     private final Deque<Pooled> pool = new ConcurrentLinkedDeque<>();
     private final AdaptiveTimeout delays = new AdaptiveTimeout();
     private volatile long answeredAt;
@@ -246,8 +250,10 @@ final class PeerLink implements AutoCloseable {
 
     /** Dials on the accepting thread, so that a link has one handshake at a time. */
     private void openTunnel(SocketChannel etcd) throws IOException {
+        accepted.removeIf(channel -> !channel.isOpen());
+        accepted.add(etcd);
         Session current = session;
-        if (current == null || !isOpen()) {
+        if (current == null || !socket.isOpen() || !isOpen()) {
             etcd.close();
             return;
         }
@@ -326,6 +332,7 @@ final class PeerLink implements AutoCloseable {
     @Override
     public void close() {
         PeerConnection.closeQuietly(socket);
+        accepted.forEach(PeerConnection::closeQuietly);
         poller.stop();
         disconnect();
     }
