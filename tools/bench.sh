@@ -36,7 +36,7 @@ dev_bench() {
     fi
     ensure_built
     peer=$(cache_dir)/plain-etcd-$("$app/bin/covey-etcd" version)
-    if [[ " $* " =~ \ (start|store|files)\  || ${1:--} == -* ]]; then
+    if [[ " $* " =~ \ (start|store|failover|files)\  || ${1:--} == -* ]]; then
         [ -x "$peer/benchmark" ] || build_plain_etcd "$peer"
     fi
     # Benchmarks use the tests' fixtures and are built with them, so every test run compiles them.

@@ -41,7 +41,8 @@ public final class BenchMain {
             System.exit(2);
         }
         if (!PlainEtcd.isInstalled()
-                && (words.isEmpty() || words.stream().anyMatch(Set.of("start", "store", "files")::contains))) {
+                && (words.isEmpty()
+                        || words.stream().anyMatch(Set.of("start", "store", "failover", "files")::contains))) {
             report.say("etcd and its benchmark could not be built: our figures alone.");
         }
         // A measurement that fails or is interrupted leaves no servers behind.

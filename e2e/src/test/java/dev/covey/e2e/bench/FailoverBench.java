@@ -8,15 +8,21 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Measures the longest pause, and the failed requests, of a client that writes through one standby while something
- * happens to another master.
+ * happens to another master. The peer is the same fault on the leader of three etcd members.
  */
 final class FailoverBench {
 
     private static final int WRITES_AROUND = 30;
+
+    /** The faults that etcd's leader suffers too, with their signals. */
+    private static final Map<String, String> SIGNALS = Map.of("stop", "TERM", "kill", "KILL", "freeze", "STOP");
 
     private final BenchReport report;
     private final AtomicLong written = new AtomicLong();
@@ -59,7 +65,8 @@ final class FailoverBench {
         }
     }
 
-    private void measure(ThreeMasters masters, String name, int aimMillis, Runnable fault, Runnable repair) {
+    private void measure(ThreeMasters masters, String name, int aimMillis, Runnable fault, Runnable repair)
+            throws IOException {
         List<Double> pauses = new ArrayList<>();
         long errors = 0;
         for (int i = 0; i < report.times(3, 7); i++) {
@@ -74,10 +81,24 @@ final class FailoverBench {
             pauses.add(longestNanos.get() / 1e6);
             errors += failed.get();
         }
-        report.publish(BenchResult.free(name + "/pause", BenchReport.middle(pauses), "ms"));
+        report.publish(new BenchResult(
+                name + "/pause", BenchReport.middle(pauses), etcdPause(masters, name), "ms", Optional.empty()));
         report.publish(
                 BenchResult.alone(name + "/worst-pause", Collections.max(pauses), "ms", BenchTarget.atMost(aimMillis)));
         report.publish(BenchResult.free(name + "/errors", (double) errors, ""));
+    }
+
+    private OptionalDouble etcdPause(ThreeMasters masters, String fault) throws IOException {
+        if (!PlainEtcd.isInstalled() || !SIGNALS.containsKey(fault)) {
+            return OptionalDouble.empty();
+        }
+        List<Double> pauses = new ArrayList<>();
+        try (PlainEtcd etcd = new PlainEtcd(masters.directory.resolve(fault), 3)) {
+            for (int i = 0; i < report.times(3, 7); i++) {
+                pauses.add(etcd.pauseAfter(SIGNALS.get(fault)));
+            }
+        }
+        return OptionalDouble.of(BenchReport.middle(pauses));
     }
 
     private void awaitWrites() {

@@ -2,6 +2,10 @@ package dev.covey.e2e.bench;
 
 import dev.covey.node.fixtures.ShellRunner;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,6 +21,10 @@ final class PlainEtcd implements AutoCloseable {
     private static final Path PROGRAMS = Path.of(System.getProperty("covey.bench.etcd", ""));
     private static final Pattern RATE = Pattern.compile("Requests/sec:\\s*([0-9.]+)");
 
+    /** Short, because a write that a member passed to a lost leader is answered only after seven seconds. */
+    private static final Duration WRITE_TIMEOUT = Duration.ofMillis(100);
+
+    private final List<ProcessBuilder> commands = new ArrayList<>();
     private final List<Process> members = new ArrayList<>();
     private final int base = BenchInstallation.freeBase();
 
@@ -25,7 +33,7 @@ final class PlainEtcd implements AutoCloseable {
                 .mapToObj(i -> "n" + i + "=" + peerUrl(i))
                 .collect(Collectors.joining(","));
         for (int i = 0; i < size; i++) {
-            members.add(new ProcessBuilder(
+            commands.add(new ProcessBuilder(
                             PROGRAMS.resolve("etcd").toString(),
                             "--name=n" + i,
                             "--data-dir=" + directory.resolve("etcd" + i),
@@ -35,11 +43,47 @@ final class PlainEtcd implements AutoCloseable {
                             "--initial-advertise-peer-urls=" + peerUrl(i),
                             "--initial-cluster=" + cluster,
                             "--peer-auto-tls")
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start());
+                    .redirectError(ProcessBuilder.Redirect.DISCARD));
+            members.add(commands.getLast().start());
         }
+        awaitHealth();
+    }
+
+    private void awaitHealth() {
+        List<String> command = new ArrayList<>(healthCommand());
+        command.add("--cluster");
         TwoNetworkLab.until(
-                () -> ShellRunner.run(Duration.ofMinutes(1), healthCommand()).exit() == 0);
+                () -> ShellRunner.run(Duration.ofMinutes(1), command).exit() == 0);
+    }
+
+    /**
+     * Sends the leader a signal, and returns the milliseconds until another member accepts a write. Then it starts the
+     * old leader again.
+     */
+    double pauseAfter(String signal) throws IOException {
+        int leader = URI.create(leaderUrl()).getPort() - base;
+        HttpRequest put = HttpRequest.newBuilder(URI.create(clientUrl((leader + 1) % members.size()) + "/v3/kv/put"))
+                .timeout(WRITE_TIMEOUT)
+                .POST(HttpRequest.BodyPublishers.ofString("{\"key\":\"YQ==\"}"))
+                .build();
+        try (HttpClient client =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+            TwoNetworkLab.until(() -> succeeds(client, put));
+            ShellRunner.must("kill", "-" + signal, "" + members.get(leader).pid());
+            long began = System.nanoTime();
+            TwoNetworkLab.until(() -> succeeds(client, put));
+            return (System.nanoTime() - began) / 1e6;
+        } finally {
+            members.get(leader).destroyForcibly().onExit().join();
+            members.set(leader, commands.get(leader).start());
+            awaitHealth();
+        }
+    }
+
+    private static boolean succeeds(HttpClient client, HttpRequest request) {
+        return client.sendAsync(request, HttpResponse.BodyHandlers.discarding())
+                .handle((response, failure) -> failure == null && response.statusCode() == 200)
+                .join();
     }
 
     static boolean isInstalled() {
