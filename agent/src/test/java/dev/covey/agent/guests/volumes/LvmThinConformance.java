@@ -23,7 +23,8 @@ final class LvmThinConformance extends VolumeBackendConformance {
     PoolItem createPool(Path scratch) throws IOException {
         StorageGuestTest.requireGuest();
         PROGRAMS.output("vgcreate", GROUP, "/dev/vda");
-        PROGRAMS.output("lvcreate", NO_BACKUP, "--thin", "--size=1G", GROUP + "/data");
+        // An empty pool's metadata counts as a tenth full, so the tests' data must fill more than that.
+        PROGRAMS.output("lvcreate", NO_BACKUP, "--thin", "--size=400M", GROUP + "/data");
         return PoolItem.newBuilder()
                 .setId("pool")
                 .setDriver("lvmThin")
