@@ -197,9 +197,9 @@ final class TestMachines {
 
     /** Waits until a node that was started can do its work, whatever one that was killed left. */
     static RunningProcess ready(LabHost host, RunningProcess node) {
-        VpnTestCluster.until(
-                host.name() + " is ready",
-                () -> !node.alive() || host.exitOf(SHORT, "kill -0 $(cat /var/lib/covey/run/ready)") == 0);
+        // A node that was just killed still has its file and its process id, but no command line.
+        String runs = "pid=$(cat /var/lib/covey/run/ready) && grep -qa . /proc/$pid/cmdline";
+        VpnTestCluster.until(host.name() + " is ready", () -> !node.alive() || host.exitOf(SHORT, runs) == 0);
         assertThat(node.alive()).as(node::output).isTrue();
         return node;
     }

@@ -182,6 +182,12 @@ final class VpnServiceChapter {
                         .get(offer.inbound().contains("--hop") ? 1 : 0)
                         .address());
         tcp.transfer();
+        if (app == SubscribedApp.SING_BOX_TUN) {
+            // Its proxy port opens before it has set its routes.
+            VpnTestCluster.until(
+                    "sing-box captures the device",
+                    () -> laptop.run("ip route get " + EchoInternet.ABROAD).contains("dev tun"));
+        }
         if (!offer.split().isEmpty()) {
             checkSplit(app, user, !offer.split().startsWith("except"), !only);
         }
