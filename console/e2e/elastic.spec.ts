@@ -31,7 +31,7 @@ test("an elastic cluster is created, gets another image, and is deleted", async 
 }) => {
   await enter("/");
   // The form picks its default image from the data that is loaded when it opens.
-  await expect(page.getByText(/^\d+ clusters$/)).toBeVisible();
+  await expect(page.getByText(/^\d+ clusters?$/)).toBeVisible();
   await page.getByRole("link", { name: "Elastic clusters", exact: true }).click();
   await expect(page.getByRole("table", { name: "Elastic clusters" })).toBeVisible();
   const web = page.getByRole("row", { name: /^web/ });
