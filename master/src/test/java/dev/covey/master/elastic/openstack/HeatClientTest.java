@@ -41,6 +41,8 @@ import tools.jackson.databind.JsonNode;
 class HeatClientTest {
 
     private static final String NAME = "covey-heat-test";
+
+    /** Heat tries five more times to create a failed server, after random pauses that can add up to over a minute. */
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
     private final Clock clock = Clock.system();
@@ -189,7 +191,7 @@ class HeatClientTest {
     private ObservedStack awaited(String what, Predicate<ObservedStack> is, DesiredStack order) {
         long begun = clock.nanos();
         AtomicReference<ObservedStack> last = new AtomicReference<>(ObservedStack.NONE);
-        await().atMost(Duration.ofMinutes(1)).until(() -> {
+        await().until(() -> {
             ObservedStack seen = stacks.reconcile(credentials, order, () -> {});
             if (!seen.equals(last.getAndSet(seen))) {
                 System.out.println("   " + seen);
