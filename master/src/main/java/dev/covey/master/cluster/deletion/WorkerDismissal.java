@@ -4,22 +4,31 @@ import dev.covey.master.platform.dispatch.AgentSession;
 import dev.covey.master.platform.dispatch.DispatchContext;
 import dev.covey.master.platform.dispatch.DispatchFeature;
 import dev.covey.model.ClusterTombstone;
+import dev.covey.model.NodeSpec;
+import dev.covey.runtime.store.StoreView;
 import dev.covey.wire.RefusalCodes;
 import java.util.List;
+import java.util.function.Predicate;
 
-/** Sends the workers away once the cluster's deletion is committed. For the dispatcher's thread. */
+/**
+ * Sends the workers away once the cluster's deletion is committed, and the witnesses once it has ended. Masters find
+ * the tombstone in their own replica, which a witness cannot read. For the dispatcher's thread.
+ */
 public record WorkerDismissal(DispatchContext context) implements DispatchFeature {
 
     @Override
     public void everySecond() {
-        DeletionRecord.committed(context.dependencies().store().view()).ifPresent(this::dismissWorkers);
+        StoreView view = context.dependencies().store().view();
+        DeletionRecord.committed(view).ifPresent(tombstone -> {
+            boolean needsQuorum = DeletionRecord.finished(view).isEmpty();
+            dismissAllBut(needsQuorum ? NodeSpec::mayVote : NodeSpec::master, tombstone);
+        });
     }
 
-    /** Masters and witnesses stay to keep the quorum; they find the tombstone in their own replica. */
-    private void dismissWorkers(ClusterTombstone tombstone) {
+    private void dismissAllBut(Predicate<NodeSpec> stays, ClusterTombstone tombstone) {
         for (AgentSession session : List.copyOf(context.sessions().open())) {
             if (context.member(session.node())
-                    .filter(node -> node.spec().mayVote())
+                    .filter(node -> stays.test(node.spec()))
                     .isEmpty()) {
                 session.refuse(RefusalCodes.CLUSTER_DELETED, tombstone.notice(), true, null);
             }
