@@ -33,6 +33,11 @@ final class RandomStoryTest {
     }
 
     @Test
+    void aNewMasterCountsTheTrafficOfUsersThatItHasNotReadYet() {
+        holds(289);
+    }
+
+    @Test
     @Tag("long")
     void invariantsHoldInThousandsOfRandomStories() {
         LongStream.rangeClosed(FEW + 1, MANY).forEach(RandomStoryTest::holds);

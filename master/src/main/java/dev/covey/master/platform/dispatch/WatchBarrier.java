@@ -53,12 +53,13 @@ public final class WatchBarrier {
         }
     }
 
-    private boolean isReached(long revision) {
+    /** Returns whether the initial load is complete and all watches have reached a revision. */
+    public boolean isReached(long revision) {
         return Arrays.stream(delivered).allMatch(there -> there >= revision);
     }
 
     /** Runs an action once all watches reach a revision. Replaces a pending action with the same key. */
-    void then(String key, long revision, Runnable what) {
+    public void then(String key, long revision, Runnable what) {
         if (isReached(revision)) {
             what.run();
         } else {

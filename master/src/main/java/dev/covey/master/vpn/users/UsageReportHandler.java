@@ -15,6 +15,7 @@ import dev.covey.wire.v1.UserBytes;
 import java.time.LocalDate;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.OptionalLong;
 
 /**
  * Passes agents' traffic reports to the ledger and acknowledges the committed ones. Batches wait while users are still
@@ -28,6 +29,9 @@ final class UsageReportHandler {
     /** A session's batches that wait until they can be counted, oldest first. */
     private static final class HeldBatches {
         final Deque<UsageBatch> batches = new ArrayDeque<>();
+
+        /** The revision that the catalog must reach before the oldest batch is counted, once that is known. */
+        OptionalLong needed = OptionalLong.empty();
     }
 
     private final DispatchContext context;
@@ -66,7 +70,7 @@ final class UsageReportHandler {
                     "malformed", "A batch must have at most 1,000 users, a number and its core's id.", false, null);
             return;
         }
-        if (mustWait(session) || !held(session).isEmpty()) {
+        if (!held(session).isEmpty() || mustWait(session, batch)) {
             held(session).add(batch);
         } else {
             count(session, batch);
@@ -74,8 +78,28 @@ final class UsageReportHandler {
     }
 
     /** Returns whether users are still loading or the node's ledger is full. */
-    private boolean mustWait(AgentSession session) {
-        return !context.watchBarrier().isLoaded() || ledger.isFull(session.node());
+    private boolean mustWait(AgentSession session, UsageBatch oldest) {
+        return !context.watchBarrier().isLoaded() || ledger.isFull(session.node()) || awaitsUsers(session, oldest);
+    }
+
+    /** A worker can have a new user from the previous master first. Only a current catalog may call them deleted. */
+    private boolean awaitsUsers(AgentSession session, UsageBatch oldest) {
+        HeldBatches held = session.attachment(HeldBatches.class, HeldBatches::new);
+        long needed = held.needed.orElseGet(
+                () -> context.dependencies().store().view().revision());
+        boolean waits = !context.watchBarrier().isReached(needed)
+                && oldest.getBytesList().stream()
+                        .anyMatch(bytes -> users.account(AccountNumbers.user(bytes.getNumber()))
+                                .isEmpty());
+        held.needed = waits ? OptionalLong.of(needed) : OptionalLong.empty();
+        if (waits) {
+            context.watchBarrier()
+                    .then(
+                            "usage/" + session.node(),
+                            needed,
+                            () -> context.sessions().of(session.node()).ifPresent(this::takeHeld));
+        }
+        return waits;
     }
 
     private void count(AgentSession session, UsageBatch batch) {
@@ -131,7 +155,7 @@ final class UsageReportHandler {
 
     /** Counts as many queued batches as possible. */
     void takeHeld(AgentSession session) {
-        while (!held(session).isEmpty() && !mustWait(session)) {
+        while (!held(session).isEmpty() && !mustWait(session, held(session).element())) {
             count(session, held(session).remove());
         }
         if (!isQueueFull(session)) {
