@@ -3,7 +3,7 @@ package dev.covey.master.wiring;
 import dev.covey.master.cluster.certificates.ClusterTrust;
 import dev.covey.master.cluster.certificates.NodeCertificateIssuer;
 import dev.covey.master.cluster.certificates.NodeCertificateSessions;
-import dev.covey.master.cluster.deletion.WorkerDismissal;
+import dev.covey.master.cluster.deletion.NodeDismissal;
 import dev.covey.master.cluster.exposure.SubscriptionAssigner;
 import dev.covey.master.cluster.files.ConfigRevisionSender;
 import dev.covey.master.cluster.firewall.FirewallAssigner;
@@ -71,7 +71,7 @@ public final class DispatchWiring {
                     new FirewallAssigner(context),
                     new SubscriptionAssigner(context),
                     new ConfigRevisionSender(context),
-                    new WorkerDismissal(context));
+                    new NodeDismissal(context));
         });
     }
 }

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
  * Sends the workers away once the cluster's deletion is committed, and the witnesses once it has ended. Masters find
  * the tombstone in their own replica, which a witness cannot read. For the dispatcher's thread.
  */
-public record WorkerDismissal(DispatchContext context) implements DispatchFeature {
+public record NodeDismissal(DispatchContext context) implements DispatchFeature {
 
     @Override
     public void everySecond() {
