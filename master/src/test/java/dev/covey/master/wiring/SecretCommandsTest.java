@@ -9,9 +9,11 @@ import dev.covey.model.ElasticClusterSpec;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.Type;
+import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.StoreRow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,7 +106,10 @@ final class SecretCommandsTest {
 
         long before = cluster.revision();
         assertThat(covey(update)).contains("already has this value");
-        assertThat(cluster.revision()).isEqualTo(before);
+        assertThat(cluster.fixture.store.view().list(""))
+                .filteredOn(row -> row.modRevision() > before)
+                .map(StoreRow::key)
+                .containsExactly(ClusterTime.ROW);
         covey("secret update db --name database");
         assertThat(shop().version()).isEqualTo(2);
         assertThat(covey("cluster show shop")).contains("DB_PASSWORD", "database");

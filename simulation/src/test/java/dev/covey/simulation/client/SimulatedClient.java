@@ -124,7 +124,7 @@ public final class SimulatedClient {
 
         private void run(RunningMaster runningMaster, String at, String from) {
             IdempotencyKey key =
-                    new IdempotencyKey(request.id(), request.words().getBytes(StandardCharsets.UTF_8));
+                    new IdempotencyKey(request.id(), request.words().getBytes(StandardCharsets.UTF_8), true);
             runningMaster
                     .master()
                     .commands()

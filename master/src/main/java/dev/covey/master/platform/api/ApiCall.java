@@ -101,7 +101,7 @@ public record ApiCall(
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         all.writeBytes(Json.utf8(request.method() + " " + request.target().path() + "\n"));
         all.writeBytes(request.body());
-        return new IdempotencyKey(requestId, all.toByteArray());
+        return new IdempotencyKey(requestId, all.toByteArray(), true);
     }
 
     /** The revision that the caller has read, from {@code If-Match}; {@code *} is any. */

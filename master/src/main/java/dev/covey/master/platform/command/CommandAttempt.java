@@ -50,6 +50,11 @@ final class CommandAttempt {
         return new RequestId(actor.name(), key.id(), fingerprint, since);
     }
 
+    /** Returns whether a delayed copy of the request can still arrive. */
+    boolean isRemote() {
+        return key.remote();
+    }
+
     boolean isAlone() {
         return attempts >= MAX_SHARED_ATTEMPTS;
     }
@@ -70,7 +75,7 @@ final class CommandAttempt {
      *
      * @return whether it stands
      */
-    boolean isFinalWithoutCommit(boolean readOnlyCommittedRows) {
+    boolean isVerdictFinal(boolean readOnlyCommittedRows) {
         changesNothing = true;
         return confirmed && readOnlyCommittedRows;
     }

@@ -70,15 +70,22 @@ final class GroupCommit {
                 }
                 return add(attempt, plan) && !attempt.isAlone();
             }
-            if (attempt.isFinalWithoutCommit(isEmpty())) {
-                attempt.result.complete(
-                        new CommandResult(Optional.of(plan.subject()), view.revision(), Optional.empty(), false));
-            }
+            return !attempt.isVerdictFinal(pending.changes().isEmpty()) || acceptUnchanged(attempt, plan);
         } catch (RuntimeException refusal) {
-            if (attempt.isFinalWithoutCommit(isEmpty())) {
+            if (attempt.isVerdictFinal(pending.changes().isEmpty())) {
                 attempt.result.completeExceptionally(refusal);
             }
+            return true;
         }
+    }
+
+    /** Of a remote request that changes nothing, only the id is committed. */
+    private boolean acceptUnchanged(CommandAttempt attempt, CommandPlan plan) {
+        if (attempt.isRemote()) {
+            return add(attempt, CommandPlan.of(plan.builder(), plan.subject(), plan.detail())) && !attempt.isAlone();
+        }
+        attempt.result.complete(
+                new CommandResult(Optional.of(plan.subject()), view.revision(), Optional.empty(), false));
         return true;
     }
 

@@ -67,7 +67,7 @@ class CommandRunnerTest {
     }
 
     private CompletableFuture<CommandResult> run(String id, Command command) {
-        return runner.run(new CommandActor("ada", AccessRole.ADMIN), new IdempotencyKey(id, new byte[0]), command)
+        return runner.run(new CommandActor("ada", AccessRole.ADMIN), new IdempotencyKey(id, new byte[0], true), command)
                 .toCompletableFuture();
     }
 
@@ -204,6 +204,27 @@ class CommandRunnerTest {
         assertThat(results.stream().map(result -> result.resultNow().repeated()))
                 .containsExactly(false, true);
         assertThat(store.view().list("x/copy/")).hasSize(1);
+    }
+
+    @Test
+    void aDelayedCopyOfARequestThatChangedNothingDoesNotUndoALaterChange() {
+        run("delayed", label("first", "1")).join();
+        run(label("first", "later")).join();
+
+        assertThat(run("delayed", label("first", "1")).resultNow().repeated()).isTrue();
+        assertThat(labelOf("first")).isEqualTo("later");
+    }
+
+    @Test
+    void requestsThatChangeNothingShareOneCommitAndAreNotAudited() {
+        holdOneCommit();
+        var results =
+                IntStream.range(0, 5).mapToObj(_ -> run(label("first", "1"))).toList();
+        cluster.release();
+
+        assertThat(results.stream().map(result -> result.resultNow().revision()))
+                .containsOnly(store.view().revision());
+        assertThat(store.view().ids(Kind.AUDIT)).hasSize(2);
     }
 
     @Test
