@@ -38,6 +38,16 @@ final class RandomStoryTest {
     }
 
     @Test
+    void aDelayedCopyOfARequestDoesNotUndoALaterWrite() {
+        holds(1497);
+    }
+
+    @Test
+    void aRestartedAgentRemovesAnInstanceThatMovedAwayJustBefore() {
+        holds(1853);
+    }
+
+    @Test
     @Tag("long")
     void invariantsHoldInThousandsOfRandomStories() {
         LongStream.rangeClosed(FEW + 1, MANY).forEach(RandomStoryTest::holds);

@@ -37,10 +37,13 @@ public final class AssignmentHistory {
         return new TreeSet<>(incarnations.keySet());
     }
 
-    /** Records the incarnation that assigned these instances. 0 means unknown and overwrites nothing. */
+    /**
+     * Records the incarnation that assigned these instances. 0 means unknown: it overwrites nothing, and counts as the
+     * first, because a cluster that was never restored cannot have lost an instance.
+     */
     public void recordAssigned(Set<String> instances, long incarnation) throws IOException {
         Map<String, Long> now = new TreeMap<>(incarnations);
-        instances.forEach(each -> now.merge(each, incarnation, Math::max));
+        instances.forEach(each -> now.merge(each, Math.max(incarnation, 1), Math::max));
         write(now);
     }
 

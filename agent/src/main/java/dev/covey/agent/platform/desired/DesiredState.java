@@ -89,8 +89,8 @@ public final class DesiredState {
     /**
      * A subset of the items, by key.
      *
-     * @param incarnation the cluster incarnation that last sent assignments, which may be older than the accepted
-     *     epoch; 0 if none has since this process started
+     * @param incarnation the cluster incarnation that last sent or confirmed assignments, which may be older than the
+     *     accepted epoch; 0 if none has since this process started
      */
     public record Section(Map<String, Item> items, long incarnation) {}
 

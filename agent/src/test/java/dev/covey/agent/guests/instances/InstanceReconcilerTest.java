@@ -21,6 +21,7 @@ import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.ItemStatus;
 import dev.covey.wire.v1.MigrationItem;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -361,6 +362,20 @@ final class InstanceReconcilerTest {
             step();
         }
         assertThat(engine.containers).as("named again, and then deleted").isEmpty();
+    }
+
+    @Test
+    void anInstanceThatIsKnownOnlyFromTheDiskIsDeletedIfTheClusterWasNeverRestored(@TempDir Path directory)
+            throws IOException {
+        var history = new AssignmentHistory(MasterAddressBook.TextStorage.file(directory.resolve("history")));
+        history.recordAssigned(Set.of("a"), 0);
+
+        assertThat(history.wasDeleted("a", 0))
+                .as("before a master has answered")
+                .isFalse();
+        assertThat(history.wasDeleted("a", 1)).isTrue();
+        assertThat(history.wasDeleted("a", 2)).as("after a restore").isFalse();
+        assertThat(history.wasDeleted("b", 1)).as("never assigned").isFalse();
     }
 
     @Test

@@ -24,6 +24,8 @@ public final class AssignmentFeed {
     private enum Phase {
         SILENT,
         WALKING,
+        /** The agent already has the right set, and is told so by a delta even if that is empty. */
+        CONFIRMING,
         LIVE
     }
 
@@ -50,10 +52,13 @@ public final class AssignmentFeed {
                 .build();
     }
 
-    /** Starts from the agent's reported set hash, which is empty if it has no assignments. */
+    /**
+     * Starts from the agent's reported set hash, which is empty if it has no assignments. The agent always gets an
+     * answer: it deletes nothing on the strength of what it has read from its disk.
+     */
     void start(ByteString applied) {
         if (!applied.isEmpty() && SetHash.from(applied).equals(catalog.hash(node))) {
-            phase = Phase.LIVE;
+            phase = Phase.CONFIRMING;
             sent = SetHash.from(applied);
         } else {
             startOver();
@@ -71,28 +76,36 @@ public final class AssignmentFeed {
 
     /** Queues a changed shared item, given the hash that the agent holds for it. */
     public void sharedChanged(long number, SetHash had) {
-        if (phase == Phase.LIVE || (phase == Phase.WALKING && number <= cursor)) {
+        if (sendsDeltas() || (phase == Phase.WALKING && number <= cursor)) {
             changedShared.putIfAbsent(number, had);
         }
     }
 
     /** Queues a changed resource, given the hash that the agent holds for it. */
     void itemChanged(String key, SetHash had) {
-        if (phase == Phase.LIVE || (phase == Phase.WALKING && cursor >= 0)) {
+        if (sendsDeltas() || (phase == Phase.WALKING && cursor >= 0)) {
             changedItems.putIfAbsent(key, had);
         }
     }
 
+    private boolean sendsDeltas() {
+        return phase == Phase.CONFIRMING || phase == Phase.LIVE;
+    }
+
     /** Returns whether there is anything to send. */
     boolean hasMore() {
-        return phase == Phase.WALKING || !changedShared.isEmpty() || !changedItems.isEmpty();
+        return phase == Phase.WALKING
+                || phase == Phase.CONFIRMING
+                || !changedShared.isEmpty()
+                || !changedItems.isEmpty();
     }
 
     /** Sends until the stream applies back-pressure. */
     void pump() {
         while (phase != Phase.SILENT && hasMore() && stream.ready()) {
+            boolean expected = phase != Phase.LIVE;
             Assignments next = phase == Phase.WALKING ? walk() : delta();
-            if (next.getFull() || next.getSetCount() + next.getRemoveCount() > 0) {
+            if (expected || next.getSetCount() + next.getRemoveCount() > 0) {
                 stream.send(FromMaster.newBuilder().setAssignments(next).build());
             }
         }
@@ -146,6 +159,7 @@ public final class AssignmentFeed {
             }
             left.remove();
         }
+        phase = Phase.LIVE;
         return delta.setResultsIn(sent.bytes()).build();
     }
 

@@ -148,14 +148,16 @@ class DispatchFeedTest {
         FakeAgent before = registered("w1");
         bench.cluster.elect("m1");
         bench.dispatch = bench.start();
-        FakeAgent after = bench.agent("w1").register(before.hash.bytes(), 1);
+        FakeAgent after = bench.agent("w1").resuming(before).register(before.hash.bytes(), 1);
         bench.settle();
 
         assertThat(after.count(MessageCase.WELCOME)).isEqualTo(1);
-        assertThat(after.count(MessageCase.ASSIGNMENTS)).isZero();
+        assertThat(after.assignments()).singleElement().satisfies(confirmation -> {
+            assertThat(confirmation.getFull()).isFalse();
+            assertThat(confirmation.getSetList()).isEmpty();
+            assertThat(confirmation.getRemoveList()).isEmpty();
+        });
 
-        after.hash = before.hash;
-        after.items.putAll(before.items);
         bench.activeUser("v", 2);
         bench.settle();
 

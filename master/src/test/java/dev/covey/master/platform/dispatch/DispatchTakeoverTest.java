@@ -9,6 +9,7 @@ import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreTransaction;
 import dev.covey.wire.SetHash;
 import dev.covey.wire.v1.AskFull;
+import dev.covey.wire.v1.Assignments;
 import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.FromMaster.MessageCase;
 import dev.covey.wire.v1.ItemStatus;
@@ -59,7 +60,7 @@ class DispatchTakeoverTest {
     }
 
     @Test
-    void anUpToDateAgentGetsNoAssignments() {
+    void anUpToDateAgentGetsOnlyAnEmptyDelta() {
         manyUsers();
         FakeAgent before = greeted(SetHash.EMPTY);
         bench.settle();
@@ -69,7 +70,12 @@ class DispatchTakeoverTest {
         bench.settle();
 
         assertThat(agent.count(MessageCase.WELCOME)).isEqualTo(1);
-        assertThat(agent.count(MessageCase.ASSIGNMENTS)).isZero();
+        assertThat(agent.assignments())
+                .map(message -> message.toBuilder().clearEpoch().build())
+                .containsExactly(Assignments.newBuilder()
+                        .setAppliesTo(before.hash.bytes())
+                        .setResultsIn(before.hash.bytes())
+                        .build());
     }
 
     @Test

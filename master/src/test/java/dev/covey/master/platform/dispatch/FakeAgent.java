@@ -164,6 +164,21 @@ final class FakeAgent implements AgentStream {
                 .toList();
     }
 
+    /** The assignment messages that it was sent. */
+    List<Assignments> assignments() {
+        return received.stream()
+                .filter(FromMaster::hasAssignments)
+                .map(FromMaster::getAssignments)
+                .toList();
+    }
+
+    /** Takes over the assignments of an earlier session. */
+    FakeAgent resuming(FakeAgent earlier) {
+        hash = earlier.hash;
+        items.putAll(earlier.items);
+        return this;
+    }
+
     /** How many messages of a kind it was told. */
     long count(FromMaster.MessageCase kind) {
         return received.stream().filter(m -> m.getMessageCase() == kind).count();
