@@ -100,7 +100,7 @@ public final class NodeRetirement {
             if (containers) {
                 stopped &= stopAll(engines.docker(), delete);
             }
-            DriverFactory.tunnels(directory, node, IdGenerator.secure()).reconcile(List.of());
+            DriverFactory.tunnels(directory, node, IdGenerator.secure()).reconcile(List.of(), 0);
             if (stopped) {
                 GuestEgressFilter.remove(
                         node.nodeId(), new HostPrograms(System.getenv().getOrDefault("PATH", "")));

@@ -15,6 +15,7 @@ public final class NetworkReconciler implements StepLoop.Step {
 
     private static final String PREFIX = "segment/";
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration BUSY_POLL_INTERVAL = Duration.ofMillis(100);
     private static final Duration IDLE = Duration.ofSeconds(30);
 
     private final DesiredState desired;
@@ -42,8 +43,11 @@ public final class NetworkReconciler implements StepLoop.Step {
         List<SegmentItem> segments = segments(desired);
         // Tunnels and hosts files are independent: a failure of one must not block the other.
         List<String> warnings = new ArrayList<>();
+        Duration next = segments.isEmpty() ? IDLE : POLL_INTERVAL;
         try {
-            tunnels.reconcile(segments);
+            if (!tunnels.reconcile(segments, now)) {
+                next = BUSY_POLL_INTERVAL;
+            }
         } catch (TunnelException e) {
             warnings.add(String.valueOf(e.getMessage()));
         }
@@ -53,6 +57,6 @@ public final class NetworkReconciler implements StepLoop.Step {
             warnings.add("Cannot update the instances' hosts files: " + e.getMessage());
         }
         report.warnings("networks", warnings);
-        return segments.isEmpty() ? IDLE : POLL_INTERVAL;
+        return next;
     }
 }

@@ -11,6 +11,11 @@ public interface TunnelDriver {
     /** Returns this node's public key in base64; empty if it cannot create tunnels. Thread-safe. */
     String key();
 
-    /** Configures tunnels for exactly these network segments. Idempotent. */
-    void reconcile(List<SegmentItem> segments) throws TunnelException;
+    /**
+     * Configures tunnels for exactly these network segments. Idempotent.
+     *
+     * @param now monotonic nanoseconds
+     * @return false if it must be called again shortly to finish
+     */
+    boolean reconcile(List<SegmentItem> segments, long now) throws TunnelException;
 }

@@ -25,7 +25,7 @@ final class NetworkReconcilerTest {
         }
 
         @Override
-        public void reconcile(List<SegmentItem> segments) throws TunnelException {
+        public boolean reconcile(List<SegmentItem> segments, long now) throws TunnelException {
             throw new TunnelException("There is no wg.");
         }
     }

@@ -35,7 +35,9 @@ public final class WireGuardDriver implements TunnelDriver {
     private final HostPrograms programs;
     private final String privateKey;
     private final String publicKey;
+    private final HandshakeOrder handshakes;
     private List<SegmentItem> applied = List.of();
+    private Set<String> appliedDeferred = Set.of();
 
     /**
      * Loads or generates the key, and checks whether this machine supports WireGuard.
@@ -53,6 +55,7 @@ public final class WireGuardDriver implements TunnelDriver {
         RealityKeys keys = Files.exists(keyFile) ? loadKeys(keyFile) : generateKeys(keyFile, random);
         this.privateKey = standard(keys.privateKey());
         this.publicKey = isAvailable() ? standard(keys.publicKey()) : "";
+        this.handshakes = new HandshakeOrder(publicKey);
     }
 
     private static RealityKeys loadKeys(Path file) throws IOException {
@@ -86,7 +89,9 @@ public final class WireGuardDriver implements TunnelDriver {
     }
 
     @Override
-    public void reconcile(List<SegmentItem> segments) throws TunnelException {
+    public boolean reconcile(List<SegmentItem> segments, long now) throws TunnelException {
+        WireGuardPeers peers = WireGuardPeers.of(segments);
+        Set<String> deferred = handshakes.deferred(peers.byKey().keySet(), now);
         boolean there = Files.exists(DEVICES.resolve(device));
         if (segments.isEmpty()) {
             if (there) {
@@ -94,23 +99,25 @@ public final class WireGuardDriver implements TunnelDriver {
                 programs.runOrThrow("", "nft", "delete", "table", "inet", device);
             }
             applied = segments;
-            return;
+            return true;
         }
         if (!there) {
             createDevice();
         }
-        if (!there || !segments.equals(applied)) {
+        if (!there || !segments.equals(applied) || !deferred.equals(appliedDeferred)) {
             // Also for an existing device: the previous agent may have died just after creating it.
             programs.runOrThrow("", "ip", "link", "set", device, "mtu", MTU, "up");
-            WireGuardPeers peers = WireGuardPeers.of(segments);
-            programs.runOrThrow(peers.configuration(privateKey, port), "wg", "syncconf", device, "/dev/stdin");
+            programs.runOrThrow(
+                    peers.configuration(privateKey, port, deferred), "wg", "syncconf", device, "/dev/stdin");
             syncRoutes(peers.addresses());
             programs.runOrThrow(new NetworkIsolationRules(node, device, segments).rules(), "nft", "-f", "-");
             applied = segments;
+            appliedDeferred = deferred;
         }
         for (SegmentItem segment : segments) {
             enableProxyArp(BridgeNames.name(node, segment.getNetwork()));
         }
+        return deferred.isEmpty();
     }
 
     /** Uses the kernel module, or else a wireguard-go process that outlives the agent. */

@@ -43,13 +43,13 @@ record WireGuardPeers(Map<String, Peer> byKey) {
         return all;
     }
 
-    /** Returns the configuration for wg(8). */
-    String configuration(String privateKey, int port) {
+    /** Returns the configuration for wg(8), without keepalives for the peers whose keys are {@code deferred}. */
+    String configuration(String privateKey, int port, Set<String> deferred) {
         StringBuilder text = new StringBuilder("[Interface]\n");
         text.append("PrivateKey = %s\nListenPort = %d\n".formatted(privateKey, port));
         byKey.forEach((key, peer) -> {
             text.append("[Peer]\nPublicKey = %s\nEndpoint = %s\nPersistentKeepalive = %d\n"
-                    .formatted(key, peer.at(), KEEP_ALIVE_SECONDS));
+                    .formatted(key, peer.at(), deferred.contains(key) ? 0 : KEEP_ALIVE_SECONDS));
             if (!peer.addresses().isEmpty()) { // the target of a migration has none yet
                 text.append(peer.addresses().stream()
                         .map(address -> address + "/32")
