@@ -94,6 +94,8 @@ final class AddressesTest {
     private static void stop(LabHost host, RunningProcess node) {
         node.close();
         until("it has ended", () -> !host.run("ps -e -o args=").contains("covey.jar"));
+        // A killed process loses its command line before its sockets and locks.
+        until("its socket is closed", () -> !InProcessCli.isListening(host));
     }
 
     private static void move(LabHost host, String address) {

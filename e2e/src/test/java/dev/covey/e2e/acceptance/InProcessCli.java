@@ -35,9 +35,11 @@ final class InProcessCli {
 
     /** Whether the command does here what it would do as a process on the host. */
     static boolean canRun(LabHost host, String arguments) {
-        if (!API_ONLY.matcher(arguments).matches()) {
-            return false;
-        }
+        return API_ONLY.matcher(arguments).matches() && isListening(host);
+    }
+
+    /** Whether the host's API socket accepts connections. */
+    static boolean isListening(LabHost host) {
         Path socket = new DataDirectory(data(host)).apiSocket();
         try (SocketChannel _ = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
             return true;
