@@ -76,6 +76,8 @@ async function enterMailedCode(): Promise<void> {
 /** Uses the keyboard, because the inspector of another node may cover the card. */
 async function inspect(worker: string): Promise<void> {
   await card("worker", worker).locator(buttons(worker)).press("Enter");
+  const inspector = page.getByRole("complementary", { name: "Server" });
+  await expect(inspector.getByRole("heading", { level: 2 })).toHaveText(new RegExp(`^${worker}`));
 }
 
 async function requestSwap(to: string): Promise<void> {
