@@ -78,7 +78,7 @@ final class ImportTarget implements AutoCloseable {
         return api.get(ImportClient.path(plural, name)).json();
     }
 
-    long revision() {
+    private long revision() {
         return fixture.store.view().revision();
     }
 

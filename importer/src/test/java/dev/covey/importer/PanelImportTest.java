@@ -109,10 +109,10 @@ final class PanelImportTest {
     void aDeletedInboundStaysDeletedUntilItIsNamed() {
         cluster.apply(MARZBAN, MARZBAN.database());
         cluster.api.delete(ImportClient.path("inbounds", "VMess Websocket"));
-        long revision = cluster.revision();
+        var rows = cluster.fixture.rowRevisions();
         assertThat(changes(cluster.apply(MARZBAN, MARZBAN.database()).inbounds()))
                 .containsExactly("SKIPPED VMess Websocket");
-        assertThat(cluster.revision()).isEqualTo(revision);
+        assertThat(cluster.fixture.rowRevisions()).isEqualTo(rows);
         var named = new ImportOptions("old", List.of(), List.of("VMess Websocket"), List.of(), Optional.empty(), false);
         assertThat(changes(cluster.run(MARZBAN, MARZBAN.database(), named).inbounds()))
                 .containsExactly("NEW VMess Websocket");

@@ -71,12 +71,12 @@ final class PanelSamplesTest {
             assertThat(report.hasRefusals()).as(report::toString).isFalse();
             assertThat(report.totals().created())
                     .isEqualTo(expected.path("users").size());
-            long revision = cluster.revision();
+            var rows = cluster.fixture.rowRevisions();
             assertThat(cluster.apply(sample, sample.database()).totals().updated())
                     .isZero();
-            assertThat(cluster.revision())
-                    .as("a repeated import writes nothing")
-                    .isEqualTo(revision);
+            assertThat(cluster.fixture.rowRevisions())
+                    .as("a repeated import changes nothing")
+                    .isEqualTo(rows);
 
             TestApiClient app = new TestApiClient(cluster.linkOrigin).with("X-HWID", "invented-device-0000");
             Awaitility.await()

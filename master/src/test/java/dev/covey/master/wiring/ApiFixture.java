@@ -37,6 +37,7 @@ import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.StoreRow;
 import dev.covey.runtime.store.memory.MemoryStore;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
@@ -49,10 +50,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -303,6 +306,16 @@ public final class ApiFixture implements AutoCloseable {
             throw new IllegalStateException("not started");
         }
         return new HostPort("127.0.0.1", running.port());
+    }
+
+    /**
+     * Returns the revision of every row but the cluster time, by key. A request that changes nothing leaves them as
+     * they are, although it commits its id.
+     */
+    public Map<String, Long> rowRevisions() {
+        return store.view().list("").stream()
+                .filter(row -> !row.key().equals(ClusterTime.ROW))
+                .collect(Collectors.toMap(StoreRow::key, StoreRow::modRevision));
     }
 
     @Override

@@ -9,11 +9,9 @@ import dev.covey.model.ElasticClusterSpec;
 import dev.covey.model.ElasticSpec;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.Type;
-import dev.covey.runtime.clustertime.ClusterTime;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
-import dev.covey.runtime.store.StoreRow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,12 +102,9 @@ final class SecretCommandsTest {
         assertThat(shop().version()).isEqualTo(2);
         assertThat(resources().list(Type.OPERATION)).hasSize(2);
 
-        long before = cluster.revision();
+        var before = cluster.fixture.rowRevisions();
         assertThat(covey(update)).contains("already has this value");
-        assertThat(cluster.fixture.store.view().list(""))
-                .filteredOn(row -> row.modRevision() > before)
-                .map(StoreRow::key)
-                .containsExactly(ClusterTime.ROW);
+        assertThat(cluster.fixture.rowRevisions()).isEqualTo(before);
         covey("secret update db --name database");
         assertThat(shop().version()).isEqualTo(2);
         assertThat(covey("cluster show shop")).contains("DB_PASSWORD", "database");

@@ -59,12 +59,19 @@ class DispatchScaleTest {
         bench.settle();
         print("98 agents resumed", start);
         assertThat(agents).allMatch(a -> a.count(MessageCase.WELCOME) == 1);
-        assertThat(agents).allMatch(a -> a.count(MessageCase.ASSIGNMENTS) == 0);
+        assertThat(agents).allMatch(a -> sizes(a).equals(List.of(0)));
 
         start = System.nanoTime();
         bench.activeUser("late", USERS + 41);
         bench.settle();
         print("one user told to 100 agents", start);
-        assertThat(agents).allMatch(a -> a.count(MessageCase.ASSIGNMENTS) == 1);
+        assertThat(agents).allMatch(a -> sizes(a).equals(List.of(0, 1)));
+    }
+
+    /** How many items each message to an agent has set or removed. */
+    private static List<Integer> sizes(FakeAgent agent) {
+        return agent.assignments().stream()
+                .map(message -> message.getSetCount() + message.getRemoveCount())
+                .toList();
     }
 }
