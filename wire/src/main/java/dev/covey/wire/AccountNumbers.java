@@ -5,6 +5,9 @@ package dev.covey.wire;
  * its own, so that it can be assigned, cut and recognised by itself (decision 73).
  */
 public final class AccountNumbers {
+    /** The key of an account's assignment is this, followed by its number. */
+    public static final String ITEM_PREFIX = "user/";
+
     private static final int USER_BITS = 40;
 
     /** Keeps every number below 10^18. */

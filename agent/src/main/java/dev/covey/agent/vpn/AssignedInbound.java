@@ -21,6 +21,15 @@ record AssignedInbound(
         return inbound.flatMap(config -> config.egress().hopCredential());
     }
 
+    /** Returns whether another version of this inbound has the same accounts with the same credentials. */
+    boolean admitsSameUsers(AssignedInbound other) {
+        return route.equals(other.route)
+                && inbound.map(InboundConfig::way).equals(other.inbound.map(InboundConfig::way))
+                && admitsUsers() == other.admitsUsers()
+                && probeCredential.equals(other.probeCredential)
+                && hopCredential().equals(other.hopCredential());
+    }
+
     @Override
     public String toString() {
         return "AssignedInbound[" + inbound + "]";

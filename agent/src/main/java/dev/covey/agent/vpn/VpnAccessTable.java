@@ -3,6 +3,7 @@ package dev.covey.agent.vpn;
 import dev.covey.agent.vpn.driver.InboundConfig;
 import dev.covey.agent.vpn.driver.VpnDriver;
 import dev.covey.model.ProblemException;
+import dev.covey.wire.AccountNumbers;
 import dev.covey.wire.v1.InboundItem;
 import dev.covey.wire.v1.Item;
 import java.util.Comparator;
@@ -24,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 final class VpnAccessTable {
 
     private static final String INBOUND = "inbound/";
-    private static final String USER = "user/";
 
     private final Map<String, AssignedInbound> inbounds = new TreeMap<>();
     private final Map<Long, AssignedUser> users = new HashMap<>();
@@ -42,7 +42,7 @@ final class VpnAccessTable {
             changeInbound(key.substring(INBOUND.length()), item.map(Item::getInbound));
             return OptionalLong.empty();
         }
-        return key.startsWith(USER) ? changeUser(key, item) : OptionalLong.empty();
+        return key.startsWith(AccountNumbers.ITEM_PREFIX) ? changeUser(key, item) : OptionalLong.empty();
     }
 
     /** Returns the users who have expired since the previous call. */

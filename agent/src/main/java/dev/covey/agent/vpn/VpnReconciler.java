@@ -50,12 +50,16 @@ public final class VpnReconciler implements StepLoop.Step {
     private final Set<Long> dirtyUsers = new HashSet<>();
     private final Map<String, InboundFailure> failures = new HashMap<>();
     private final Map<String, InboundConfig> placed = new TreeMap<>();
+
+    /** The inbounds whose users the core has, apart from {@link #dirtyUsers}, as they were at that time. */
+    private final Map<String, AssignedInbound> synced = new HashMap<>();
+
     private String core = "";
     private boolean dirtyInbounds = true;
     private boolean needsRefresh;
     private int stepsBack;
     private long timeSavedAt;
-    private OptionalLong rewrittenAt = OptionalLong.empty();
+    private OptionalLong outdatedSince = OptionalLong.empty();
     private Optional<DesiredState.Changes> unsaved = Optional.empty();
 
     /** Creates a reconciler for a desired state that was loaded from {@code store}. */
@@ -104,8 +108,8 @@ public final class VpnReconciler implements StepLoop.Step {
     private void take(DesiredState.Changes changes) {
         changes.items().forEach((key, item) -> {
             driver.addressLimiter().ifPresent(limiter -> limiter.assign(key, item));
-            OptionalLong user = table.change(key, item);
-            user.ifPresentOrElse(dirtyUsers::add, () -> dirtyInbounds = true);
+            table.change(key, item).ifPresent(dirtyUsers::add);
+            dirtyInbounds |= key.startsWith(INBOUND);
             failures.remove(key);
         });
         unsaved = Optional.of(unsaved.map(before -> joined(before, changes)).orElse(changes));
@@ -118,13 +122,19 @@ public final class VpnReconciler implements StepLoop.Step {
     }
 
     /**
-     * Credentials that were deleted leave the disk with a rewrite. Its cost grows with the state, so rewrites are five
-     * seconds and one millisecond for each item apart.
+     * Credentials that were deleted leave the disk with a rewrite. Its cost grows with the state, so it waits five
+     * seconds and one millisecond for each item: the users are cut first, and further deletions share it.
      */
+    private void rewriteWhenDue(long now) throws IOException {
+        if (outdatedSince.isPresent() && !untilRewrite(now).isPositive()) {
+            outdatedSince = OptionalLong.of(now); // for the next attempt, should this one fail
+            store.rewrite(time.mark());
+        }
+        outdatedSince = store.holdsOutdatedItems() ? OptionalLong.of(outdatedSince.orElse(now)) : OptionalLong.empty();
+    }
+
     private Duration untilRewrite(long now) {
-        return rewrittenAt.isEmpty()
-                ? Duration.ZERO
-                : REWRITE_PAUSE.plusMillis(desired.size()).minusNanos(now - rewrittenAt.getAsLong());
+        return REWRITE_PAUSE.plusMillis(desired.size()).minusNanos(now - outdatedSince.orElseThrow());
     }
 
     private void save(long now) {
@@ -137,10 +147,7 @@ public final class VpnReconciler implements StepLoop.Step {
                 store.saveTime(time.mark());
                 timeSavedAt = now;
             }
-            if (store.holdsOutdatedItems() && !untilRewrite(now).isPositive()) {
-                rewrittenAt = OptionalLong.of(now);
-                store.rewrite(time.mark());
-            }
+            rewriteWhenDue(now);
             report.warnings(SOURCE, damage());
         } catch (IOException e) {
             LOG.error("cannot save the desired state", e);
@@ -164,7 +171,7 @@ public final class VpnReconciler implements StepLoop.Step {
         if (stepsBack != time.stepsBack()) {
             stepsBack = time.stepsBack();
             table.rearm();
-            dirtyInbounds = true;
+            synced.clear();
         }
         dirtyUsers.addAll(table.expire(clusterMillis));
     }
@@ -174,6 +181,7 @@ public final class VpnReconciler implements StepLoop.Step {
             return;
         }
         inbounds.refresh();
+        synced.clear();
         if (!running.equals(core)) {
             failures.clear();
         }
@@ -188,6 +196,7 @@ public final class VpnReconciler implements StepLoop.Step {
             Set<String> servable = new HashSet<>(table.inbounds().keySet());
             servable.removeAll(refused.keySet());
             inbounds.keepOnly(servable);
+            synced.keySet().retainAll(servable);
             placed.clear();
             PortLayout.arrange(table.inbounds().values().stream()
                             .flatMap(assignedInbound -> assignedInbound.inbound().stream())
@@ -235,7 +244,7 @@ public final class VpnReconciler implements StepLoop.Step {
             return failure.why();
         }
         try {
-            converge(assignedInbound, dirtyInbounds || failure != null, clusterMillis);
+            converge(assignedInbound, clusterMillis);
             failures.remove(key);
             return "";
         } catch (DriverException e) {
@@ -247,16 +256,18 @@ public final class VpnReconciler implements StepLoop.Step {
         }
     }
 
-    private void converge(AssignedInbound assignedInbound, boolean fullSync, long clusterMillis)
-            throws DriverException {
+    /** Derives the credentials of all users only where it must, because that takes a hash for each. */
+    private void converge(AssignedInbound assignedInbound, long clusterMillis) throws DriverException {
         InboundConfig inbound = Objects.requireNonNull(placed.get(assignedInbound.id()));
+        AssignedInbound before = synced.remove(inbound.id());
         if (!inbounds.isOpen(inbound.id(), inbound.fingerprint())) {
             inbounds.open(inbound, table.admitted(assignedInbound, clusterMillis));
-        } else if (fullSync) {
+        } else if (before == null || !before.admitsSameUsers(assignedInbound)) {
             inbounds.syncUsers(inbound.id(), table.admitted(assignedInbound, clusterMillis));
         } else if (!dirtyUsers.isEmpty()) {
             inbounds.syncUsers(inbound.id(), changedCredentials(assignedInbound, clusterMillis), dirtyUsers);
         }
+        synced.put(inbound.id(), assignedInbound);
     }
 
     private Map<Long, String> changedCredentials(AssignedInbound inbound, long clusterMillis) {
@@ -296,7 +307,7 @@ public final class VpnReconciler implements StepLoop.Step {
         for (InboundFailure failure : failures.values()) {
             sleep = shorter(sleep, Duration.ofNanos(failure.retryAt() - now));
         }
-        if (store.holdsOutdatedItems() && unsaved.isEmpty()) {
+        if (outdatedSince.isPresent() && unsaved.isEmpty()) {
             sleep = shorter(sleep, untilRewrite(now));
         }
         boolean coreless = core.isEmpty() && !statuses.isEmpty();

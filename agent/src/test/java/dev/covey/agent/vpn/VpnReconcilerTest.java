@@ -114,6 +114,33 @@ final class VpnReconcilerTest {
     }
 
     @Test
+    void aDeletedUserIsCutAtOnceAndLeavesTheDiskLater() {
+        want(inbound("a", 443, ""), user(1), user(2));
+        step();
+        remove("user/1");
+        store.outdated = true;
+
+        Duration sleep = step();
+
+        assertThat(vpn.of("a")).containsOnlyKeys(2L);
+        assertThat(store.outdated).isTrue();
+        assertThat(sleep).isEqualTo(Duration.ofMillis(5002));
+        clock.advance(sleep);
+        step();
+        assertThat(store.outdated).isFalse();
+    }
+
+    @Test
+    void anInboundThatMovesToAnotherRouteGetsThatRoutesUsers() {
+        want(inbound("a", 443, "r1"), user(1, "r1"), user(2, "r2"));
+        step();
+        vpn.takeCalls();
+        want(inbound("a", 443, "r2"));
+        step();
+        assertThat(vpn.takeCalls()).containsExactly("expel a [1]", "admit a [2]");
+    }
+
+    @Test
     void anOldCredentialIsRemovedBeforeTheNewOneIsAdded() {
         want(inbound("a", 443, ""), user(1));
         step();
@@ -364,6 +391,7 @@ final class VpnReconcilerTest {
 
     private static final class FakeStore implements DesiredStateStore {
         boolean failing;
+        boolean outdated;
         int saves;
 
         @Override
@@ -386,11 +414,13 @@ final class VpnReconcilerTest {
 
         @Override
         public boolean holdsOutdatedItems() {
-            return false;
+            return outdated;
         }
 
         @Override
-        public void rewrite(ClusterTimeEstimate.Mark now) {}
+        public void rewrite(ClusterTimeEstimate.Mark now) {
+            outdated = false;
+        }
 
         @Override
         public void saveTime(ClusterTimeEstimate.Mark now) {}

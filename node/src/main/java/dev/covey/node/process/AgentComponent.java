@@ -130,7 +130,7 @@ final class AgentComponent implements AutoCloseable {
         stack.add(() -> meter.finish(coreOnClose == VpnDriver.StopMode.ENDS));
         StepLoop talking = sessionLoop(storage, meter);
         StepLoop working = loop("worker", reconciler);
-        desired.onChange(working::wake);
+        desired.onAnyChange(working::wake);
         time.onStep(working::wake);
         leases.onChange(talking::wake, guests::wake);
         driver.onChange(working::wake);

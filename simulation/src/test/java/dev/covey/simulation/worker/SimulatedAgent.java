@@ -109,7 +109,7 @@ public final class SimulatedAgent {
         if (roles.contains(NodeRole.WORKER)) {
             VpnReconciler works = new VpnReconciler(desired, log, body.core(), time, report);
             StepScheduler.StepHandle working = process.start("worker", works);
-            desired.onChange(working::wake);
+            desired.onAnyChange(working::wake);
             StepScheduler.StepHandle keeping = process.start("instances", keeper(leases));
             desired.onChange(keeping::wake);
             leases.onChange(talking::wake, keeping::wake);

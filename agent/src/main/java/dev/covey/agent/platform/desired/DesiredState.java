@@ -1,6 +1,7 @@
 package dev.covey.agent.platform.desired;
 
 import dev.covey.model.Epoch;
+import dev.covey.wire.AccountNumbers;
 import dev.covey.wire.SetHash;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.UserAddress;
@@ -43,6 +44,7 @@ public final class DesiredState {
     private Epoch drainedEpoch = Epoch.NONE;
     private long sourceIncarnation;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    private final List<Runnable> userListeners = new CopyOnWriteArrayList<>();
     private volatile LongConsumer configListener = _ -> {};
     private volatile Consumer<List<UserAddress>> addressListener = _ -> {};
 
@@ -66,9 +68,18 @@ public final class DesiredState {
         addressListener.accept(refused);
     }
 
-    /** Registers a listener that runs after each change, on the thread that made it. */
+    /**
+     * Registers a listener that runs after each change, on the thread that made it. Deltas with nothing but VPN users
+     * are left out: they are the most frequent by far, and concern one reconciler.
+     */
     public void onChange(Runnable wake) {
         listeners.add(wake);
+    }
+
+    /** Like {@link #onChange}, and also for VPN users. */
+    public void onAnyChange(Runnable wake) {
+        listeners.add(wake);
+        userListeners.add(wake);
     }
 
     /** Returns the hash of the whole set. */
@@ -135,6 +146,7 @@ public final class DesiredState {
      * Applies a delta if it starts from the current hash and produces the stated one. Returns whether it was applied.
      */
     public boolean change(Iterable<Item> set, Iterable<String> remove, SetHash from, SetHash to) {
+        boolean onlyUsers;
         synchronized (this) {
             if (!from.equals(hash)) {
                 return false;
@@ -145,9 +157,12 @@ public final class DesiredState {
             if (!hashAfter(delta).equals(to)) {
                 return false;
             }
+            onlyUsers = sourceIncarnation == epoch.incarnation()
+                    && !delta.isEmpty()
+                    && delta.keySet().stream().allMatch(key -> key.startsWith(AccountNumbers.ITEM_PREFIX));
             put(delta, to);
         }
-        listeners.forEach(Runnable::run);
+        (onlyUsers ? userListeners : listeners).forEach(Runnable::run);
         return true;
     }
 

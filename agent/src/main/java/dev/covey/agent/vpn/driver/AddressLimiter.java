@@ -1,6 +1,7 @@
 package dev.covey.agent.vpn.driver;
 
 import dev.covey.runtime.time.Clock;
+import dev.covey.wire.AccountNumbers;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.UserAddress;
 import java.net.InetAddress;
@@ -21,7 +22,6 @@ import java.util.stream.Collectors;
  * the active master refuses because of other workers. Does no I/O; thread-safe.
  */
 public final class AddressLimiter {
-    private static final String USER = "user/";
     private static final String INBOUND = "inbound/";
 
     /** An inactive address loses its place after this time, and a master's refusal ends. */
@@ -58,8 +58,8 @@ public final class AddressLimiter {
         Item now = item.orElse(Item.getDefaultInstance());
         if (now.getUser().getAddressLimit() > 0) {
             limits.put(now.getUser().getNumber(), now.getUser().getAddressLimit());
-        } else if (key.startsWith(USER)) {
-            long user = Long.parseLong(key.substring(USER.length()));
+        } else if (key.startsWith(AccountNumbers.ITEM_PREFIX)) {
+            long user = Long.parseLong(key.substring(AccountNumbers.ITEM_PREFIX.length()));
             limits.remove(user);
             active.remove(user);
         } else if (now.getInbound().getRelayed()) {

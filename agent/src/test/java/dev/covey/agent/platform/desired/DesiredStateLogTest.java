@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -94,6 +95,21 @@ final class DesiredStateLogTest {
                 .content(StandardCharsets.ISO_8859_1)
                 .contains("user/2")
                 .doesNotContain("user/1");
+    }
+
+    @Test
+    void usersWakeOtherReconcilersOnlyWithTheFirstDeltaOfACluster() {
+        DesiredState desired = new DesiredState();
+        desired.acceptEpoch(new Epoch(3, 4));
+        List<String> woken = new ArrayList<>();
+        desired.onChange(() -> woken.add("other"));
+        desired.onAnyChange(() -> woken.add("vpn"));
+
+        change(desired, List.of(user(1)), List.of());
+        change(desired, List.of(user(2)), List.of("user/1"));
+        change(desired, List.of(user(3), Item.newBuilder().setKey("instance/a").build()), List.of());
+
+        assertThat(woken).containsExactly("other", "vpn", "vpn", "other", "vpn");
     }
 
     @Test

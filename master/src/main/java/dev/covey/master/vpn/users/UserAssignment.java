@@ -1,5 +1,6 @@
 package dev.covey.master.vpn.users;
 
+import dev.covey.wire.AccountNumbers;
 import dev.covey.wire.SetHash;
 import dev.covey.wire.UserCredentials;
 import dev.covey.wire.v1.Item;
@@ -31,7 +32,7 @@ record UserAssignment(
         SetHash hash)
         implements AccountAssignment {
     static String key(long number) {
-        return "user/" + number;
+        return AccountNumbers.ITEM_PREFIX + number;
     }
 
     static Item item(
