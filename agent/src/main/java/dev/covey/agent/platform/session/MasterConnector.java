@@ -40,6 +40,14 @@ public final class MasterConnector implements StepLoop.Step {
     private static final Duration STEADY = Duration.ofSeconds(2);
     private static final ExponentialBackoff RECONNECT_BACKOFF =
             new ExponentialBackoff(Duration.ofMillis(100), Duration.ofSeconds(5));
+
+    /**
+     * A crash closes all agents' connections at once. Until the other masters have elected one of them, each handshake
+     * would end in a refusal, and take processor time from the election.
+     */
+    private static final ExponentialBackoff ELECTION_PAUSE =
+            new ExponentialBackoff(Duration.ofMillis(300), Duration.ofMillis(300));
+
     private static final Duration FOR_EVER = Duration.ofHours(1);
 
     private final MasterDialer dialer;
@@ -137,7 +145,11 @@ public final class MasterConnector implements StepLoop.Step {
             return;
         }
         if (entry.message().isEmpty()) {
+            boolean steady = isSteady(now);
             end(entry.why(), now);
+            if (steady) {
+                notBefore = now + ELECTION_PAUSE.after(0, dependencies.ids()).toNanos();
+            }
         } else {
             applyOutcome(current.handle(entry.message().get(), now), now);
         }
@@ -257,7 +269,7 @@ public final class MasterConnector implements StepLoop.Step {
         if (ended != null) {
             ended.close();
         }
-        boolean wasLive = status.live();
+        boolean steady = isSteady(now);
         stream = null;
         handler = null;
         connection++;
@@ -265,7 +277,11 @@ public final class MasterConnector implements StepLoop.Step {
         // Dialling a dead machine takes a full timeout, so try the others first.
         avoided = status.master();
         LOG.info("no session with master {}: {}", status.master(), why);
-        return wasLive && now - liveSince > STEADY.toNanos();
+        return steady;
+    }
+
+    private boolean isSteady(long now) {
+        return status.live() && now - liveSince > STEADY.toNanos();
     }
 
     private Duration pause() {

@@ -148,6 +148,20 @@ final class MasterConnectorTest {
     }
 
     @Test
+    void afterACrashOfTheActiveMasterTheOthersGetTimeToElect() {
+        masters.script("m1", welcoming(1, 1));
+        masters.script("m2", welcoming(1, 2));
+        pass(Duration.ofSeconds(5));
+
+        masters.caller("m1").hangUp();
+
+        pass(Duration.ofMillis(140));
+        assertThat(masters.dialled).containsExactly("m1");
+        pass(Duration.ofMillis(200));
+        assertThat(connector.status()).isEqualTo(new MasterConnector.ConnectionStatus(true, "m2", ""));
+    }
+
+    @Test
     void aLowerEpochIsNeverFollowed() {
         masters.script("m1", welcoming(2, 5));
         pass(Duration.ofMillis(10));
