@@ -24,10 +24,20 @@ final class JettyHandler extends Handler.Abstract {
         JettyExchange exchange = new JettyExchange(request, response, callback);
         if (Thread.currentThread().isVirtual()) {
             exchange.run(handler);
+            takeTurns();
         } else {
             // Jetty parses some requests on its few platform threads, which must never block.
             virtualThreads.execute(() -> exchange.run(handler));
         }
         return true;
+    }
+
+    /**
+     * Jetty reads the connection's next request on this thread. A client that has already sent it would keep the
+     * carrier from all other virtual threads, which are never preempted.
+     */
+    @SuppressWarnings("ThreadPriorityCheck") // a virtual thread that yields does go to the end of the queue
+    private static void takeTurns() {
+        Thread.yield();
     }
 }
