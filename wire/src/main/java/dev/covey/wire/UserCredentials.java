@@ -3,6 +3,7 @@ package dev.covey.wire;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.security.InvalidKeyException;
 import java.util.UUID;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -12,6 +13,11 @@ import javax.crypto.spec.SecretKeySpec;
  * only those of its own inbounds (decision 56). Only masters know the user's secret.
  */
 public final class UserCredentials {
+
+    private static final String ALGORITHM = "HmacSHA256";
+
+    /** Copying it takes a fraction of the time that looking up the provider does. It is never initialized. */
+    private static final Mac PROTOTYPE = lookUp();
 
     private UserCredentials() {}
 
@@ -33,12 +39,20 @@ public final class UserCredentials {
     /** HMAC-SHA-256, cut to the form of a random UUID (RFC 9562, 5.4). */
     private static UUID derive(String key, String label) {
         try {
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(key.getBytes(StandardCharsets.UTF_8), "HmacSHA256"));
+            Mac mac = (Mac) PROTOTYPE.clone();
+            mac.init(new SecretKeySpec(key.getBytes(StandardCharsets.UTF_8), ALGORITHM));
             ByteBuffer hash = ByteBuffer.wrap(mac.doFinal(label.getBytes(StandardCharsets.UTF_8)));
             return new UUID((hash.getLong() & ~0xf000L) | 0x4000L, (hash.getLong() >>> 2) | Long.MIN_VALUE);
+        } catch (InvalidKeyException | CloneNotSupportedException e) {
+            throw new IllegalStateException("the JDK's HMAC can be copied, and takes any key", e);
+        }
+    }
+
+    private static Mac lookUp() {
+        try {
+            return Mac.getInstance(ALGORITHM, "SunJCE");
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java platform has HmacSHA256", e);
+            throw new IllegalStateException("every JDK has HmacSHA256", e);
         }
     }
 }

@@ -19,7 +19,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Runs commands and reads for API endpoints and renders the results as responses. Thread-safe. */
 public final class CommandExecutor {
@@ -162,8 +161,11 @@ public final class CommandExecutor {
             return withWriteHeaders(
                     ApiResponse.json(Json.object().put("revision", commandResult.revision())), call, commandResult);
         }
-        ObjectNode shape = Json.tree(new ViewContext(resources, live).of(resource.get()));
-        commandResult.secret().ifPresent(secret -> shape.put(secretName, secret));
+        Record view = new ViewContext(resources, live).of(resource.get());
+        Object shape = commandResult
+                .secret()
+                .<Object>map(secret -> Json.tree(view).put(secretName, secret))
+                .orElse(view);
         return withWriteHeaders(ApiResponse.json(status, shape), call, commandResult)
                 .with("ETag", etag(resource.get().revision()));
     }

@@ -1,6 +1,7 @@
 package dev.covey.master.platform.api;
 
 import dev.covey.master.platform.http.ApiResponse;
+import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Adds default security headers to every HTTP response. */
@@ -18,12 +19,8 @@ public final class SecurityHeaders {
 
     /** Returns the response with any missing security headers added. */
     public static ApiResponse of(ApiResponse response) {
-        ApiResponse hardened = response;
-        for (Map.Entry<String, String> header : HEADERS.entrySet()) {
-            if (!response.headers().containsKey(header.getKey())) {
-                hardened = hardened.with(header.getKey(), header.getValue());
-            }
-        }
-        return hardened;
+        Map<String, String> headers = new LinkedHashMap<>(response.headers());
+        HEADERS.forEach(headers::putIfAbsent);
+        return new ApiResponse(response.status(), headers, response.content());
     }
 }

@@ -12,6 +12,8 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.regex.Pattern;
 
 /**
  * Builds subscription responses with the conventional headers that VPN apps read. {@code subscription-userinfo} always
@@ -20,6 +22,7 @@ import java.util.Optional;
 final class SubscriptionHeaders {
 
     private static final String UPDATE_HOURS = "1";
+    private static final Pattern NOT_IN_FILE_NAME = Pattern.compile("[^A-Za-z0-9._@-]");
 
     private SubscriptionHeaders() {}
 
@@ -59,21 +62,25 @@ final class SubscriptionHeaders {
         headers.put("Profile-Update-Interval", UPDATE_HOURS);
         headers.put("Profile-Web-Page-Url", profile.url());
 
-        String query = (request.format().map(_ -> "&format=" + format.word()).orElse("")
-                        + request.route()
-                                .map(name -> "&route="
-                                        + ShareLinks.encoded(DisplayNames.abbreviated(name, DisplayNames.MAX_LENGTH)))
-                                .orElse(""))
-                .replaceFirst("^&", "?");
         request.host()
                 .filter(_ -> profile.urls().stable())
                 .flatMap(profile.urls()::fallbackFor)
-                .ifPresent(url -> headers.put("Fallback-Url", url + query));
+                .ifPresent(url -> headers.put("Fallback-Url", url + query(request, format)));
         if (!profile.supportUrl().isEmpty()) {
             headers.put("Support-Url", inHeader(profile.supportUrl()));
         }
         addPrivacy(headers);
         return new SubscriptionResponse(200, headers, format.write(profile.entries(), profile.split()));
+    }
+
+    /** Returns the request's query for another URL of the same subscription. */
+    private static String query(SubscriptionRequest request, SubscriptionFormat format) {
+        StringJoiner query = new StringJoiner("&", "?", "").setEmptyValue("");
+        request.format().ifPresent(_ -> query.add("format=" + format.word()));
+        request.route()
+                .map(name -> DisplayNames.abbreviated(name, DisplayNames.MAX_LENGTH))
+                .ifPresent(name -> query.add("route=" + ShareLinks.encoded(name)));
+        return query.toString();
     }
 
     /** Returns the response for a browser. */
@@ -96,18 +103,14 @@ final class SubscriptionHeaders {
     }
 
     private static String usage(AccountSummary account) {
-        return "upload=%d; download=%d; total=%d; expire=%d"
-                .formatted(
-                        account.upload(),
-                        account.download(),
-                        account.limit(),
-                        account.expiresAt().map(Instant::getEpochSecond).orElse(0L));
+        return "upload=" + account.upload() + "; download=" + account.download() + "; total=" + account.limit()
+                + "; expire=" + account.expiresAt().map(Instant::getEpochSecond).orElse(0L);
     }
 
     /** RFC 6266: an ASCII fallback file name plus the UTF-8 name. */
     private static String attachment(String file) {
-        return "attachment; filename=\"%s\"; filename*=UTF-8''%s"
-                .formatted(file.replaceAll("[^A-Za-z0-9._@-]", "_"), ShareLinks.encoded(file));
+        String ascii = NOT_IN_FILE_NAME.matcher(file).replaceAll("_");
+        return "attachment; filename=\"" + ascii + "\"; filename*=UTF-8''" + ShareLinks.encoded(file);
     }
 
     /** Field values are ASCII (RFC 9110, 5.5); whatever else a URL has is percent-encoded. */

@@ -2,6 +2,7 @@ package dev.covey.master.vpn.subscription.profile;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -12,6 +13,9 @@ import java.util.stream.Stream;
  * @param alternatives the same subscription at the other published URLs, best first
  */
 public record ProfileUrls(String primary, boolean stable, List<String> alternatives) {
+
+    private static final Pattern ORIGIN = Pattern.compile("^https://[^/]*");
+    private static final Pattern NOT_IN_AUTHORITY = Pattern.compile("[^\\w.:\\[\\]-]");
 
     /** Copies the list. */
     public ProfileUrls {
@@ -27,12 +31,13 @@ public record ProfileUrls(String primary, boolean stable, List<String> alternati
         if (stable) {
             return this;
         }
-        String path = primary.replaceFirst("^https://[^/]*", "");
+        String path = ORIGIN.matcher(primary).replaceFirst("");
         return new ProfileUrls("https://" + authority(host) + path, false, List.of());
     }
 
     private static String authority(String host) {
-        return host.replaceAll("[^\\w.:\\[\\]-]", "").replaceFirst(":443$", "");
+        String safe = NOT_IN_AUTHORITY.matcher(host).replaceAll("");
+        return safe.endsWith(":443") ? safe.substring(0, safe.lastIndexOf(':')) : safe;
     }
 
     /** Returns the best URL that is not on {@code host}, the value of a request's Host header. */
