@@ -17,9 +17,14 @@ import java.util.List;
 record HostUsage(double processorSeconds, long residentBytes, long networkBytes) {
 
     static HostUsage of(List<LabHost> hosts) {
+        return of(hosts, "java|etcd|xray");
+    }
+
+    /** Counts the processes whose program's name ends with a match of the pattern. */
+    static HostUsage of(List<LabHost> hosts, String programs) {
         List<ProcessHandle> processes = hosts.stream()
                 .flatMap(host -> host.processes().stream())
-                .filter(process -> process.info().command().orElse("").matches(".*(java|etcd|xray)"))
+                .filter(process -> process.info().command().orElse("").matches(".*(" + programs + ")"))
                 .toList();
         return new HostUsage(
                 processorSeconds(processes),

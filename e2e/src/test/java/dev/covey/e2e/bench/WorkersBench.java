@@ -86,6 +86,11 @@ final class WorkersBench {
         double load = 100 * (after.processorSeconds() - before.processorSeconds()) / workerSeconds;
         publish("worker/cpu", load, "% core", BenchTarget.atMost(0.6));
         publish("worker/memory", after.residentBytes() / 0x1p20 / workers.size(), "MiB", BenchTarget.atMost(135));
+        publish(
+                "worker/memory/xray",
+                HostUsage.of(workers, "xray").residentBytes() / 0x1p20 / workers.size(),
+                "MiB",
+                null);
         double kilobytes = (after.networkBytes() - before.networkBytes()) / 1e3;
         publish("worker/traffic", kilobytes / workerSeconds, "kB/s", BenchTarget.atMost(1));
         publish(
