@@ -261,9 +261,8 @@ public final class CliFactory {
     }
 
     private static int printError(CommandLine line, String message, ExitCode exit) {
-        String safe = CellFormatter.safe(message);
-        boolean longer = safe.length() > MAX_MESSAGE;
-        line.getErr().println("covey: " + (longer ? safe.substring(0, MAX_MESSAGE) + "…" : safe));
+        String cut = message.length() > MAX_MESSAGE ? message.substring(0, MAX_MESSAGE) + "…" : message;
+        line.getErr().println("covey: " + CellFormatter.safe(cut));
         line.getErr().flush();
         return exit.number();
     }
