@@ -16,10 +16,14 @@ export async function startServer(): Promise<Server> {
     throw new Error("The simulated cluster is not built. Run './dev test console' once.");
   }
   const home = process.env["JAVA_HOME"];
+  const jit = resolve("../node/src/main/package/share/jit");
   const java = spawn(
     home ? join(home, "bin/java") : "java",
     [
       "@../tools/test/jvm.options",
+      // Each login hashes a password.
+      `@${jit}.options`,
+      `-XX:CompilerDirectivesFile=${jit}.json`,
       "-ea",
       "-cp",
       `target/test-classes:${readFileSync(libraries, "utf8")}`,

@@ -30,9 +30,24 @@ kill_leftovers() {
 # plan_jobs JOB...: from now on each of them counts as failed until it has a result.
 plan_jobs() { mkdir -p "$results" "${@/#/$results/}"; }
 
-# await_slot COUNT: waits until this shell has fewer than COUNT commands in the background.
+# await_slot USUAL MOST: waits until this shell has fewer than USUAL commands in the background, or
+# fewer than MOST that leave the processors idle. So a slow machine never runs more than USUAL.
 await_slot() {
-    while [ "$(jobs -rp | wc -l)" -ge "$1" ]; do wait -n; done
+    local running
+    while running=$(jobs -rp | wc -l) && [ "$running" -ge "$1" ]; do
+        if [ "$running" -ge "$2" ]; then
+            wait -n
+        elif [ "$(idle_percent)" -ge 15 ]; then
+            break
+        fi
+    done
+}
+
+# Prints how idle the processors are in the next two seconds (proc_stat(5)).
+idle_percent() {
+    { head -n 1 /proc/stat && sleep 2 && head -n 1 /proc/stat; } | awk '
+        { idle = $5 + $6 - idle; all = $2 + $3 + $4 + $5 + $6 + $7 + $8 + $9 - all }
+        END { print int(100 * idle / (all + 1)) }'
 }
 
 # run_job JOB FOLDER COMMAND...: runs the command in a folder of the checkout; returns its status.

@@ -18,42 +18,45 @@ build_for_tests=(-T1C -DskipTests package dependency:build-classpath
 
 is_chosen() { [[ " ${chosen[*]} " == *" $1 "* ]]; }
 
-# How many jobs run at once. A job waits some of its time, and needs up to 3 GB of memory.
+# job_slots EXTRA: how many jobs may run at once, at most EXTRA more than there are processors.
+# A job waits some of its time, and needs up to 3 GB of memory.
 job_slots() {
-    awk -v most=$(($(nproc) + 1)) '$1 == "MemAvailable:" { fit = int($2 / 3e6) }
+    awk -v most=$(($(nproc) + $1)) '$1 == "MemAvailable:" { fit = int($2 / 3e6) }
         END { print (fit < 1 ? 1 : fit > most ? most : fit) }' /proc/meminfo
 }
 
 # junit_job JOB MODULE CLASS...
 junit_job() {
-    local job=$1 module=$2 share=() crypto=() jit=$root/node/src/main/package/share/jit
+    local job=$1 module=$2 share=() compiler=() jit=$root/node/src/main/package/share/jit
     shift 2
     # Their five and more members need most of a core just to poll each other, so their sessions
     # get the weight of two and a half jobs.
     [[ $job != @(store/store|acceptance/MasterChurnTest) ]] ||
         share=(sh -c '{ echo -4 >/proc/self/autogroup; } 2>/dev/null; exec "$@"' -)
     # These spend much of their time on handshakes, signatures and password hashes.
-    [[ $job != unit/@(cli|master|node|pki|wire) ]] ||
-        crypto=("@$jit.options" "-XX:CompilerDirectivesFile=$jit.json")
+    [[ $job != @(unit/@(agent|cli|master|node|pki|wire)|*/store) ]] ||
+        compiler=("@$jit.options" "-XX:CompilerDirectivesFile=$jit.json")
+    # Thousands of random stories run long enough to gain from the optimizing compiler.
+    [[ $job != scenarios/* || $long = no ]] || compiler=(-XX:TieredStopAtLevel=4)
     run_tests "$job" "$module" "${share[@]}" \
-        "$JAVA_HOME/bin/java" "@$root/tools/test/jvm.options" "${crypto[@]}" -ea \
+        "$JAVA_HOME/bin/java" "@$root/tools/test/jvm.options" "${compiler[@]}" -ea \
         -Dcovey.root="$root" -Dcovey.etcd="$etcd" "${properties[@]}" \
         -cp "$root/$module/target/test-classes:$root/$module/target/classes:$(
             cat "$module/target/test.classpath"
         )" org.junit.platform.console.ConsoleLauncher execute --disable-banner \
-        --disable-ansi-colors --details=summary --exclude-tag="$excluded_tags" \
+        --disable-ansi-colors --details=summary --exclude-tag="${excluded_tags/|journey/}" \
         --reports-dir="$results/$job" "${@/#/--select-class=}"
 }
 
-# run_queue SLOTS JOBS: runs jobs as as_jobs prints them, in order. What this shell already runs in
-# the background takes slots too.
+# run_queue JOBS: runs jobs as as_jobs prints them, in order. What this shell already runs in the
+# background takes slots too.
 run_queue() {
     local job
     while read -r -a job; do
         [ ${#job[@]} != 0 ] || continue
-        await_slot "$1"
+        await_slot "$slots" "$most_slots"
         in_background junit_job "${job[@]}"
-    done <<<"$2"
+    done <<<"$1"
 }
 
 build_page() {
@@ -124,7 +127,7 @@ run_java() {
     # shellcheck disable=SC2046
     plan_jobs $(cut -d' ' -f1 <<<"$queue")
     ! is_chosen static || in_background run_checks
-    run_queue "$slots" "$queue"
+    run_queue "$queue"
 }
 
 run_layers() {
@@ -182,7 +185,8 @@ parse_test_arguments() {
 # dev_test [--e2e|--all] [--long] [--heat] [--changed[=REVISION]] [-Dname=value...] [LAYER|CLASS...]
 dev_test() {
     local part='' long=no heat=no since='' excluded_tags=bench properties=() chosen=() changed=()
-    local files classes etcd fs slots=${COVEY_TEST_SLOTS:-$(job_slots)}
+    local files classes etcd fs slots=${COVEY_TEST_SLOTS:-$(job_slots 1)}
+    local most_slots=${COVEY_TEST_SLOTS:-$(job_slots 2)}
     [[ $slots =~ ^[1-9][0-9]*$ ]] || die "COVEY_TEST_SLOTS must be 1 or more, not $slots."
     parse_test_arguments "$@"
     # The tests' commands must never reach the developer's own cluster.

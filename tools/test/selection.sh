@@ -4,22 +4,25 @@
 # test_classes EXCLUDED_TAGS: prints "LAYER/JOB MODULE CLASS" for each test class that does not
 # carry one of the tags, which are given as "long|heat". An acceptance class is a job of its own,
 # unless it uses the shared cluster; in other layers the classes of a module share one JVM. The tag
-# "e2e" stands for the acceptance classes that lack the tag "journey".
+# "e2e" stands for the acceptance classes that lack the tag "journey". A journey whose methods
+# carry "e2e" is not left out as one, because these methods need its cluster.
 test_classes() {
     find [a-z]*/src/test/java -name '*Test.java' | LC_ALL=C sort | awk -F/ -v excluded="$1" '{
         class = $0; gsub(/^.*\/java\/|\.java$/, "", class); gsub(/\//, ".", class)
         layer = $1 == "store" ? "store" : $1 == "simulation" ? "scenarios" : "unit"
         if (class ~ /Conformance/) layer = "conformance"
         if (class ~ /\.e2e\.rules\./) layer = "static"
-        shared = journey = left_out = 0
+        shared = journey = e2e_methods = left_out = 0
         while ((getline line < $0) > 0) {
             if (line ~ /^ *@Tag\("acceptance"/) layer = "acceptance"
             if (line ~ /^@Tag\("shared"/) shared = 1
             if (line ~ /^@Tag\("journey"/) journey = 1
-            if (line ~ "^@Tag[(]\"(" excluded ")\"") left_out = 1
+            else if (line ~ "^@Tag[(]\"(" excluded ")\"") left_out = 1
+            if (line ~ /^ +@Tag\("e2e"/) e2e_methods = 1
         }
         close($0)
         if (layer == "acceptance" && !journey && "e2e" ~ "^(" excluded ")$") left_out = 1
+        if (journey && !e2e_methods && "journey" ~ "^(" excluded ")$") left_out = 1
         job = shared ? "shared" : layer == "acceptance" ? substr($NF, 1, length($NF) - 5) : $1
         if (!left_out) print layer "/" job, $1, class
     }'

@@ -51,12 +51,14 @@ final class InstancesTest {
 
     @Test
     @Order(2)
+    @Tag("e2e")
     void anInstanceWritesMoreThanItsFlavorAllows() {
         CLUSTER.get().oneWritesTooMuch();
     }
 
     @Test
     @Order(3)
+    @Tag("e2e")
     void aCrashIsListedAsAFailure() {
         CLUSTER.get().oneCrashesAndIsDeleted();
     }
@@ -75,30 +77,35 @@ final class InstancesTest {
 
     @Test
     @Order(6)
+    @Tag("e2e")
     void oneWorkerPullsAnImageForAll() {
         CLUSTER.get().oneWorkerAsksARegistryForAll();
     }
 
     @Test
     @Order(7)
+    @Tag("e2e")
     void aSecretReachesOnlyItsWorkerAndANewValueRestartsItsUser() {
         CLUSTER.get().useSecrets();
     }
 
     @Test
     @Order(8)
+    @Tag("e2e")
     void aGuestReachesOnlyTheInternetAndTheAllowList() {
         CLUSTER.get().filterEgress();
     }
 
     @Test
     @Order(9)
+    @Tag("e2e")
     void instancesReachEachOtherOnlyInTheirNetwork() {
         CLUSTER.get().useNetworks();
     }
 
     @Test
     @Order(10)
+    @Tag("e2e")
     void theInstanceThatWroteTooMuchIsStopped() {
         CLUSTER.get().itWasStopped();
     }
@@ -117,6 +124,7 @@ final class InstancesTest {
 
     @Test
     @Order(13)
+    @Tag("e2e")
     void theLogOfACrashOutlivesItsContainer() {
         CLUSTER.get().readOldLog();
     }

@@ -39,8 +39,12 @@ final class VpnScenario {
         this.cluster = cluster;
     }
 
-    /** All of it. */
-    void run() {
+    String outputs() {
+        return cluster.outputs();
+    }
+
+    /** Builds the cluster, and loses masters and a worker. */
+    void survivesFailures() {
         phase("covey up", cluster::up);
         phase("two workers are connected over SSH", cluster::connectWorkers);
         phase("two masters join", this::mastersJoin);
@@ -49,6 +53,10 @@ final class VpnScenario {
         phase("what was sent is counted", this::everythingIsCounted);
         phase("all masters die, a worker reboots", this::allMastersDieAndAWorkerReboots);
         phase("masters come back, counters arrive", this::mastersComeBack);
+    }
+
+    /** Continues on the cluster that {@link #survivesFailures} has left. */
+    void keepsLimitsAndLinks() {
         SharedAccountChapter shared = new SharedAccountChapter(cluster);
         phase(
                 "addresses are limited",

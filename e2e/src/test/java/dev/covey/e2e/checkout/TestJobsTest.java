@@ -152,6 +152,19 @@ final class TestJobsTest {
         assertThat(result.out()).endsWith("flaky: a.C.y\n2 passed, 0 failed, 0 skipped\n");
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, 2, 0", "50, 2, 1", "50, 1, 0"})
+    void aFurtherJobStartsOnlyWhileProcessorsAreIdle(int idle, int most, int stillRunning) {
+        BashRunner.Result result = run("""
+                idle_percent() { echo %d; }
+                sleep 1 &
+                await_slot 1 %d
+                jobs -rp | wc -l
+                """.formatted(idle, most));
+
+        assertThat(result.out()).isEqualTo(stillRunning + "\n");
+    }
+
     @Test
     void stoppingARunStopsItsJobs() throws IOException {
         BashRunner.Result result = run("""

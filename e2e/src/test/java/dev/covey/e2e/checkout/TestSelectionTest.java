@@ -39,12 +39,15 @@ final class TestSelectionTest {
     }
 
     @Test
-    void eachAcceptanceClassRunsEitherByDefaultOrWithE2e() {
+    void eachAcceptanceClassRunsByDefaultOrWithE2e() {
         List<String> journeys = lines("test_classes e2e | only acceptance");
         List<String> others = lines("test_classes journey | only acceptance");
 
         assertThat(journeys).hasSize(4);
-        assertThat(Stream.concat(journeys.stream(), others.stream()))
+        assertThat(journeys.stream().filter(others::contains).map(line -> line.split(" ")[0]))
+                .as("journeys that have further tests")
+                .containsExactly("acceptance/ClusterOnHostsTest", "acceptance/InstancesTest");
+        assertThat(Stream.concat(journeys.stream(), others.stream()).distinct())
                 .containsExactlyInAnyOrderElementsOf(lines("test_classes none | only acceptance"));
     }
 
