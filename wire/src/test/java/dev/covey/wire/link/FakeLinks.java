@@ -7,7 +7,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** Links to one host that can be cut with or without a word. */
@@ -69,7 +71,11 @@ final class FakeLinks implements MultipathClient.Dialer, AutoCloseable {
         }
 
         private final class End implements LinkStream {
-            private final ExecutorService order = Executors.newSingleThreadExecutor();
+
+            /** What is sent while another thread closes the stream is dropped, as on a real one. */
+            private final ExecutorService order = new ThreadPoolExecutor(
+                    1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), new ThreadPoolExecutor.DiscardPolicy());
+
             private final LinkStream.FrameListener listener;
 
             End(LinkStream.FrameListener listener) {
@@ -78,7 +84,7 @@ final class FakeLinks implements MultipathClient.Dialer, AutoCloseable {
 
             @Override
             public void send(Frame frame) {
-                if (!silent.containsKey(link) && !order.isShutdown()) {
+                if (!silent.containsKey(link)) {
                     order.execute(() -> listener.onFrame(frame));
                 }
             }
@@ -86,10 +92,8 @@ final class FakeLinks implements MultipathClient.Dialer, AutoCloseable {
             @Override
             public void close() {
                 for (End end : List.of(near, far)) {
-                    if (!end.order.isShutdown()) {
-                        end.order.execute(end.listener::closed);
-                        end.order.shutdown();
-                    }
+                    end.order.execute(end.listener::closed);
+                    end.order.shutdown();
                 }
             }
         }

@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -85,7 +86,9 @@ final class MultipathClientTest {
 
     private Socket dial(ForwardedService service) throws IOException {
         HostPort at = client.localAddress(service);
-        return new Socket(at.host(), at.port());
+        Socket socket = new Socket(at.host(), at.port());
+        socket.setSoTimeout(60_000); // the test's time-out does not interrupt a read
+        return socket;
     }
 
     private boolean inUse(HostPort link) {
@@ -172,6 +175,8 @@ final class MultipathClientTest {
     private static boolean ends(Socket socket) {
         try {
             return socket.getInputStream().read() < 0;
+        } catch (SocketTimeoutException e) {
+            return false;
         } catch (IOException e) {
             return true;
         }
