@@ -305,13 +305,14 @@ final class ElasticTest {
                     .orElseThrow();
         }
 
+        /** Each request has a connection of its own. Starting curl for each would cost more than the request. */
         private void load() {
+            String script =
+                    "while curl -fsS --fail-early -m 30 -H \"Connection: close\" \"http://%s:8000/cgi-bin/work?[1-100]\""
+                            + " >/dev/null 2>/root/load.%2$d; do :; done; echo $? >/root/failed.%2$d";
             for (int i = 0; i < CLIENTS; i++) {
-                clients.add(master.start(
-                        "load" + i,
-                        "sh -c 'while curl -fsS -m 30 -o /dev/null http://%s:8000/cgi-bin/work"
-                                        .formatted(i % 2 == 0 ? one.address() : two.address())
-                                + " 2>/root/load.%1$d; do :; done; echo $? >/root/failed.%1$d'".formatted(i)));
+                String address = i % 2 == 0 ? one.address() : two.address();
+                clients.add(master.start("load" + i, "sh -c '" + script.formatted(address, i) + "'"));
             }
         }
 
