@@ -126,11 +126,13 @@ public final class VpnReconciler implements StepLoop.Step {
      * seconds and one millisecond for each item: the users are cut first, and further deletions share it.
      */
     private void rewriteWhenDue(long now) throws IOException {
-        if (outdatedSince.isPresent() && !untilRewrite(now).isPositive()) {
+        if (outdatedSince.isEmpty()) {
+            outdatedSince = store.holdsOutdatedItems() ? OptionalLong.of(now) : OptionalLong.empty();
+        } else if (!untilRewrite(now).isPositive()) {
             outdatedSince = OptionalLong.of(now); // for the next attempt, should this one fail
             store.rewrite(time.mark());
+            outdatedSince = OptionalLong.empty();
         }
-        outdatedSince = store.holdsOutdatedItems() ? OptionalLong.of(outdatedSince.orElse(now)) : OptionalLong.empty();
     }
 
     private Duration untilRewrite(long now) {
