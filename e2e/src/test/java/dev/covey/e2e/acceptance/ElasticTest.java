@@ -307,12 +307,11 @@ final class ElasticTest {
 
         /** Each request has a connection of its own. Starting curl for each would cost more than the request. */
         private void load() {
-            String script =
-                    "while curl -fsS --fail-early -m 30 -H \"Connection: close\" \"http://%s:8000/cgi-bin/work?[1-100]\""
-                            + " >/dev/null 2>/root/load.%2$d; do :; done; echo $? >/root/failed.%2$d";
             for (int i = 0; i < CLIENTS; i++) {
-                String address = i % 2 == 0 ? one.address() : two.address();
-                clients.add(master.start("load" + i, "sh -c '" + script.formatted(address, i) + "'"));
+                String url = "http://%s:8000/cgi-bin/work?[1-100]".formatted((i % 2 == 0 ? one : two).address());
+                clients.add(master.start("load" + i, """
+                        sh -c 'while curl -fsS --fail-early -m 30 -H "Connection: close" "%s" >/dev/null \
+                        2>/root/load.%2$d; do :; done; echo $? >/root/failed.%2$d'""".formatted(url, i)));
             }
         }
 
