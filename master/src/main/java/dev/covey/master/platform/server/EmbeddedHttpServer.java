@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLContext;
-import org.eclipse.jetty.io.ArrayByteBufferPool;
+import org.eclipse.jetty.io.ByteBufferPool;
 import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.Server;
@@ -32,8 +32,6 @@ public final class EmbeddedHttpServer implements AutoCloseable {
 
     /** These threads only accept, select and close. */
     private static final int MAX_PLATFORM_THREADS = 5;
-
-    private static final long MAX_POOLED_BYTES = 2 << 20;
 
     private final Server server;
     private final Optional<LimitedConnector> tcp;
@@ -117,7 +115,8 @@ public final class EmbeddedHttpServer implements AutoCloseable {
         threads.setDaemon(true);
         threads.setReservedThreads(0);
         threads.setVirtualThreadsExecutor(tasks);
-        var buffers = new ArrayByteBufferPool(0, -1, -1, -1, MAX_POOLED_BYTES, MAX_POOLED_BYTES);
+        // Jetty can release a buffer twice (its issue 12939). From a pool, two connections would then share it.
+        ByteBufferPool buffers = ByteBufferPool.NON_POOLING;
         Server server = new Server(threads, new ScheduledExecutorScheduler("http-timer", true), buffers);
         server.setHandler(new JettyHandler(handler, tasks));
         server.setErrorHandler(
