@@ -31,7 +31,7 @@ kill_leftovers() {
 plan_jobs() { mkdir -p "$results" "${@/#/$results/}"; }
 
 # await_slot USUAL MOST: waits until this shell has fewer than USUAL commands in the background, or
-# fewer than MOST that leave the processors idle. So a slow machine never runs more than USUAL.
+# fewer than MOST that leave the processors idle.
 await_slot() {
     local running
     while running=$(jobs -rp | wc -l) && [ "$running" -ge "$1" ]; do
