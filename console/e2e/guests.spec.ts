@@ -1,7 +1,8 @@
 import { PHONE } from "../playwright.browser";
+import { Guests } from "../simulated/guests";
 import { check, checkThemes } from "./axe";
 import { sideways } from "./page";
-import { dialogOf, expect, test } from "./app";
+import { choose, dialogOf, expect, test } from "./app";
 
 test.use({ seed: "guests" });
 
@@ -41,4 +42,22 @@ test("a displaced serial console keeps its text and frees the keyboard", async (
   await page.keyboard.press("Control+]");
   await expect(status).toBeFocused();
   await checkThemes(page, "serial console");
+});
+
+test("refusing to destroy data returns to the form that is still open", async ({
+  page,
+  enter,
+  cluster,
+}) => {
+  await new Guests(cluster).upload("next", "archive");
+  await enter("/clusters/self/instances");
+  await page.getByRole("button", { name: "Actions for wiki" }).click();
+  await page.getByRole("menuitem", { name: "Edit…" }).click();
+  await choose(page, "Image", "next");
+  await page.getByRole("button", { name: "Save" }).click();
+  await page.getByRole("button", { name: "Keep the data" }).click();
+  await expect(dialogOf(page)).toContainText("The data is kept");
+  await page.getByRole("button", { name: "Save" }).click();
+  await page.getByRole("button", { name: "Destroy the data" }).click();
+  await expect(page.getByText("wiki is changed").first()).toBeVisible();
 });

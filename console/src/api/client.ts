@@ -35,6 +35,16 @@ export function observe(next: Observer | null): void {
   observer = next ?? nobody;
 }
 
+/** Shows the user what a write destroys, and returns whether they agree. */
+type DataLossPrompt = (losses: readonly string[]) => Promise<boolean>;
+
+let confirmDataLoss: DataLossPrompt | null = null;
+
+/** Sets who asks when the API refuses a write that destroys data. */
+export function onDataLoss(prompt: DataLossPrompt | null): void {
+  confirmDataLoss = prompt;
+}
+
 /** Requires the method unless it is GET, and the body if the operation takes one. */
 type Options<P extends Path, M extends Method, B> = CallOptions<M, QueryOf<P, M>, B> &
   (M extends "GET" ? unknown : { method: M }) &
@@ -53,8 +63,9 @@ export function call<
 export function sender<M extends Method, P extends PathFor<M>>(
   method: M,
   path: ApiPath<P>,
+  query?: QueryOf<P, M>,
 ): (body: BodyOf<P, M>, requestId: string) => Promise<AnswerOf<P, M>> {
-  return (body, requestId) => callUnchecked(path, { method, body, requestId });
+  return (body, requestId) => callUnchecked(path, { method, query, body, requestId });
 }
 
 /** Asks what a removal would do. Changes nothing. */
@@ -79,6 +90,17 @@ export async function callUnchecked<T>(path: ApiPath<Path>, options: CallOptions
   const body = await bodyOf(response);
   if (!response.ok) {
     const problem = problemOf(response.status, body);
+    if (problem.code === "destroys_data") {
+      if (!(await confirmDataLoss?.(problem.texts("destroys")))) {
+        throw new ApiProblem(
+          problem.status,
+          problem.code,
+          "Nothing was changed. The data is kept.",
+        );
+      }
+      const query = Object.assign({}, options.query, { destroyData: true });
+      return callUnchecked(path, { ...options, query });
+    }
     followReferral(problem.status, problem.extra);
     // There it means a wrong password, not an ended session.
     if (problem.code === "unauthenticated" && !path.startsWith(apiPath("/v1/session"))) {

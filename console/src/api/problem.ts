@@ -25,6 +25,11 @@ export class ApiProblem extends Error {
     const value = this.extra[name];
     return typeof value === "string" ? value : undefined;
   }
+
+  texts(name: string): string[] {
+    const value = this.extra[name];
+    return Array.isArray(value) ? value.map(String) : [];
+  }
 }
 
 export function unreachable(): ApiProblem {

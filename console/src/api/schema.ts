@@ -203,6 +203,7 @@ export interface BulkResult {
       from: string;
       to: string;
     }[];
+    destroys?: string[];
   }[];
 }
 
@@ -1917,6 +1918,7 @@ export interface Plan {
     name: string;
   }[];
   effects: string[];
+  destroys: string[];
   refusal?: {
     code: string;
     detail: string;
@@ -2922,24 +2924,41 @@ export interface Paths {
       };
       answer: ClusterList;
     };
-    POST: { query: { plan?: boolean }; body: CreateClusterRequest; answer: Operation };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: CreateClusterRequest;
+      answer: Operation;
+    };
   };
   "/v1/clusters/{name}/{id}": {
     GET: { answer: Cluster };
     PATCH: {
-      query: { plan?: boolean };
+      query: { plan?: boolean; destroyData?: boolean };
       body: UpdateClusterRequest;
       answer: Cluster | Operation;
     };
     DELETE: {
-      query: { unlink?: boolean; forget?: boolean; force?: boolean; plan?: boolean };
+      query: {
+        unlink?: boolean;
+        forget?: boolean;
+        force?: boolean;
+        plan?: boolean;
+        destroyData?: boolean;
+      };
       answer: Operation | undefined;
     };
   };
   "/v1/clusters/self": {
     GET: { answer: Cluster };
-    PATCH: { query: { plan?: boolean }; body: UpdateOwnClusterRequest; answer: Cluster };
-    DELETE: { query: { force?: boolean; plan?: boolean }; answer: Operation };
+    PATCH: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: UpdateOwnClusterRequest;
+      answer: Cluster;
+    };
+    DELETE: {
+      query: { force?: boolean; plan?: boolean; destroyData?: boolean };
+      answer: Operation;
+    };
   };
   "watch": {
     GET: { query: { kinds?: string }; answer: ReadableStream };
@@ -2948,7 +2967,7 @@ export interface Paths {
     POST: { body: SimulateScalingRequest; answer: Simulation };
   };
   "/v1/clusters/{name}/{id}:password": {
-    POST: { query: { plan?: boolean }; answer: InitialPassword };
+    POST: { query: { plan?: boolean; destroyData?: boolean }; answer: InitialPassword };
   };
   "discovery": {
     GET: { answer: ClusterAddresses };
@@ -2957,53 +2976,89 @@ export interface Paths {
     POST: { body: LocateMastersRequest; answer: MasterLocations };
   };
   "mail": {
-    PUT: { query: { plan?: boolean }; body: SetMailServerRequest; answer: Cluster };
-    DELETE: { query: { plan?: boolean }; answer: undefined };
+    PUT: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: SetMailServerRequest;
+      answer: Cluster;
+    };
+    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
   };
   "mail:test": {
-    POST: { query: { plan?: boolean }; answer: MailAnswer };
+    POST: { query: { plan?: boolean; destroyData?: boolean }; answer: MailAnswer };
   };
   "time": {
     GET: { answer: Time };
   };
   "time:set": {
-    POST: { query: { plan?: boolean }; body: SetTimeRequest; answer: Time };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: SetTimeRequest;
+      answer: Time;
+    };
   };
   "webhook": {
-    PUT: { query: { plan?: boolean }; body: SetWebhookRequest; answer: Cluster };
-    DELETE: { query: { plan?: boolean }; answer: undefined };
+    PUT: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: SetWebhookRequest;
+      answer: Cluster;
+    };
+    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
   };
   "webhook:test": {
-    POST: { query: { plan?: boolean }; answer: WebhookAnswer };
+    POST: { query: { plan?: boolean; destroyData?: boolean }; answer: WebhookAnswer };
   };
   "address/virtual-ip": {
-    PUT: { query: { plan?: boolean }; body: SetVirtualIpRequest; answer: Cluster };
-    DELETE: { query: { plan?: boolean }; answer: undefined };
+    PUT: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: SetVirtualIpRequest;
+      answer: Cluster;
+    };
+    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
   };
   "address/dns-name": {
-    PUT: { query: { plan?: boolean }; body: SetDnsNameRequest; answer: Cluster };
-    DELETE: { query: { plan?: boolean }; answer: undefined };
+    PUT: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: SetDnsNameRequest;
+      answer: Cluster;
+    };
+    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
   };
   "address/balancer": {
-    PUT: { query: { plan?: boolean }; body: SetBalancerAddressRequest; answer: Cluster };
-    DELETE: { query: { plan?: boolean }; answer: undefined };
+    PUT: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: SetBalancerAddressRequest;
+      answer: Cluster;
+    };
+    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
   };
   "address/dns-zone": {
-    PUT: { query: { plan?: boolean }; body: SetDnsZoneRequest; answer: Cluster };
-    DELETE: { query: { plan?: boolean }; answer: undefined };
+    PUT: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: SetDnsZoneRequest;
+      answer: Cluster;
+    };
+    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
   };
   "firewall": {
     GET: { answer: Firewall };
-    PUT: { query: { plan?: boolean }; body: ApplyFirewallRequest; answer: Firewall };
+    PUT: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: ApplyFirewallRequest;
+      answer: Firewall;
+    };
   };
   "firewall:plan": {
     POST: { body: ApplyFirewallRequest; answer: FirewallPlan };
   };
   "firewall:confirm": {
-    POST: { query: { plan?: boolean }; body: ConfirmFirewallRequest; answer: Firewall };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: ConfirmFirewallRequest;
+      answer: Firewall;
+    };
   };
   "firewall:rollback": {
-    POST: { query: { plan?: boolean }; answer: Firewall };
+    POST: { query: { plan?: boolean; destroyData?: boolean }; answer: Firewall };
   };
   "firewall/nodes": {
     GET: { answer: FirewallNodes };
@@ -3032,40 +3087,64 @@ export interface Paths {
       };
       answer: NodeList;
     };
-    POST: { query: { plan?: boolean }; body: ConnectNodeRequest; answer: Operation };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: ConnectNodeRequest;
+      answer: Operation;
+    };
   };
   "nodes/{node}": {
     GET: { answer: Node };
-    PATCH: { query: { plan?: boolean }; body: UpdateNodeRequest; answer: Node };
+    PATCH: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: UpdateNodeRequest;
+      answer: Node;
+    };
     DELETE: {
-      query: { force?: boolean; compromised?: boolean; plan?: boolean };
+      query: {
+        force?: boolean;
+        compromised?: boolean;
+        plan?: boolean;
+        destroyData?: boolean;
+      };
       answer: Operation | undefined;
     };
   };
   "nodes/{node}:drain": {
-    POST: { query: { plan?: boolean }; answer: Node };
+    POST: { query: { plan?: boolean; destroyData?: boolean }; answer: Node };
   };
   "nodes/{node}:maintenance": {
-    POST: { query: { plan?: boolean }; answer: Node };
+    POST: { query: { plan?: boolean; destroyData?: boolean }; answer: Node };
   };
   "nodes/{node}:resume": {
-    POST: { query: { plan?: boolean }; answer: Node };
+    POST: { query: { plan?: boolean; destroyData?: boolean }; answer: Node };
   };
   "nodes:bulk": {
-    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: BulkRequest;
+      answer: BulkResult;
+    };
   };
   "nodes/{node}:makeMaster": {
-    POST: { query: { plan?: boolean }; answer: Node | Operation };
+    POST: { query: { plan?: boolean; destroyData?: boolean }; answer: Node | Operation };
   };
   "masters": {
     GET: { answer: Masters };
-    POST: { query: { plan?: boolean }; body: AddMasterRequest; answer: Node };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: AddMasterRequest;
+      answer: Node;
+    };
   };
   "/v1/status": {
     GET: { query: { probe?: boolean; waitMillis?: number }; answer: Status };
   };
   "masters/{node}": {
-    DELETE: { query: { force?: boolean; plan?: boolean }; answer: undefined };
+    DELETE: {
+      query: { force?: boolean; plan?: boolean; destroyData?: boolean };
+      answer: undefined;
+    };
   };
   "join-strings": {
     GET: {
@@ -3080,23 +3159,35 @@ export interface Paths {
       answer: JoinStringList;
     };
     POST: {
-      query: { plan?: boolean };
+      query: { plan?: boolean; destroyData?: boolean };
       body: CreateJoinStringRequest;
       answer: JoinStringWithSecret;
     };
   };
   "join-strings/{joinString}": {
     GET: { answer: JoinString };
-    DELETE: { query: { plan?: boolean }; answer: undefined };
+    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
   };
   "join-strings/{joinString}:approve": {
-    POST: { query: { plan?: boolean }; body: DecideJoinRequest; answer: JoinString };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: DecideJoinRequest;
+      answer: JoinString;
+    };
   };
   "join-strings/{joinString}:reject": {
-    POST: { query: { plan?: boolean }; body: DecideJoinRequest; answer: JoinString };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: DecideJoinRequest;
+      answer: JoinString;
+    };
   };
   "join-strings:bulk": {
-    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: BulkRequest;
+      answer: BulkResult;
+    };
   };
   "operations": {
     GET: {
@@ -3115,13 +3206,21 @@ export interface Paths {
     GET: { answer: Operation };
   };
   "operations/{operation}:cancel": {
-    POST: { query: { plan?: boolean }; answer: Operation };
+    POST: { query: { plan?: boolean; destroyData?: boolean }; answer: Operation };
   };
   "operations:bulk": {
-    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: BulkRequest;
+      answer: BulkResult;
+    };
   };
   "operations/{operation}:retry": {
-    POST: { query: { plan?: boolean }; body: RetryOperationRequest; answer: Operation };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: RetryOperationRequest;
+      answer: Operation;
+    };
   };
   "events": {
     GET: {
@@ -3145,21 +3244,33 @@ export interface Paths {
   "backups": {
     GET: { answer: Backups };
     PATCH: {
-      query: { plan?: boolean };
+      query: { plan?: boolean; destroyData?: boolean };
       body: UpdateBackupScheduleRequest;
       answer: Cluster;
     };
-    POST: { query: { plan?: boolean }; body: StartBackupRequest; answer: Operation };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: StartBackupRequest;
+      answer: Operation;
+    };
   };
   "certificates": {
     GET: { answer: Certificates };
   };
   "certificates:rotate": {
-    POST: { query: { plan?: boolean }; body: StartRotationRequest; answer: Operation };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: StartRotationRequest;
+      answer: Operation;
+    };
   };
   "certificates/acme": {
-    PUT: { query: { plan?: boolean }; body: SetAcmeServerRequest; answer: Cluster };
-    DELETE: { query: { plan?: boolean }; answer: undefined };
+    PUT: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: SetAcmeServerRequest;
+      answer: Cluster;
+    };
+    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
   };
   "topology": {
     GET: { answer: Topology };
@@ -3172,13 +3283,17 @@ export interface Paths {
   };
   "upgrade": {
     GET: { answer: Upgrade };
-    POST: { query: { plan?: boolean }; body: UpgradeRequest; answer: Operation };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: UpgradeRequest;
+      answer: Operation;
+    };
   };
   "upgrade:plan": {
     POST: { body: UpgradeRequest; answer: UpgradePlan };
   };
   "upgrade:finalize": {
-    POST: { query: { plan?: boolean }; answer: undefined };
+    POST: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
   };
   "inbounds": {
     GET: {
@@ -3193,7 +3308,7 @@ export interface Paths {
       answer: InboundList;
     };
     POST: {
-      query: { force?: boolean; plan?: boolean };
+      query: { force?: boolean; plan?: boolean; destroyData?: boolean };
       body: CreateInboundRequest;
       answer: Inbound;
     };
@@ -3201,15 +3316,15 @@ export interface Paths {
   "inbounds/{inbound}": {
     GET: { answer: Inbound };
     PATCH: {
-      query: { force?: boolean; plan?: boolean };
+      query: { force?: boolean; plan?: boolean; destroyData?: boolean };
       body: UpdateInboundRequest;
       answer: Inbound;
     };
-    DELETE: { query: { plan?: boolean }; answer: undefined };
+    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
   };
   "inbounds:bulk": {
     POST: {
-      query: { force?: boolean; plan?: boolean };
+      query: { force?: boolean; plan?: boolean; destroyData?: boolean };
       body: BulkRequest;
       answer: BulkResult;
     };
@@ -3226,18 +3341,30 @@ export interface Paths {
       };
       answer: SplitListList;
     };
-    POST: { query: { plan?: boolean }; body: CreateSplitListRequest; answer: SplitList };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: CreateSplitListRequest;
+      answer: SplitList;
+    };
   };
   "split-lists/{splitlist}": {
     GET: { answer: SplitList };
-    PATCH: { query: { plan?: boolean }; body: UpdateSplitListRequest; answer: SplitList };
-    DELETE: { query: { plan?: boolean }; answer: undefined };
+    PATCH: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: UpdateSplitListRequest;
+      answer: SplitList;
+    };
+    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
   };
   "split-lists/{splitlist}:refresh": {
-    POST: { query: { plan?: boolean }; answer: SplitList };
+    POST: { query: { plan?: boolean; destroyData?: boolean }; answer: SplitList };
   };
   "split-lists:bulk": {
-    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: BulkRequest;
+      answer: BulkResult;
+    };
   };
   "routes": {
     GET: {
@@ -3251,18 +3378,34 @@ export interface Paths {
       };
       answer: RouteList;
     };
-    POST: { query: { plan?: boolean }; body: CreateRouteRequest; answer: Route };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: CreateRouteRequest;
+      answer: Route;
+    };
   };
   "routes/{route}": {
     GET: { answer: Route };
-    PATCH: { query: { plan?: boolean }; body: UpdateRouteRequest; answer: Route };
-    DELETE: { query: { plan?: boolean }; answer: undefined };
+    PATCH: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: UpdateRouteRequest;
+      answer: Route;
+    };
+    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
   };
   "routes/{route}:add-fallback": {
-    POST: { query: { plan?: boolean }; body: AddFallbackRequest; answer: Route };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: AddFallbackRequest;
+      answer: Route;
+    };
   };
   "routes:bulk": {
-    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: BulkRequest;
+      answer: BulkResult;
+    };
   };
   "plans": {
     GET: {
@@ -3276,15 +3419,27 @@ export interface Paths {
       };
       answer: UserPlanList;
     };
-    POST: { query: { plan?: boolean }; body: CreatePlanRequest; answer: UserPlan };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: CreatePlanRequest;
+      answer: UserPlan;
+    };
   };
   "plans/{userplan}": {
     GET: { answer: UserPlan };
-    PATCH: { query: { plan?: boolean }; body: UpdatePlanRequest; answer: UserPlan };
-    DELETE: { query: { plan?: boolean }; answer: undefined };
+    PATCH: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: UpdatePlanRequest;
+      answer: UserPlan;
+    };
+    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
   };
   "plans:bulk": {
-    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: BulkRequest;
+      answer: BulkResult;
+    };
   };
   "nodes/{node}/connections": {
     GET: {
@@ -3304,42 +3459,66 @@ export interface Paths {
       };
       answer: UserList;
     };
-    POST: { query: { plan?: boolean }; body: CreateUserRequest; answer: User };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: CreateUserRequest;
+      answer: User;
+    };
   };
   "users/{user}": {
     GET: { answer: User };
-    PATCH: { query: { plan?: boolean }; body: UpdateUserRequest; answer: User };
-    DELETE: { query: { plan?: boolean }; answer: undefined };
+    PATCH: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: UpdateUserRequest;
+      answer: User;
+    };
+    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
   };
   "users/{user}:reset": {
-    POST: { query: { plan?: boolean }; answer: User };
+    POST: { query: { plan?: boolean; destroyData?: boolean }; answer: User };
   };
   "users/{user}:extend": {
-    POST: { query: { plan?: boolean }; body: ExtendRequest; answer: User };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: ExtendRequest;
+      answer: User;
+    };
   };
   "users/{user}:add-data": {
-    POST: { query: { plan?: boolean }; body: AddDataRequest; answer: User };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: AddDataRequest;
+      answer: User;
+    };
   };
   "users/{user}:forget-devices": {
-    POST: { query: { plan?: boolean }; answer: User };
+    POST: { query: { plan?: boolean; destroyData?: boolean }; answer: User };
   };
   "users/{user}:revoke": {
-    POST: { query: { plan?: boolean }; answer: User };
+    POST: { query: { plan?: boolean; destroyData?: boolean }; answer: User };
   };
   "users/{user}:rotate": {
-    POST: { query: { plan?: boolean }; answer: User };
+    POST: { query: { plan?: boolean; destroyData?: boolean }; answer: User };
   };
   "users/{user}:import": {
-    POST: { query: { plan?: boolean }; body: ImportUserRequest; answer: User };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: ImportUserRequest;
+      answer: User;
+    };
   };
   "users/{user}:retire-link": {
-    POST: { query: { plan?: boolean }; answer: User };
+    POST: { query: { plan?: boolean; destroyData?: boolean }; answer: User };
   };
   "users/{user}:retire-secrets": {
-    POST: { query: { plan?: boolean }; answer: User };
+    POST: { query: { plan?: boolean; destroyData?: boolean }; answer: User };
   };
   "users:bulk": {
-    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: BulkRequest;
+      answer: BulkResult;
+    };
   };
   "users:csv": {
     GET: {
@@ -3365,15 +3544,27 @@ export interface Paths {
       };
       answer: PanelList;
     };
-    POST: { query: { plan?: boolean }; body: PanelRequest; answer: Panel };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: PanelRequest;
+      answer: Panel;
+    };
   };
   "panels/{panel}": {
     GET: { answer: Panel };
-    PATCH: { query: { plan?: boolean }; body: PanelRequest; answer: Panel };
-    DELETE: { query: { plan?: boolean }; answer: undefined };
+    PATCH: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: PanelRequest;
+      answer: Panel;
+    };
+    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
   };
   "panels:bulk": {
-    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: BulkRequest;
+      answer: BulkResult;
+    };
   };
   "users/{user}/link": {
     GET: { answer: CheckedLinks };
@@ -3391,7 +3582,7 @@ export interface Paths {
     GET: { query: { filter?: string; sort?: string }; answer: DeviceList };
   };
   "users/{user}/devices/{device}:forget": {
-    POST: { query: { plan?: boolean }; answer: undefined };
+    POST: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
   };
   "/sub/{token}": {
     GET: { query: { format?: string; route?: string }; answer: Blob };
@@ -3419,12 +3610,23 @@ export interface Paths {
     GET: { query: { path?: string }; answer: ConfigHistory };
   };
   "config-files:write": {
-    POST: { query: { plan?: boolean }; body: ConfigWriteRequest; answer: undefined };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: ConfigWriteRequest;
+      answer: undefined;
+    };
   };
   "config-rules": {
     GET: { answer: ConfigRules };
-    POST: { query: { plan?: boolean }; body: ConfigRuleRequest; answer: undefined };
-    DELETE: { query: { path?: string; plan?: boolean }; answer: undefined };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: ConfigRuleRequest;
+      answer: undefined;
+    };
+    DELETE: {
+      query: { path?: string; plan?: boolean; destroyData?: boolean };
+      answer: undefined;
+    };
   };
   "images": {
     GET: {
@@ -3438,20 +3640,36 @@ export interface Paths {
       };
       answer: ImageList;
     };
-    POST: { query: { plan?: boolean }; body: CreateImageRequest; answer: Image };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: CreateImageRequest;
+      answer: Image;
+    };
   };
   "images/{image}": {
     GET: { answer: Image };
-    DELETE: { query: { plan?: boolean }; answer: undefined };
+    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
   };
   "images:bulk": {
-    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: BulkRequest;
+      answer: BulkResult;
+    };
   };
   "images:pull": {
-    POST: { query: { plan?: boolean }; body: PullImageRequest; answer: Operation };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: PullImageRequest;
+      answer: Operation;
+    };
   };
   "images:download": {
-    POST: { query: { plan?: boolean }; body: DownloadImageRequest; answer: Operation };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: DownloadImageRequest;
+      answer: Operation;
+    };
   };
   "images/{image}/content": {
     PUT: { query: { offset?: number }; body: Blob; answer: ImageProgress };
@@ -3468,15 +3686,27 @@ export interface Paths {
       };
       answer: FlavorList;
     };
-    POST: { query: { plan?: boolean }; body: CreateFlavorRequest; answer: Flavor };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: CreateFlavorRequest;
+      answer: Flavor;
+    };
   };
   "flavors/{flavor}": {
     GET: { answer: Flavor };
-    PATCH: { query: { plan?: boolean }; body: UpdateFlavorRequest; answer: Flavor };
-    DELETE: { query: { plan?: boolean }; answer: undefined };
+    PATCH: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: UpdateFlavorRequest;
+      answer: Flavor;
+    };
+    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
   };
   "flavors:bulk": {
-    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: BulkRequest;
+      answer: BulkResult;
+    };
   };
   "flavors/{flavor}/room": {
     GET: { answer: Room };
@@ -3493,15 +3723,27 @@ export interface Paths {
       };
       answer: KeypairList;
     };
-    POST: { query: { plan?: boolean }; body: CreateKeypairRequest; answer: Keypair };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: CreateKeypairRequest;
+      answer: Keypair;
+    };
   };
   "keypairs/{keypair}": {
     GET: { answer: Keypair };
-    PATCH: { query: { plan?: boolean }; body: UpdateKeypairRequest; answer: Keypair };
-    DELETE: { query: { plan?: boolean }; answer: undefined };
+    PATCH: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: UpdateKeypairRequest;
+      answer: Keypair;
+    };
+    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
   };
   "keypairs:bulk": {
-    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: BulkRequest;
+      answer: BulkResult;
+    };
   };
   "secrets": {
     GET: {
@@ -3515,18 +3757,30 @@ export interface Paths {
       };
       answer: SecretList;
     };
-    POST: { query: { plan?: boolean }; body: CreateSecretRequest; answer: Secret };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: CreateSecretRequest;
+      answer: Secret;
+    };
   };
   "secrets/{secret}": {
     GET: { answer: Secret };
-    PATCH: { query: { plan?: boolean }; body: UpdateSecretRequest; answer: Secret };
-    DELETE: { query: { plan?: boolean }; answer: undefined };
+    PATCH: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: UpdateSecretRequest;
+      answer: Secret;
+    };
+    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
   };
   "secrets/{secret}:rotate": {
-    POST: { query: { plan?: boolean }; answer: Secret };
+    POST: { query: { plan?: boolean; destroyData?: boolean }; answer: Secret };
   };
   "secrets:bulk": {
-    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: BulkRequest;
+      answer: BulkResult;
+    };
   };
   "networks": {
     GET: {
@@ -3540,15 +3794,27 @@ export interface Paths {
       };
       answer: NetworkList;
     };
-    POST: { query: { plan?: boolean }; body: CreateNetworkRequest; answer: Network };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: CreateNetworkRequest;
+      answer: Network;
+    };
   };
   "networks/{network}": {
     GET: { answer: Network };
-    PATCH: { query: { plan?: boolean }; body: UpdateNetworkRequest; answer: Network };
-    DELETE: { query: { plan?: boolean }; answer: undefined };
+    PATCH: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: UpdateNetworkRequest;
+      answer: Network;
+    };
+    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
   };
   "networks:bulk": {
-    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: BulkRequest;
+      answer: BulkResult;
+    };
   };
   "/v1/clusters/{name}/{id}/history": {
     GET: { query: { seconds?: number }; answer: ElasticMetrics };
@@ -3565,15 +3831,27 @@ export interface Paths {
       };
       answer: DomainList;
     };
-    POST: { query: { plan?: boolean }; body: AddDomainRequest; answer: Domain };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: AddDomainRequest;
+      answer: Domain;
+    };
   };
   "domains/{domain}": {
     GET: { answer: Domain };
-    PATCH: { query: { plan?: boolean }; body: UpdateDomainRequest; answer: Domain };
-    DELETE: { query: { plan?: boolean }; answer: undefined };
+    PATCH: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: UpdateDomainRequest;
+      answer: Domain;
+    };
+    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
   };
   "domains:bulk": {
-    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: BulkRequest;
+      answer: BulkResult;
+    };
   };
   "/v1/clusters/{name}/{id}/domains": {
     GET: {
@@ -3587,15 +3865,27 @@ export interface Paths {
       };
       answer: DomainList;
     };
-    POST: { query: { plan?: boolean }; body: AddDomainRequest; answer: Domain };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: AddDomainRequest;
+      answer: Domain;
+    };
   };
   "/v1/clusters/{name}/{id}/domains/{domain}": {
     GET: { answer: Domain };
-    PATCH: { query: { plan?: boolean }; body: UpdateDomainRequest; answer: Domain };
-    DELETE: { query: { plan?: boolean }; answer: undefined };
+    PATCH: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: UpdateDomainRequest;
+      answer: Domain;
+    };
+    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
   };
   "/v1/clusters/{name}/{id}/domains:bulk": {
-    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: BulkRequest;
+      answer: BulkResult;
+    };
   };
   "clouds": {
     GET: {
@@ -3609,14 +3899,22 @@ export interface Paths {
       };
       answer: CloudList;
     };
-    POST: { query: { plan?: boolean }; body: CreateCloudRequest; answer: Cloud };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: CreateCloudRequest;
+      answer: Cloud;
+    };
   };
   "clouds/{cloud}": {
     GET: { answer: Cloud };
-    DELETE: { query: { plan?: boolean }; answer: undefined };
+    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
   };
   "clouds:bulk": {
-    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: BulkRequest;
+      answer: BulkResult;
+    };
   };
   "clouds/{cloud}/offer": {
     GET: { answer: ProjectInventory };
@@ -3649,15 +3947,27 @@ export interface Paths {
       };
       answer: InstanceList;
     };
-    POST: { query: { plan?: boolean }; body: CreateInstanceRequest; answer: Instance };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: CreateInstanceRequest;
+      answer: Instance;
+    };
   };
   "instances/{instance}": {
     GET: { answer: Instance };
-    PATCH: { query: { plan?: boolean }; body: UpdateInstanceRequest; answer: Instance };
-    DELETE: { query: { plan?: boolean }; answer: undefined };
+    PATCH: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: UpdateInstanceRequest;
+      answer: Instance;
+    };
+    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
   };
   "instances:bulk": {
-    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: BulkRequest;
+      answer: BulkResult;
+    };
   };
   "instance-failures": {
     GET: { query: { filter?: string; sort?: string }; answer: InstanceFailureList };
@@ -3669,19 +3979,31 @@ export interface Paths {
     };
   };
   "instances/{instance}/commands": {
-    POST: { query: { plan?: boolean }; body: RunCommandRequest; answer: ReadableStream };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: RunCommandRequest;
+      answer: ReadableStream;
+    };
   };
   "instances/{instance}/commands/{command}": {
     POST: { body: TerminalInputRequest; answer: undefined };
   };
   "instances/{instance}/console": {
-    POST: { query: { plan?: boolean }; body: OpenConsoleRequest; answer: ReadableStream };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: OpenConsoleRequest;
+      answer: ReadableStream;
+    };
   };
   "instances/{instance}:restart": {
-    POST: { query: { plan?: boolean }; answer: undefined };
+    POST: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
   };
   "instances/{instance}/snapshots": {
-    POST: { query: { plan?: boolean }; body: CreateSnapshotRequest; answer: Operation };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: CreateSnapshotRequest;
+      answer: Operation;
+    };
   };
   "volumes": {
     GET: {
@@ -3695,37 +4017,53 @@ export interface Paths {
       };
       answer: VolumeList;
     };
-    POST: { query: { plan?: boolean }; body: CreateVolumeRequest; answer: Volume };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: CreateVolumeRequest;
+      answer: Volume;
+    };
   };
   "volumes/{volume}": {
     GET: { answer: Volume };
-    PATCH: { query: { plan?: boolean }; body: UpdateVolumeRequest; answer: Volume };
-    DELETE: { query: { force?: boolean; plan?: boolean }; answer: undefined };
+    PATCH: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: UpdateVolumeRequest;
+      answer: Volume;
+    };
+    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
   };
   "volumes/{volume}:attach": {
-    POST: { query: { plan?: boolean }; body: AttachVolumeRequest; answer: Volume };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: AttachVolumeRequest;
+      answer: Volume;
+    };
   };
   "volumes/{volume}:detach": {
-    POST: { query: { plan?: boolean }; answer: Volume };
+    POST: { query: { plan?: boolean; destroyData?: boolean }; answer: Volume };
   };
   "volumes:bulk": {
     POST: {
-      query: { force?: boolean; plan?: boolean };
+      query: { plan?: boolean; destroyData?: boolean };
       body: BulkRequest;
       answer: BulkResult;
     };
   };
   "volumes/{volume}:replicate": {
-    POST: { query: { plan?: boolean }; answer: Operation };
+    POST: { query: { plan?: boolean; destroyData?: boolean }; answer: Operation };
   };
   "volumes/{volume}/snapshots": {
-    POST: { query: { plan?: boolean }; body: VolumeSnapshotRequest; answer: Operation };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: VolumeSnapshotRequest;
+      answer: Operation;
+    };
   };
   "volumes/{volume}/snapshots/{snapshot}:rollback": {
-    POST: { query: { plan?: boolean }; answer: Operation };
+    POST: { query: { plan?: boolean; destroyData?: boolean }; answer: Operation };
   };
   "volumes/{volume}/snapshots/{snapshot}": {
-    DELETE: { query: { plan?: boolean }; answer: Operation };
+    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: Operation };
   };
   "pools": {
     GET: {
@@ -3739,29 +4077,53 @@ export interface Paths {
       };
       answer: PoolList;
     };
-    POST: { query: { plan?: boolean }; body: CreatePoolRequest; answer: Operation };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: CreatePoolRequest;
+      answer: Operation;
+    };
   };
   "pools/{pool}": {
     GET: { answer: Pool };
-    DELETE: { query: { plan?: boolean }; answer: undefined };
+    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
   };
   "pools:bulk": {
-    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: BulkRequest;
+      answer: BulkResult;
+    };
   };
   "pools/{pool}:extend": {
-    POST: { query: { plan?: boolean }; body: ExtendPoolRequest; answer: Operation };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: ExtendPoolRequest;
+      answer: Operation;
+    };
   };
   "instances/{instance}:migrate": {
-    POST: { query: { plan?: boolean }; body: MigrateInstanceRequest; answer: Operation };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: MigrateInstanceRequest;
+      answer: Operation;
+    };
   };
   "instances/{instance}:clone": {
-    POST: { query: { plan?: boolean }; body: CopyInstanceRequest; answer: Operation };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: CopyInstanceRequest;
+      answer: Operation;
+    };
   };
   "instances/{instance}:export": {
-    POST: { query: { plan?: boolean }; answer: ReadableStream };
+    POST: { query: { plan?: boolean; destroyData?: boolean }; answer: ReadableStream };
   };
   "instance-imports": {
-    POST: { query: { plan?: boolean }; body: ImportInstanceRequest; answer: Operation };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: ImportInstanceRequest;
+      answer: Operation;
+    };
   };
   "instance-imports/{operation}/content": {
     PUT: { query: { offset?: number }; body: Blob; answer: ImportProgress };
@@ -3778,36 +4140,56 @@ export interface Paths {
       };
       answer: RepositoryList;
     };
-    POST: { query: { plan?: boolean }; body: AddRepositoryRequest; answer: Repository };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: AddRepositoryRequest;
+      answer: Repository;
+    };
   };
   "backup-repositories/{repository}": {
     GET: { answer: Repository };
     PATCH: {
-      query: { plan?: boolean };
+      query: { plan?: boolean; destroyData?: boolean };
       body: ScheduleRepositoryRequest;
       answer: Repository;
     };
-    DELETE: { query: { plan?: boolean }; answer: undefined };
+    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
   };
   "backup-repositories:bulk": {
-    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: BulkRequest;
+      answer: BulkResult;
+    };
   };
   "backup-repositories/{repository}/backups": {
     GET: { query: { filter?: string; sort?: string }; answer: InstanceBackupList };
-    POST: { query: { plan?: boolean }; body: SaveInstancesRequest; answer: Operation };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: SaveInstancesRequest;
+      answer: Operation;
+    };
   };
   "backup-repositories/{repository}/backups/{backup}": {
     GET: { answer: InstanceBackup };
-    DELETE: { query: { plan?: boolean }; answer: Operation };
+    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: Operation };
   };
   "backup-repositories/{repository}:verify": {
-    POST: { query: { plan?: boolean }; answer: Operation };
+    POST: { query: { plan?: boolean; destroyData?: boolean }; answer: Operation };
   };
   "backup-repositories/{repository}/backups/{backup}:restore": {
-    POST: { query: { plan?: boolean }; body: CopyInstanceRequest; answer: Operation };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: CopyInstanceRequest;
+      answer: Operation;
+    };
   };
   "backup-repositories/{repository}/backups/{backup}:read": {
-    POST: { query: { plan?: boolean }; body: BackupFileRequest; answer: ReadableStream };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: BackupFileRequest;
+      answer: ReadableStream;
+    };
   };
   "/v1/session": {
     POST: { body: CreateSessionRequest; answer: Session };
@@ -3828,11 +4210,19 @@ export interface Paths {
   };
   "/v1/oidc": {
     GET: { answer: Oidc };
-    PUT: { query: { plan?: boolean }; body: SetOidcRequest; answer: Oidc };
-    DELETE: { query: { plan?: boolean }; answer: undefined };
+    PUT: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: SetOidcRequest;
+      answer: Oidc;
+    };
+    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
   };
   "/v1/oidc:readmit": {
-    POST: { query: { plan?: boolean }; body: ReadmitOidcUserRequest; answer: Oidc };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: ReadmitOidcUserRequest;
+      answer: Oidc;
+    };
   };
   "/v1/session/totp:generate": {
     POST: { answer: TotpKey };
@@ -3845,7 +4235,11 @@ export interface Paths {
   };
   "/v1/login-policy": {
     GET: { answer: LoginPolicy };
-    PUT: { query: { plan?: boolean }; body: SetLoginPolicyRequest; answer: LoginPolicy };
+    PUT: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: SetLoginPolicyRequest;
+      answer: LoginPolicy;
+    };
   };
   "/v1/admins": {
     GET: {
@@ -3859,18 +4253,30 @@ export interface Paths {
       };
       answer: AdminList;
     };
-    POST: { query: { plan?: boolean }; body: CreateAdminRequest; answer: AdminWithSecret };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: CreateAdminRequest;
+      answer: AdminWithSecret;
+    };
   };
   "/v1/admins/{admin}": {
     GET: { answer: Admin };
-    PATCH: { query: { plan?: boolean }; body: UpdateAdminRequest; answer: Admin };
-    DELETE: { query: { plan?: boolean }; answer: undefined };
+    PATCH: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: UpdateAdminRequest;
+      answer: Admin;
+    };
+    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
   };
   "/v1/admins:bulk": {
-    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: BulkRequest;
+      answer: BulkResult;
+    };
   };
   "/v1/admins/{admin}:reset": {
-    POST: { query: { plan?: boolean }; answer: AdminWithSecret };
+    POST: { query: { plan?: boolean; destroyData?: boolean }; answer: AdminWithSecret };
   };
   "/v1/tokens": {
     GET: {
@@ -3884,14 +4290,22 @@ export interface Paths {
       };
       answer: TokenList;
     };
-    POST: { query: { plan?: boolean }; body: CreateTokenRequest; answer: TokenWithSecret };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: CreateTokenRequest;
+      answer: TokenWithSecret;
+    };
   };
   "/v1/tokens/{token}": {
     GET: { answer: Token };
-    DELETE: { query: { plan?: boolean }; answer: undefined };
+    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
   };
   "/v1/tokens:bulk": {
-    POST: { query: { plan?: boolean }; body: BulkRequest; answer: BulkResult };
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: BulkRequest;
+      answer: BulkResult;
+    };
   };
   "/v1/audit": {
     GET: {
@@ -3908,8 +4322,12 @@ export interface Paths {
   };
   "/v1/syslog": {
     GET: { answer: Syslog };
-    PUT: { query: { plan?: boolean }; body: SetSyslogRequest; answer: Syslog };
-    DELETE: { query: { plan?: boolean }; answer: undefined };
+    PUT: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: SetSyslogRequest;
+      answer: Syslog;
+    };
+    DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
   };
   "/healthz": {
     GET: { answer: Health };

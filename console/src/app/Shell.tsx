@@ -1,6 +1,7 @@
 import { Menu as MenuIcon } from "lucide-react";
 import { Suspense, lazy, useEffect, useRef, useState } from "react";
 import { useLocation } from "react-router";
+import { DataLossPrompt } from "~/forms/DataLoss";
 import { Dialog } from "~/ui/Dialog";
 import { IconButton } from "~/ui/IconButton";
 import { Skeleton } from "~/ui/Skeleton";
@@ -60,6 +61,7 @@ export function Shell() {
           <Dialogs open={dialog.open} onClose={dialog.close} />
         </Suspense>
       )}
+      <DataLossPrompt />
       {open ? (
         <Dialog title="Covey" place="side" onClose={() => setOpen(false)}>
           <Sidebar onNavigate={() => setOpen(false)} />

@@ -15,6 +15,7 @@ import { Notice } from "~/ui/Notice";
 import { Skeleton } from "~/ui/Skeleton";
 import { Switch } from "~/ui/Switch";
 import { showToast } from "~/ui/toasts";
+import { DataLoss } from "./DataLoss";
 import { FormProblem } from "./FormProblem";
 import { PlanView } from "./PlanView";
 import { maySetAside } from "./plan";
@@ -32,6 +33,8 @@ export function RemoveDialog<P extends PathFor<"DELETE">>(props: {
   query?: QueryOf<P, "DELETE">;
   /** Shows the API's plan of the removal; else `children` say what goes. */
   planned?: boolean;
+  /** Shows only the data that the API says the removal destroys. */
+  holdsData?: boolean;
   /** The success message if the resource itself remains; without it, the resource is dropped. */
   stays?: string;
   /** Why it cannot be removed yet. */
@@ -40,6 +43,7 @@ export function RemoveDialog<P extends PathFor<"DELETE">>(props: {
   onClose(): void;
 }) {
   const { kind, item, path, query, planned = false, stays, onClose } = props;
+  const asks = planned || (props.holdsData ?? false);
   const [forced, setForced] = useState(false);
   const { store } = useLive();
   const locked = useWriteReason(TOPOLOGY.has(kind) ? "topology" : "form");
@@ -47,15 +51,17 @@ export function RemoveDialog<P extends PathFor<"DELETE">>(props: {
   const plan = useQuery({
     queryKey: ["plan", path, query],
     queryFn: ({ signal }) => planRemoval(path, query, signal),
-    enabled: planned,
+    enabled: asks,
     gcTime: 0,
     retry: false,
   });
+  const losses = plan.data?.destroys ?? [];
+  const confirmed = losses.length > 0 ? { destroyData: true } : {};
   // Only a plan's refusal offers force, and only where the API takes it.
   const send = (force: boolean, requestId: string) =>
     callUnchecked(path, {
       method: "DELETE",
-      query: force ? Object.assign({}, query, { force }) : query,
+      query: Object.assign({}, query, force ? { force } : {}, confirmed),
       requestId,
     });
   const done = useCallback(() => {
@@ -67,7 +73,7 @@ export function RemoveDialog<P extends PathFor<"DELETE">>(props: {
     onClose();
   }, [store, kind, item, stays, onClose]);
   const action = useAction(send, done);
-  const waiting = planned && plan.isPending;
+  const waiting = asks && plan.isPending;
   const refusal = plan.data?.refusal;
   const may = maySetAside(plan.data);
 
@@ -77,7 +83,8 @@ export function RemoveDialog<P extends PathFor<"DELETE">>(props: {
         <FieldStack>
           {props.children}
           {waiting ? <Skeleton rows={2} /> : null}
-          {plan.data ? <PlanView plan={plan.data} /> : null}
+          {planned && plan.data ? <PlanView plan={plan.data} /> : null}
+          {refusal === undefined || may ? <DataLoss losses={losses} /> : null}
           {may ? (
             <Switch
               label="Proceed despite lower fault tolerance"

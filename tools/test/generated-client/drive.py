@@ -181,7 +181,7 @@ def instances():
     kind.create("CreateInstance", "one", image="disk", memoryBytes=256 * MEBIBYTE, zone="nowhere")
     kind.update("UpdateInstance", "one")
     kind.bulk("delete", "name=one", dry_runs=[True])
-    write("delete_instance", "one", status=204)
+    write("delete_instance", "one", status=204, destroy_data=True)
 
 
 def volumes():

@@ -12,7 +12,7 @@ export type Meta = Pick<
 export type Permission = api.Admin["role"];
 
 /** What a removal would do (`?plan=true`). */
-export type Plan = Pick<api.Plan, "removes" | "effects" | "refusal">;
+export type Plan = Pick<api.Plan, "removes" | "effects" | "destroys" | "refusal">;
 
 export interface PlanLine {
   kind: string;

@@ -14,7 +14,7 @@ test("instances are backed up, and a deleted one is restored", async ({
   await cluster.api("POST", "backup-repositories", NIGHTLY);
   await cluster.api("POST", "backup-repositories/nightly/backups", {});
   await cluster.advance(1000);
-  await cluster.api("DELETE", "instances/builder");
+  await cluster.api("DELETE", "instances/builder?destroyData=true");
   await enter(PAGE);
   await page.getByRole("button", { name: "Back up now" }).click();
   await page.getByRole("button", { name: "Done" }).click();

@@ -190,6 +190,7 @@ function Delete(props: { repository: string; backup: InstanceBackup; onClose(): 
     sender(
       "DELETE",
       apiPath("backup-repositories/{repository}/backups/{backup}", props.repository, backup.id),
+      { destroyData: true },
     ),
     onClose,
   );

@@ -9,7 +9,6 @@ import { changed, useFields } from "~/forms/useFields";
 import { useItems } from "~/live/hooks";
 import { FieldRow, TextArea, TextField } from "~/ui/Field";
 import { More } from "~/ui/More";
-import { Notice } from "~/ui/Notice";
 import { SelectField } from "~/ui/SelectField";
 import {
   ClassField,
@@ -112,19 +111,12 @@ function ImageField(props: SettingsForm & { vm: boolean; current: string }) {
     )
     .map(({ id, name }) => ({ value: id, label: name }));
   return (
-    <>
-      <SelectField
-        label="Image"
-        hint={vm ? "Choose an ISO to insert it, or None to eject it. The disk stays." : undefined}
-        choices={vm ? [{ value: "", label: "None" }, ...choices] : choices}
-        {...bind(props, "image")}
-      />
-      {!vm && props.fields.image !== current ? (
-        <Notice tone="warn" live title="Another image replaces the container's own disk.">
-          Only the data on attached volumes is kept.
-        </Notice>
-      ) : null}
-    </>
+    <SelectField
+      label="Image"
+      hint={vm ? "Choose an ISO to insert it, or None to eject it. The disk stays." : undefined}
+      choices={vm ? [{ value: "", label: "None" }, ...choices] : choices}
+      {...bind(props, "image")}
+    />
   );
 }
 

@@ -91,7 +91,30 @@ test("a migration is refused with its reason, cancelled, and done", async ({ pag
 test("deleting a virtual machine names its root volume", async ({ page, enter }) => {
   await enter(LIST);
   await act(page, "database", "Delete…");
-  await expect(dialogOf(page)).toContainText("root volume database-root (80 GiB)");
+  await expect(dialogOf(page)).toContainText("Volume 'database-root' is deleted with its data");
+});
+
+test("a container's new image is saved only after a confirmation", async ({
+  page,
+  enter,
+  cluster,
+}) => {
+  const imageOf = async () =>
+    (await cluster.api<{ imageName: string }>("GET", "instances/wiki")).imageName;
+  const before = await imageOf();
+  await new Guests(cluster).upload("next", "archive");
+  await enter(LIST);
+  await act(page, "wiki", "Edit…");
+  await choose(page, "Image", "next");
+  await page.getByRole("button", { name: "Save" }).click();
+  await expect(page.getByText("is replaced by the new image")).toBeVisible();
+  await page.getByRole("button", { name: "Keep the data" }).click();
+  await expect(dialogOf(page)).toContainText("The data is kept");
+  expect(await imageOf()).toBe(before);
+  await page.getByRole("button", { name: "Save" }).click();
+  await page.getByRole("button", { name: "Destroy the data" }).click();
+  await expect(page.getByText("wiki is changed").first()).toBeVisible();
+  expect(await imageOf()).not.toBe(before);
 });
 
 test("an instance gets domains, with plain HTTP and with TLS passed through", async ({

@@ -105,10 +105,12 @@ function Confirm(props: {
       ? sender(
           "POST",
           apiPath("volumes/{volume}/snapshots/{snapshot}:rollback", volume.id, snapshot.name),
+          { destroyData: true },
         )
       : sender(
           "DELETE",
           apiPath("volumes/{volume}/snapshots/{snapshot}", volume.id, snapshot.name),
+          { destroyData: true },
         ),
     onClose,
   );

@@ -34,10 +34,8 @@ test("a used volume is deleted only after a confirmation", async ({ page, enter,
   await cluster.advance(3000);
   await page.getByRole("button", { name: "Detach volume" }).click();
   await act(page, "logs", "Delete…");
-  const confirm = page.getByRole("button", { name: "Delete volume" });
-  await expect(confirm).toHaveAccessibleDescription(/Confirm that its data/);
-  await page.getByLabel("Delete its data").click();
-  await confirm.click();
+  await expect(dialogOf(page)).toContainText("Volume 'logs' is deleted with its data");
+  await page.getByRole("button", { name: "Delete volume" }).click();
   await expect(logs).toHaveCount(0);
 });
 

@@ -92,7 +92,7 @@ public record KindDescription(
      *
      * @param done what is printed afterwards, such as {@code created}
      * @param hint a sentence that follows, with {@code %s} for the name, or a template for the resource; empty for none
-     * @param destructive true if it needs a confirmation
+     * @param destructive true if the command line always asks first; the API itself says which writes destroy data
      */
     public record Verb(String name, String summary, String done, String hint, boolean destructive) {}
 

@@ -1,6 +1,7 @@
 package dev.covey.model;
 
 import java.time.Duration;
+import java.util.List;
 
 /**
  * The reason why a request failed, as reported to API clients and CLI users. Exhaustive switches map it to an HTTP
@@ -85,6 +86,31 @@ public sealed interface Problem {
 
     /** The state of the cluster forbids it; {@code code} says which rule. */
     record Conflict(String code, String message) implements Problem {}
+
+    /**
+     * The change would destroy data, and the request does not confirm that.
+     *
+     * @param losses at least one sentence, each about one disk, volume, snapshot or backup
+     */
+    record DestroysData(List<String> losses) implements Problem {
+        /** The code of this problem. */
+        public static final String CODE = "destroys_data";
+
+        /** The query parameter with which a request confirms the loss. */
+        public static final String CONFIRMATION = "destroyData";
+
+        @Override
+        public String code() {
+            return CODE;
+        }
+
+        @Override
+        public String message() {
+            String more = losses.size() == 1 ? "" : " The plan lists %d more.".formatted(losses.size() - 1);
+            return "This destroys data. %s%s To confirm it, repeat the request with %s=true."
+                    .formatted(losses.getFirst(), more, CONFIRMATION);
+        }
+    }
 
     /** The caller's credentials are missing, wrong or expired. */
     record Unauthenticated(String message) implements Problem {

@@ -19,6 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Sends the requests of planned changes. */
 record ApplyExecutor(
         ClusterInventory inventory,
+        ApiClient client,
         OutputPrinter output,
         InstantSource clock,
         Duration timeout,
@@ -42,11 +43,10 @@ record ApplyExecutor(
     }
 
     private Optional<String> delete(DeclaredKind kind, JsonNode view) {
-        Optional<String> operation = operation(inventory.client().delete(inventory.path(kind, view)));
+        Optional<String> operation = operation(client.delete(inventory.path(kind, view)));
         if (kind == DeclaredKind.CLUSTER) {
             // Its draining instances still use the image and the network, which may be deleted next.
-            new InstanceRemoval(inventory.client(), timeout)
-                    .awaitCluster(view.path("id").asString());
+            new InstanceRemoval(client, timeout).awaitCluster(view.path("id").asString());
         }
         return operation;
     }
@@ -57,7 +57,7 @@ record ApplyExecutor(
             inventory.find(kind, "").ifPresent(view -> body.set("baseVersion", view.path("version")));
             sshLogin.get().ifPresent(login -> body.set("ssh", login));
         }
-        JsonNode pending = inventory.client().put(kind.path(), body).json().path("pending");
+        JsonNode pending = client.put(kind.path(), body).json().path("pending");
         if (pending.isObject()) {
             output.note(("The firewall change is rolled back in %s seconds. To keep it, run 'covey firewall confirm'"
                             + " from a new SSH login or another machine.")
@@ -68,7 +68,7 @@ record ApplyExecutor(
 
     private Optional<String> create(PlannedChange change, PlannedChange.Create create) {
         DeclaredKind kind = change.kind();
-        ApiReply reply = inventory.client().post(create.request().path(), create.body(change.name()));
+        ApiReply reply = client.post(create.request().path(), create.body(change.name()));
         Optional<String> operation = operation(reply);
         if (operation.isPresent()) {
             inventory.invalidate(kind);
@@ -106,8 +106,8 @@ record ApplyExecutor(
         }
         String path = inventory.path(kind, view);
         return inventory.schema(kind).isConditional()
-                ? inventory.client().patch(path, patch, revision(kind, view))
-                : inventory.client().patch(path, patch);
+                ? client.patch(path, patch, revision(kind, view))
+                : client.patch(path, patch);
     }
 
     /** Returns the revision that the plan saw, unless this run has changed it by giving a secret a new value. */
@@ -149,7 +149,7 @@ record ApplyExecutor(
         Instant end = clock.instant().plus(timeout);
         String path = DeclaredKind.SETTINGS.path() + "/operations/" + ApiClient.encodeSegment(id);
         do {
-            JsonNode status = inventory.client().get(path).json().path("status");
+            JsonNode status = client.get(path).json().path("status");
             String state = status.path("state").asString("");
             if (state.equals("Succeeded")) {
                 return;

@@ -41,7 +41,7 @@ final class ApplyPlanner {
             int before = errors.count();
             boolean allExist = references.check(manifest, errors);
             compare(manifest, resend)
-                    .map(change -> allExist && errors.count() == before ? tried(manifest, change) : change)
+                    .map(change -> allExist && errors.count() == before ? tried(manifest, change) : untried(change))
                     .ifPresent(change -> {
                         changes.add(change);
                         anyCreated |= change.action() instanceof PlannedChange.Create;
@@ -105,13 +105,50 @@ final class ApplyPlanner {
                             change.kind(), change.name(), new PlannedChange.Unchanged(), List.of(), change.notes());
                 }
                 updated.add(change.kind());
+                return change.destroying(losses(reply.json()));
             }
         } catch (CliException e) {
             if (e.exit() != ExitCode.FORBIDDEN && !mayPassLater(change.kind(), e)) {
                 refused(manifest, e);
             }
         }
-        return change;
+        return untried(change);
+    }
+
+    /**
+     * Finds what an update destroys, although it can be tried only after earlier changes: each field is tried alone.
+     */
+    private PlannedChange untried(PlannedChange change) {
+        if (!(change.action() instanceof PlannedChange.Update update)
+                || change.kind().isReplaced()) {
+            return change;
+        }
+        return change.destroying(update.patch().propertyNames().stream()
+                .flatMap(field -> lossesOfField(change, update, field).stream())
+                .distinct()
+                .toList());
+    }
+
+    private List<String> lossesOfField(PlannedChange change, PlannedChange.Update update, String field) {
+        try {
+            String path = inventory.path(change.kind(), update.view()) + DRY_RUN;
+            return losses(inventory
+                    .client()
+                    .patch(path, update.patch().deepCopy().retain(field))
+                    .json());
+        } catch (CliException e) {
+            // The API cannot be asked about an image that the same files create.
+            boolean container = change.kind() == DeclaredKind.INSTANCE
+                    && !update.view().at("/guest/vm").asBoolean(false);
+            return container && field.equals("image")
+                    ? List.of("The own disk of %s is replaced by the new image at its next start."
+                            .formatted(change.title()))
+                    : List.of();
+        }
+    }
+
+    private static List<String> losses(JsonNode plan) {
+        return CellFormatter.texts(plan.path("destroys"));
     }
 
     /** A dry run reports only what has a revision or is part of the cluster, and only fields that the API returns. */
@@ -148,21 +185,23 @@ final class ApplyPlanner {
     }
 
     private PlannedChange deletion(DeclaredKind kind, JsonNode view) {
+        String name = view.path("name").asString("");
         List<String> effects;
+        List<String> losses;
         try {
-            effects = inventory
+            JsonNode plan = inventory
                     .client()
                     .delete(inventory.path(kind, view) + DRY_RUN)
-                    .json()
-                    .path("effects")
-                    .valueStream()
-                    .map(CellFormatter::text)
-                    .toList();
+                    .json();
+            effects = CellFormatter.texts(plan.path("effects"));
+            losses = losses(plan);
         } catch (CliException e) {
             // Not an error: an earlier change may remove the last use of the resource.
             effects = e.exit() == ExitCode.CONFLICT ? List.of("at present: " + e.getMessage()) : List.of();
+            losses = view.path("holdsData").asBoolean(false)
+                    ? List.of("The data of %s is deleted.".formatted(kind.title(name)))
+                    : List.of();
         }
-        return new PlannedChange(
-                kind, view.path("name").asString(""), new PlannedChange.Delete(view), List.of(), effects);
+        return new PlannedChange(kind, name, new PlannedChange.Delete(view), List.of(), effects, losses);
     }
 }

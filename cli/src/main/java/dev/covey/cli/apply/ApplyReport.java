@@ -1,10 +1,12 @@
 package dev.covey.cli.apply;
 
+import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.PlanEntry;
 import dev.covey.model.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -18,13 +20,19 @@ final class ApplyReport {
     static List<String> diff(List<PlannedChange> changes) {
         return changes.stream()
                 .filter(change -> change.writes() || !change.notes().isEmpty())
-                .map(change -> new PlanEntry(
-                        change.verb(),
-                        change.title(),
-                        change.fields().stream().map(ApplyReport::field).toList(),
-                        change.notes()))
-                .flatMap(entry -> entry.lines().stream())
+                .flatMap(ApplyReport::lines)
                 .toList();
+    }
+
+    private static Stream<String> lines(PlannedChange change) {
+        var entry = new PlanEntry(
+                change.verb(),
+                change.title(),
+                change.fields().stream().map(ApplyReport::field).toList(),
+                change.notes());
+        return Stream.concat(
+                entry.lines().stream(),
+                PlanEntry.losses(change.destroys()).stream().map(CellFormatter::safe));
     }
 
     private static PlanEntry.Field field(PlannedChange.FieldDiff diff) {
@@ -71,6 +79,7 @@ final class ApplyReport {
             field.set("to", diff.to());
         }
         change.notes().forEach(json.putArray("notes")::add);
+        change.destroys().forEach(json.putArray("destroys")::add);
         operation.ifPresent(id -> json.put("operation", id));
         return json;
     }

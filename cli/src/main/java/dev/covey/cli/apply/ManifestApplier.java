@@ -4,6 +4,7 @@ import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.OutputPrinter;
+import dev.covey.model.PluralForms;
 import dev.covey.model.json.Json;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -81,16 +82,23 @@ public final class ManifestApplier {
         finish(all, true);
     }
 
-    /** Lists the deletions, if there are any, and passes a question to {@code confirm}, which throws to refuse. */
-    public void confirmDeletions(Consumer<String> confirm) {
-        List<PlannedChange> deletions = changes.stream()
-                .filter(change -> change.action() instanceof PlannedChange.Delete)
+    /**
+     * Lists the deletions and the changes that destroy data. If there are any, it passes a question to {@code confirm},
+     * which throws to refuse.
+     */
+    public void confirm(Consumer<String> confirm) {
+        List<PlannedChange> listed = changes.stream()
+                .filter(change -> change.action() instanceof PlannedChange.Delete
+                        || !change.destroys().isEmpty())
                 .toList();
-        if (!deletions.isEmpty()) {
-            ApplyReport.diff(deletions).forEach(output::note);
-            confirm.accept(
-                    deletions.size() == 1 ? "Delete 1 resource" : "Delete %d resources".formatted(deletions.size()));
+        if (listed.isEmpty()) {
+            return;
         }
+        ApplyReport.diff(listed).forEach(output::note);
+        long deletions = ApplyReport.count(listed, "delete");
+        String delete = "Delete " + PluralForms.count(deletions, "resource");
+        boolean destroys = listed.stream().anyMatch(change -> !change.destroys().isEmpty());
+        confirm.accept(deletions == 0 ? "Destroy this data" : delete + (destroys ? " and destroy this data" : ""));
     }
 
     /**
@@ -98,14 +106,21 @@ public final class ManifestApplier {
      *
      * @param timeout applies to each awaited operation
      * @param sshLogin the user's SSH session, which a firewall change must not block
+     * @param confirmUnplanned gets the losses of a change that the plan did not mark, and throws to refuse
      */
-    public void apply(InstantSource clock, Duration timeout, Supplier<Optional<ObjectNode>> sshLogin) {
-        ApplyExecutor executor = new ApplyExecutor(inventory, output, clock, timeout, sshLogin);
+    public void apply(
+            InstantSource clock,
+            Duration timeout,
+            Supplier<Optional<ObjectNode>> sshLogin,
+            Consumer<List<String>> confirmUnplanned) {
+        ApiClient asking = inventory.client().confirmingWith(confirmUnplanned);
+        ApiClient confirmed = inventory.client().confirmingWith(_ -> {});
         List<ObjectNode> done = new ArrayList<>();
         for (PlannedChange change : changes) {
+            ApiClient client = change.destroys().isEmpty() ? asking : confirmed;
             Optional<String> operation;
             try {
-                operation = executor.execute(change);
+                operation = new ApplyExecutor(inventory, client, output, clock, timeout, sshLogin).execute(change);
             } catch (CliException e) {
                 throw stopped(change, e, done.size());
             }

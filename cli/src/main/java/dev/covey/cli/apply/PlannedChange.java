@@ -10,8 +10,18 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param fields the differences, fit to be printed
  * @param notes what else a reader of the plan must know
+ * @param destroys sentences about the data that the change destroys
  */
-record PlannedChange(DeclaredKind kind, String name, Action action, List<FieldDiff> fields, List<String> notes) {
+record PlannedChange(
+        DeclaredKind kind,
+        String name,
+        Action action,
+        List<FieldDiff> fields,
+        List<String> notes,
+        List<String> destroys) {
+    PlannedChange(DeclaredKind kind, String name, Action action, List<FieldDiff> fields, List<String> notes) {
+        this(kind, name, action, fields, notes, List.of());
+    }
 
     /** A changed field. {@code from} is missing for a new resource. */
     record FieldDiff(String field, JsonNode from, JsonNode to) {}
@@ -46,6 +56,10 @@ record PlannedChange(DeclaredKind kind, String name, Action action, List<FieldDi
     record Delete(JsonNode view) implements Action {}
 
     record Unchanged() implements Action {}
+
+    PlannedChange destroying(List<String> losses) {
+        return new PlannedChange(kind, name, action, fields, notes, losses);
+    }
 
     String title() {
         return kind.title(name);

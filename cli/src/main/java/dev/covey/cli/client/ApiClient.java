@@ -4,6 +4,7 @@ import dev.covey.cli.client.HttpConnection.Request;
 import dev.covey.cli.client.HttpConnection.Response;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.model.DisplayNames;
+import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
 import java.io.IOException;
@@ -13,9 +14,11 @@ import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -38,6 +41,7 @@ public final class ApiClient {
     private ApiTarget target;
     private final MasterLocator locator;
     private final String cluster;
+    private final Optional<Consumer<List<String>>> confirmDataLoss;
 
     /** The TLS connection of the last request; the JDK closes it when this client is collected. */
     private @Nullable HttpConnection idle;
@@ -49,10 +53,12 @@ public final class ApiClient {
 
     /** Creates a client that follows the masters with this locator, without connecting. */
     public ApiClient(ApiTarget target, MasterLocator locator) {
-        this(target, locator, SELF);
+        this(target, locator, SELF, Optional.empty());
     }
 
-    private ApiClient(ApiTarget target, MasterLocator locator, String cluster) {
+    private ApiClient(
+            ApiTarget target, MasterLocator locator, String cluster, Optional<Consumer<List<String>>> confirmDataLoss) {
+        this.confirmDataLoss = confirmDataLoss;
         this.locator = locator;
         this.target = target;
         this.cluster = cluster;
@@ -76,7 +82,17 @@ public final class ApiClient {
     }
 
     private ApiClient withPath(String path) {
-        return new ApiClient(target, locator, path);
+        return new ApiClient(target, locator, path, confirmDataLoss);
+    }
+
+    /**
+     * Returns a client that asks when the API refuses a write because it destroys data, and then repeats the write with
+     * a confirmation.
+     *
+     * @param ask gets the API's sentences about the losses, and throws to refuse
+     */
+    public ApiClient confirmingWith(Consumer<List<String>> ask) {
+        return new ApiClient(target, locator, cluster, Optional.of(ask));
     }
 
     /** Returns the API path of the cluster with this name or id; fails if the master does not list it. */
@@ -189,6 +205,22 @@ public final class ApiClient {
     }
 
     private ApiReply call(Request request) {
+        try {
+            return send(request);
+        } catch (CliException e) {
+            if (confirmDataLoss.isEmpty() || !e.code().equals(Problem.DestroysData.CODE)) {
+                throw e;
+            }
+            confirmDataLoss
+                    .get()
+                    .accept(CellFormatter.texts(e.problem().orElseThrow().path("destroys")));
+            String path = request.path() + (request.path().contains("?") ? "&" : "?")
+                    + Problem.DestroysData.CONFIRMATION + "=true";
+            return send(new Request(request.method(), path, request.headers(), request.body()));
+        }
+    }
+
+    private ApiReply send(Request request) {
         int sent = 0;
         for (int attempt = 1; ; attempt++) {
             try {

@@ -29,7 +29,11 @@ public enum ExitCode {
         return switch (problem) {
             case Problem.Invalid _, Problem.Malformed _ -> USAGE;
             case Problem.NotFound _ -> NOT_FOUND;
-            case Problem.AlreadyExists _, Problem.RevisionMismatch _, Problem.Conflict _, Problem.Locked _ -> CONFLICT;
+            case Problem.AlreadyExists _,
+                    Problem.RevisionMismatch _,
+                    Problem.Conflict _,
+                    Problem.DestroysData _,
+                    Problem.Locked _ -> CONFLICT;
             case Problem.Unauthenticated _, Problem.Forbidden _ -> FORBIDDEN;
             case Problem.Unavailable _ -> UNAVAILABLE;
             case Problem.Unknown _ -> UNKNOWN;

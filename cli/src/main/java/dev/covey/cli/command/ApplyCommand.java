@@ -70,8 +70,8 @@ public final class ApplyCommand implements Runnable {
         if (plan) {
             applier.printPlan();
         } else {
-            applier.confirmDeletions(confirm::ask);
-            applier.apply(clock, maxWait, SshLogin::find);
+            applier.confirm(confirm::ask);
+            applier.apply(clock, maxWait, SshLogin::find, losses -> confirm.askToDestroy(globalOptions, losses));
         }
     }
 }

@@ -37,6 +37,7 @@ public final class BackupCommands {
             })
     void schedule(
             @Mixin GlobalOptions options,
+            @Mixin ConfirmOption confirm,
             @Mixin PassphraseOption passphrase,
             @Mixin BucketOptions bucket,
             @Option(
@@ -67,7 +68,8 @@ public final class BackupCommands {
         if (bucket.asked() || (to != null && to.startsWith(BUCKET))) {
             body.setAll(bucket.body());
         }
-        JsonNode changed = options.client().patch(ApiRequests.of(ALL), body).json();
+        JsonNode changed =
+                confirm.client(options).patch(ApiRequests.of(ALL), body).json();
         options.output().done(changed, "Schedule saved. Run 'covey backup save' to back up now.");
     }
 

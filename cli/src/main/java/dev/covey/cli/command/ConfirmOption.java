@@ -1,8 +1,10 @@
 package dev.covey.cli.command;
 
+import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import java.io.Console;
+import java.util.List;
 import picocli.CommandLine.Option;
 
 /** Asks the user to confirm a destructive command. Without a terminal, it requires {@code --yes}. */
@@ -17,6 +19,19 @@ final class ConfirmOption {
     void explain(String sentence) {
         if (!yes) {
             UserTerminal.find().ifPresent(console -> console.printf("%s%n", sentence));
+        }
+    }
+
+    /** Returns a client that asks before it confirms a write that the API marks as destroying data. */
+    ApiClient client(GlobalOptions options) {
+        return options.client().confirmingWith(losses -> askToDestroy(options, losses));
+    }
+
+    /** Shows what the API says will be lost, and throws unless the user agrees. */
+    void askToDestroy(GlobalOptions options, List<String> losses) {
+        if (!yes) {
+            options.output().warnOfLosses(losses);
+            ask("Destroy this data");
         }
     }
 

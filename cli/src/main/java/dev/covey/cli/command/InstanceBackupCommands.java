@@ -183,10 +183,9 @@ public final class InstanceBackupCommands {
             @Mixin RepositoryOption repository,
             @Mixin ConfirmOption confirm,
             @Parameters(paramLabel = "BACKUP", description = "The backup's id.") String backup) {
-        confirm.ask("Delete backup " + backup);
         follow.awaitResult(
                 options,
-                options.client().delete(repository.path(options, backup)).json(),
+                confirm.client(options).delete(repository.path(options, backup)).json(),
                 clock,
                 "Deleted");
     }

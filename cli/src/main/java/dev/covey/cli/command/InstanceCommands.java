@@ -140,6 +140,7 @@ public final class InstanceCommands {
     @Command(name = "start", description = "Starts a stopped instance.")
     void start(
             @Mixin GlobalOptions globalOptions,
+            @Mixin ConfirmOption confirm,
             @Mixin WaitOptions waitOptions,
             @Parameters(paramLabel = "INSTANCE", description = "The instance's name or id.") String name) {
         String path = ApiRequests.of(ALL, name);
@@ -154,8 +155,7 @@ public final class InstanceCommands {
                             _ -> true);
         }
         new InstanceWaiter(globalOptions, waitOptions, clock)
-                .finish(globalOptions
-                        .client()
+                .finish(confirm.client(globalOptions)
                         .patch(path, ApiRequests.body("running", true))
                         .json());
     }

@@ -128,26 +128,15 @@ abstract class InstanceWrites implements WriteHook {
         }
 
         @Override
-        public void confirm(GlobalOptions options, String name, ObjectNode body, ConfirmOption confirm) {
-            String path = ApiRequests.of("instances", name);
-            if (body.has("image")
-                    && !options.client().get(path).json().at("/guest/vm").asBoolean(false)) {
-                confirm.ask("Replace the disk of container '%s' at its next start, keeping only its volumes"
-                        .formatted(name));
-            }
-        }
-
-        @Override
         public boolean actsWithoutChange() {
             return restart == RestartTime.NOW;
         }
 
         @Override
         public void checkBulk(ObjectNode body) {
-            if (restart == RestartTime.NOW || body.has("image")) {
+            if (restart == RestartTime.NOW) {
                 throw new CliException(
-                        ExitCode.USAGE,
-                        "--image and --restart now work on one instance. Name it instead of using --filter.");
+                        ExitCode.USAGE, "--restart now works on one instance. Name it instead of using --filter.");
             }
         }
 

@@ -10,6 +10,7 @@ import dev.covey.cli.output.PlanEntry;
 import dev.covey.model.Kind;
 import dev.covey.model.KindDescription.Verb;
 import dev.covey.model.PluralForms;
+import dev.covey.model.Problem;
 import dev.covey.model.ShellWords;
 import dev.covey.model.json.Json;
 import java.util.ArrayList;
@@ -48,11 +49,11 @@ record KindWriter(
             confirm.ask("%s %s '%s'".formatted(capitalized(verb.name()), kind.word(), name));
         }
         if (!plan) {
-            hook.confirm(options, name, body, confirm);
+            hook.before(options, name);
         }
-        String query = query();
+        String query = query(plan, false);
         String path = ApiRequests.of(kind.plural(), name);
-        ApiClient client = options.client();
+        ApiClient client = confirm.client(options);
         ApiReply reply = switch (verb.name()) {
             case "create" -> client.post(ApiRequests.of(kind.plural()) + query, body.put("name", name));
             case "update" -> client.patch(path + query, body);
@@ -90,8 +91,14 @@ record KindWriter(
                         .put("name", item.path("name").asString())
                         .put("revision", item.path("revision").asLong()))
                 .toList();
+        List<String> losses = plan || confirm.yes
+                ? List.of()
+                : sendAll(selected, query(true, false)).stream()
+                        .flatMap(item -> losses(item).stream())
+                        .toList();
         if (!plan && !selected.isEmpty()) {
             confirm.explain(verb.summary());
+            options.output().warnOfLosses(losses);
             confirm.ask("%s %s (%s%s)"
                     .formatted(
                             capitalized(verb.name()),
@@ -102,20 +109,28 @@ record KindWriter(
                                     .collect(Collectors.joining(", ")),
                             selected.size() > NAMES_SHOWN ? ", …" : ""));
         }
+        report(sendAll(selected, query(plan, confirm.yes || !losses.isEmpty())));
+    }
+
+    private List<JsonNode> sendAll(List<JsonNode> items, String query) {
         List<JsonNode> results = new ArrayList<>();
-        while (results.size() < selected.size()) {
+        while (results.size() < items.size()) {
             results.addAll(send(
-                    selected.subList(results.size(), Math.min(selected.size(), results.size() + ITEMS_PER_REQUEST))));
+                    items.subList(results.size(), Math.min(items.size(), results.size() + ITEMS_PER_REQUEST)), query));
         }
-        report(results);
+        return results;
+    }
+
+    private static List<String> losses(JsonNode item) {
+        return CellFormatter.texts(item.path("destroys"));
     }
 
     /** Returns the results of a first part of the items. The rest was skipped, and can be sent again. */
-    private List<JsonNode> send(List<JsonNode> items) {
+    private List<JsonNode> send(List<JsonNode> items, String query) {
         ObjectNode request = Json.object().put("action", verb.name()).set("body", body);
         request.putArray("items").addAll(items);
         JsonNode all = options.client()
-                .post(ApiRequests.of(kind.plural()) + ":bulk" + query(), request)
+                .post(ApiRequests.of(kind.plural()) + ":bulk" + query, request)
                 .json()
                 .path("items");
         List<JsonNode> tried = all.valueStream()
@@ -155,17 +170,21 @@ record KindWriter(
             return List.of(name + ": " + why);
         }
         if (outcome(item).equals("changed")) {
-            return PlanEntry.of(
-                            item.has("fields") ? "update" : verb.name(),
-                            ((ObjectNode) item).deepCopy().put("kind", kind.word()))
-                    .lines();
+            PlanEntry entry = PlanEntry.of(
+                    item.has("fields") ? "update" : verb.name(),
+                    ((ObjectNode) item).deepCopy().put("kind", kind.word()));
+            return Stream.concat(entry.lines().stream(), PlanEntry.losses(losses(item)).stream())
+                    .toList();
         }
         List<String> notes = outcome(item).endsWith("changed") ? List.of() : List.of(why);
         return new PlanEntry("unchanged", "%s '%s'".formatted(kind.word(), name), List.of(), notes).lines();
     }
 
-    private String query() {
-        String query = Stream.concat(plan ? Stream.of("plan") : Stream.empty(), flags.stream())
+    private String query(boolean dryRun, boolean destroyData) {
+        String query = Stream.concat(
+                        Stream.of(dryRun ? "plan" : "", destroyData ? Problem.DestroysData.CONFIRMATION : ""),
+                        flags.stream())
+                .filter(flag -> !flag.isEmpty())
                 .map(flag -> flag + "=true")
                 .collect(Collectors.joining("&"));
         return query.isEmpty() ? "" : "?" + query;

@@ -140,15 +140,15 @@ public final class NodeCommands {
         String path = ApiRequests.of(ALL, node) + (compromised ? "?compromised=true" : "");
         String and = compromised ? "&" : "?";
         OutputPrinter output = globalOptions.output();
-        // This also abandons instances and volumes, so a person sees which before confirming.
-        if (plan || (compromised && !confirm.yes && !output.isMachineReadable())) {
+        // A person sees what the removal does before confirming it.
+        if (plan || (!confirm.yes && !output.isMachineReadable())) {
             output.plan(globalOptions.client().delete(path + and + "plan=true").json());
         }
         if (plan) {
             return;
         }
         confirm.ask("Remove node '" + node + "' permanently");
-        var reply = globalOptions.client().delete(path + (force ? and + "force=true" : ""));
+        var reply = confirm.client(globalOptions).delete(path + (force ? and + "force=true" : ""));
         if (compromised) {
             follow.awaitResult(globalOptions, reply.json(), clock, "Node '" + node + "' removed:");
         } else {

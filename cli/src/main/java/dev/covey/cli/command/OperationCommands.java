@@ -119,6 +119,7 @@ public final class OperationCommands {
             description = "Retries a failed operation. SSH credentials are not stored, so provide them" + " again.")
     void retry(
             @Mixin GlobalOptions options,
+            @Mixin ConfirmOption confirm,
             @Mixin OperationFollower follow,
             @Mixin SshLoginOptions login,
             @Parameters(paramLabel = "OPERATION", description = "The operation's id.") String id) {
@@ -132,8 +133,9 @@ public final class OperationCommands {
             server.put("hostKey", was.path("hostKey").asString(""));
             login.addTo(server, host);
         }
-        var started =
-                options.client().post(ApiRequests.of(ALL, id) + ":retry", body).json();
+        var started = confirm.client(options)
+                .post(ApiRequests.of(ALL, id) + ":retry", body)
+                .json();
         follow.await(options, started, clock);
     }
 

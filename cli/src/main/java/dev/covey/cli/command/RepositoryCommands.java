@@ -138,6 +138,7 @@ public final class RepositoryCommands {
     void schedule(
             @Mixin GlobalOptions options,
             @Mixin Retention keep,
+            @Mixin ConfirmOption confirm,
             @Parameters(paramLabel = "REPOSITORY", description = NAME) String name,
             @ApiField("everyHours")
                     @Option(
@@ -180,7 +181,11 @@ public final class RepositoryCommands {
                 "keepMonthly",
                 keep.monthly);
         options.output()
-                .done(options.client().patch(ApiRequests.of(ALL, name), body).json(), "Schedule saved.");
+                .done(
+                        confirm.client(options)
+                                .patch(ApiRequests.of(ALL, name), body)
+                                .json(),
+                        "Schedule saved.");
     }
 
     @Command(name = "remove", description = "Removes a repository from the cluster. Its backups stay.")

@@ -75,7 +75,7 @@ final class SecretWrites {
         private long version;
 
         @Override
-        public void confirm(GlobalOptions options, String name, ObjectNode body, ConfirmOption confirm) {
+        public void before(GlobalOptions options, String name) {
             if (file != null) {
                 JsonNode before =
                         options.client().get(ApiRequests.of("secrets", name)).json();

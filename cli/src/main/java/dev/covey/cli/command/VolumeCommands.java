@@ -4,7 +4,6 @@ import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TextTable;
-import dev.covey.model.PluralForms;
 import dev.covey.model.json.Json;
 import java.time.Duration;
 import java.time.Instant;
@@ -153,10 +152,9 @@ public final class VolumeCommands {
             @Mixin ConfirmOption confirm,
             @Parameters(index = "0", paramLabel = "VOLUME", description = VOLUME) String name,
             @Parameters(index = "1", paramLabel = "SNAPSHOT", description = "The snapshot's name.") String snapshot) {
-        confirm.ask("Discard all that was written to volume '%s' since snapshot '%s'".formatted(name, snapshot));
         follow.awaitResult(
                 options,
-                options.client()
+                confirm.client(options)
                         .post(snapshotPath(name, snapshot) + ":rollback", Json.object())
                         .json(),
                 clock,
@@ -170,29 +168,14 @@ public final class VolumeCommands {
             @Mixin ConfirmOption confirm,
             @Parameters(index = "0", paramLabel = "VOLUME", description = VOLUME) String name,
             @Parameters(index = "1", paramLabel = "SNAPSHOT", description = "The snapshot's name.") String snapshot) {
-        confirm.ask("Delete snapshot '%s' of volume '%s'".formatted(snapshot, name));
         follow.awaitResult(
-                options, options.client().delete(snapshotPath(name, snapshot)).json(), clock, "Deleted");
+                options,
+                confirm.client(options).delete(snapshotPath(name, snapshot)).json(),
+                clock,
+                "Deleted");
     }
 
     private static String snapshotPath(String volume, String snapshot) {
         return ApiRequests.of(ALL, volume) + "/snapshots/" + ApiClient.encodeSegment(snapshot);
-    }
-
-    @Command(name = "delete", description = "Deletes a detached volume. Asks first if it holds data.")
-    void delete(
-            @Mixin GlobalOptions options,
-            @Mixin ConfirmOption confirm,
-            @Parameters(paramLabel = "VOLUME", description = VOLUME) String name) {
-        JsonNode volume = options.client().get(ApiRequests.of(ALL, name)).json();
-        // An attached volume is refused anyway, so there is nothing to ask.
-        boolean force = volume.path("holdsData").asBoolean(false)
-                && volume.path("instance").asString("").isEmpty();
-        if (force) {
-            confirm.ask("Delete volume '%s' with its data and its %s"
-                    .formatted(name, PluralForms.count(volume.path("snapshots").size(), "snapshot")));
-        }
-        options.client().delete(ApiRequests.of(ALL, name) + ApiRequests.query("force", force ? "true" : null));
-        options.output().deleted(name, "Volume '%s' deleted.".formatted(name));
     }
 }

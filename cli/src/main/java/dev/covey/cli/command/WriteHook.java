@@ -41,8 +41,8 @@ interface WriteHook {
     /** Adds to the request that the derived options have built. */
     default void complete(GlobalOptions options, ObjectNode body) {}
 
-    /** Asks the user before a write to one resource. A plan skips this, and a bulk write always asks. */
-    default void confirm(GlobalOptions options, String name, ObjectNode body, ConfirmOption confirm) {}
+    /** Runs before a write to one resource. A plan skips this. */
+    default void before(GlobalOptions options, String name) {}
 
     /** Reports a write to one resource, given the API's answer and the derived sentence. It may wait first. */
     default void finish(GlobalOptions options, JsonNode written, String sentence) {

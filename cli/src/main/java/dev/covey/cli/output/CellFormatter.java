@@ -4,6 +4,7 @@ import dev.covey.model.DisplayNames;
 import dev.covey.model.ValueFormat;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
@@ -118,5 +119,10 @@ public final class CellFormatter {
             return seconds / 60 + " min";
         }
         return seconds < 172_800 ? seconds / 3600 + " h" : seconds / 86_400 + " d";
+    }
+
+    /** Returns the text of each item of a list; none if the list is missing. */
+    public static List<String> texts(JsonNode list) {
+        return list.valueStream().map(CellFormatter::text).toList();
     }
 }

@@ -70,12 +70,18 @@ public final class OutputPrinter {
         }
         PlanEntry.of(plan).forEach(entry -> lines(entry.lines()));
         plan.path("effects").forEach(effect -> out.println(CellFormatter.text(effect)));
+        PlanEntry.losses(CellFormatter.texts(plan.path("destroys"))).forEach(out::println);
         plan.path("refusal")
                 .asOptional()
                 .ifPresent(
                         refusal -> out.println("It would be refused: " + CellFormatter.text(refusal.path("detail"))));
         out.flush();
         note("This is a plan. Nothing was changed.");
+    }
+
+    /** Tells the user which data a write destroys, before they are asked to confirm it. */
+    public void warnOfLosses(List<String> losses) {
+        PlanEntry.losses(losses).forEach(this::note);
     }
 
     /** Reports a successful deletion. */

@@ -35,6 +35,13 @@ public record PlanEntry(String action, String title, List<Field> fields, List<St
                 action, "%s '%s'".formatted(text(resource, "kind"), text(resource, "name")), fields, List.of());
     }
 
+    /** Returns the lines that mark the data which a write destroys. */
+    public static List<String> losses(List<String> sentences) {
+        return sentences.stream()
+                .map(sentence -> "! Destroys data: " + sentence)
+                .toList();
+    }
+
     private static String text(JsonNode node, String field) {
         return CellFormatter.text(node.path(field));
     }

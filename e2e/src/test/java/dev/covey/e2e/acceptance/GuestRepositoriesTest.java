@@ -44,7 +44,7 @@ final class GuestRepositoriesTest {
                 .contains("Every worker must mount /root/local");
         lab.covey("backup repository add far --to /root/backups --on other" + PASS);
         lab.covey("backup repository schedule far --every 1h --verify-every 7d --keep-last 1"
-                + " --keep-daily 0 --keep-weekly 0 --keep-monthly 0");
+                + " --keep-daily 0 --keep-weekly 0 --keep-monthly 0 --yes");
         VpnTestCluster.until(
                 "the first scheduled backup and check have ended",
                 () -> Stream.of("(instance-backup) has ended", "(backup-verify) has ended")

@@ -184,7 +184,7 @@ final class GuestVolumesTest {
     @Order(8)
     void aVolumeOutlivesItsInstance() {
         GuestLab lab = CLUSTER.get();
-        assertThat(lab.refused("instance update shop --image web")).contains("--yes", "Replace the disk");
+        assertThat(lab.refused("instance update shop --image web")).contains("--yes", "is replaced by the new image");
         lab.covey("instance update shop --image web --yes --restart now");
         assertThat(lab.exec("shop", "[ ! -e /own ] && cat /data/file")).isEqualTo("last");
         lab.covey("instance delete shop --yes");

@@ -272,7 +272,7 @@ final class ApplyCommandTest {
         apply("{kind: instance, name: blog, environment: {OTHER: y}}", "--resend")
                 .succeeded();
         assertThat(cluster.revision()).isGreaterThan(before);
-        cluster.client().delete("/v1/clusters/self/instances/blog");
+        cluster.client().delete("/v1/clusters/self/instances/blog?destroyData=true");
         withoutWrite("{kind: repository, name: vault, instances: [blog]}").succeeded();
     }
 
@@ -427,7 +427,7 @@ final class ApplyCommandTest {
                 new OutputPrinter(OutputFormat.TABLE, ignored, ignored),
                 new ManifestApplier.ApplyOptions(false, false, Map.of("NOTE", "mine"), Long::parseLong));
         cluster.client().patch("/v1/clusters/self/users/ben", Map.of("note", "theirs"));
-        assertThatThrownBy(() -> applier.apply(InstantSource.system(), Duration.ZERO, Optional::empty))
+        assertThatThrownBy(() -> applier.apply(InstantSource.system(), Duration.ZERO, Optional::empty, _ -> {}))
                 .isInstanceOf(CliException.class)
                 .hasMessageContaining("Made 0 of 1 changes");
         assertThat(cluster.get("users/ben").path("note").asString()).isEqualTo("theirs");

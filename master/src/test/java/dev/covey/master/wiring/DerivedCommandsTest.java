@@ -255,9 +255,9 @@ final class DerivedCommandsTest {
         assertThat(cluster.get("instances/web").path("ports")).isEmpty();
         assertThat(covey("instance update --filter labels.tier=web --memory 128M --yes"))
                 .contains("1 changed");
-        assertThat(tried("instance update --filter name=web --image web --yes").exit())
+        assertThat(tried("instance update --filter name=web --restart now --yes")
+                        .exit())
                 .isEqualTo(USAGE);
-        assertThat(tried("instance update web --image web").err()).contains("--yes");
         assertThat(tried("instance update web --boot-delay 9d").err()).startsWith("covey: --boot-delay ");
         assertThat(tried("instance update web --port 0:80").err()).startsWith("covey: --port ");
 

@@ -147,7 +147,9 @@ final class HostileNamesTest {
         create("/v1/clusters", name, parts + ",\"minSize\":1,\"maxSize\":1,\"port\":80");
 
         ok(root.patch(at(SELF + "/instances", name), "{\"running\":false}"));
-        delete(SELF + "/instances", name);
+        assertThat(root.delete(at(SELF + "/instances", name) + "?destroyData=true")
+                        .status())
+                .isEqualTo(204);
     }
 
     @ParameterizedTest

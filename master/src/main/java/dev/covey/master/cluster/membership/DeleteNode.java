@@ -63,6 +63,9 @@ public record DeleteNode(String node, OptionalLong revision, boolean abandon) im
         inbounds.stream().limit(MAX_AT_ONCE).forEach(builder::delete);
         String detail = "name " + old.name() + ", inbounds " + inbounds.size();
         if (inbounds.size() > MAX_AT_ONCE) {
+            // The caller must confirm the last part before the first one is committed.
+            context.dataLoss()
+                    .check(resources, context.newTransaction().delete(old).changes());
             return CommandPlan.of(builder, old.key(), detail).partial();
         }
         builder.delete(old)

@@ -7,6 +7,7 @@ import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.PlanView;
 import dev.covey.master.platform.api.QueryParameter;
 import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.command.Command;
@@ -218,8 +219,15 @@ public final class NodeEndpoints {
             ReadResult result = executor.reading(call);
             var planner = new DeletionPlanner(result.resources(), executor.live());
             var found = result.resources().find(Type.NODE, node);
-            return result.mark(ApiResponse.json(
-                    COMPROMISED.isSet(call) ? planner.compromised(found, response) : planner.node(found)));
+            PlanView plan = COMPROMISED.isSet(call) ? planner.compromised(found, response) : planner.node(found);
+            List<String> losses = executor.dryRun(
+                    call,
+                    call.caller().actor(),
+                    context -> context.dataLoss()
+                            .losses(
+                                    context.resources(),
+                                    context.newTransaction().delete(found).changes()));
+            return result.mark(ApiResponse.json(plan.destroying(losses)));
         }
         transfer.checkRemovable(node, FORCE.isSet(call));
         return COMPROMISED.isSet(call)

@@ -15,6 +15,7 @@ import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Kind;
 import dev.covey.model.KindDescription.Column;
+import dev.covey.model.KindDescription.Verb;
 import dev.covey.model.Type;
 import dev.covey.runtime.store.StoreView;
 import java.util.function.BiConsumer;
@@ -52,8 +53,12 @@ public final class InstanceKind {
                         UpdateInstanceRequest.class,
                         write -> new ChangeInstance(write.target(), write.body(UpdateInstanceRequest.class), seals))
                 .write(
-                        "delete",
-                        "Deletes an instance and its own disk, and detaches its volumes. A member of an elastic cluster is drained first.",
+                        new Verb(
+                                "delete",
+                                "Deletes an instance and its own disk, and detaches its volumes. A member of an elastic cluster is drained first.",
+                                "deleted",
+                                "",
+                                false),
                         write -> new DeleteInstance(write.target()))
                 .columns(
                         "Manages containers and virtual machines.",

@@ -5,7 +5,6 @@ import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
-import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.model.Kind;
 import dev.covey.runtime.resource.TransactionBuilder;
 
@@ -13,9 +12,8 @@ import dev.covey.runtime.resource.TransactionBuilder;
  * Deletes a detached volume with its snapshots and its replica.
  *
  * @param volume id or name
- * @param force whether to delete it even if it holds data
  */
-public record DeleteVolume(String volume, boolean force) implements Command {
+public record DeleteVolume(String volume) implements Command {
 
     @Override
     public Kind kind() {
@@ -31,10 +29,6 @@ public record DeleteVolume(String volume, boolean force) implements Command {
     public CommandPlan plan(CommandContext context) {
         PlacedVolume old = PlacedVolume.find(context.resources(), volume);
         VolumeAttachments.requireDetached(context.resources(), old);
-        if (old.spec().holdsData() && !force) {
-            throw CommandPreconditions.conflict(
-                    "holds_data", "Volume '%s' holds data. Confirm with force=true.".formatted(old.name()));
-        }
         TransactionBuilder builder = context.newTransaction();
         old.delete(builder);
         return CommandPlan.of(builder, old.resource().key(), "name " + old.name());

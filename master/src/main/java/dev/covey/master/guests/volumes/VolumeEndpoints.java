@@ -10,7 +10,6 @@ import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
 import dev.covey.master.platform.api.EndpointHandler;
-import dev.covey.master.platform.api.QueryParameter;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.kinds.KindEndpoints;
@@ -19,6 +18,7 @@ import dev.covey.master.platform.operations.OperationView;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.Kind;
 import dev.covey.model.KindDescription.Column;
+import dev.covey.model.KindDescription.Verb;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.ValueFormat;
@@ -36,7 +36,6 @@ public record VolumeEndpoints(CommandExecutor executor, KindEndpoints kinds, IdG
     private static final String ALL = ApiEndpoint.SELF + "/volumes";
     private static final String ONE = ALL + "/{volume}";
     private static final String SNAPSHOT = ONE + "/snapshots/{snapshot}";
-    private static final QueryParameter FORCE = QueryParameter.flag("force", "Deletes it even if it holds data.");
 
     /** Returns the endpoints. */
     public List<ApiEndpoint> endpoints() {
@@ -67,10 +66,13 @@ public record VolumeEndpoints(CommandExecutor executor, KindEndpoints kinds, IdG
                         UpdateVolumeRequest.class,
                         write -> new ChangeVolume(write.target(), write.body(UpdateVolumeRequest.class)))
                 .write(
-                        "delete",
-                        "Deletes a volume.",
-                        write -> new DeleteVolume(write.target(), write.flags().contains(FORCE)),
-                        FORCE)
+                        new Verb(
+                                "delete",
+                                "Deletes a detached volume with its snapshots and its replica.",
+                                "deleted",
+                                "",
+                                false),
+                        write -> new DeleteVolume(write.target()))
                 .write(
                         "attach",
                         "Attaches a volume to an instance.",

@@ -75,6 +75,11 @@ public record ApiCall(
         return QueryParameter.PLAN.isSet(this);
     }
 
+    /** Returns whether the caller confirms that the write may destroy data. */
+    public boolean confirmsDataLoss() {
+        return QueryParameter.DESTROY_DATA.isSet(this);
+    }
+
     /** Ends a dry run before a side effect that is no command, and describes it in a sentence. */
     public void endDryRun(String effect) {
         if (isDryRun()) {

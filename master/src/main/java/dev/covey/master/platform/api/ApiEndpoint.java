@@ -30,7 +30,7 @@ public record ApiEndpoint(
 
     /** Returns all query parameters that it takes. */
     public List<QueryParameter> parameters() {
-        return (offersPlan() ? doc.with(QueryParameter.PLAN) : doc).parameters();
+        return (offersPlan() ? doc.with(QueryParameter.PLAN, QueryParameter.DESTROY_DATA) : doc).parameters();
     }
 
     /** Returns a copy that resellers may call, unless it needs more than the role support. */

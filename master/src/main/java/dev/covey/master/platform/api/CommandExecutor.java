@@ -75,7 +75,7 @@ public final class CommandExecutor {
             var preview = dryRun(call, actor, context -> CommandPreview.of(command, context));
             throw new DryRunEnd(PlanView.of(preview, live));
         }
-        return await(call, commands.run(actor, call.idempotencyKey(), command));
+        return await(call, commands.run(actor, call.idempotencyKey(), command, call.confirmsDataLoss()));
     }
 
     /** Waits for a stage to complete. A timeout is reported as an unknown outcome. */

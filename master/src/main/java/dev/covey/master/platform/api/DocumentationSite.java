@@ -73,6 +73,7 @@ public final class DocumentationSite {
                         switch (problem.code()) {
                             case "unavailable" -> "docs/troubleshooting.md";
                             case "unknown" -> "docs/api.md#repeat-a-write-safely";
+                            case Problem.DestroysData.CODE -> "docs/api.md#confirm-a-change-that-destroys-data";
                             case "too_many_changes" -> "docs/api.md#write-many-resources-at-once";
                             case "viewer", "insufficient_role" -> "docs/access.md#give-somebody-a-role";
                             case "token_scope" -> "docs/access.md#give-a-program-a-token";

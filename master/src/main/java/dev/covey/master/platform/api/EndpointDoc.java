@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * written from it.
  *
  * @param status the HTTP status of a success
- * @param parameters the query parameters that its handler reads, except for {@code plan}
+ * @param parameters the query parameters that its handler reads, except for {@code plan} and {@code destroyData}
  */
 public record EndpointDoc(
         String tag,

@@ -19,6 +19,7 @@ import tools.jackson.databind.JsonNode;
  * What a write would change. Ids and generated secrets differ when it is sent for real.
  *
  * @param effects Sentences about what happens besides, or to settings that are no resources.
+ * @param destroys Sentences about the data that is lost. If there are any, the write needs destroyData=true.
  * @param refusal Why deleting a cluster, node or master would be refused now. Other dry runs answer with the error.
  */
 public record PlanView(
@@ -26,6 +27,7 @@ public record PlanView(
         List<PlannedUpdate> updates,
         List<PlannedResource> removes,
         List<String> effects,
+        List<String> destroys,
         @OmittedIfEmpty Optional<PlanRefusal> refusal) {
 
     private static final Set<Kind> BOOKKEEPING = Set.of(Kind.AUDIT, Kind.EVENT, Kind.SESSION);
@@ -58,7 +60,12 @@ public record PlanView(
         List<PlannedResource> removes = removed.stream()
                 .map(each -> new PlannedResource(each.kind().word(), each.id(), each.name()))
                 .toList();
-        return new PlanView(List.of(), List.of(), removes, List.copyOf(effects), Optional.empty());
+        return new PlanView(List.of(), List.of(), removes, List.copyOf(effects), List.of(), Optional.empty());
+    }
+
+    /** Returns this plan with the data that the write destroys. */
+    public PlanView destroying(List<String> losses) {
+        return new PlanView(creates, updates, removes, effects, losses, refusal);
     }
 
     /** Runs a check, and returns this plan with the check's refusal if it throws one. */
@@ -68,7 +75,7 @@ public record PlanView(
             return this;
         } catch (ProblemException e) {
             var refused = new PlanRefusal(e.problem().code(), e.problem().message());
-            return new PlanView(creates, updates, removes, effects, Optional.of(refused));
+            return new PlanView(creates, updates, removes, effects, destroys, Optional.of(refused));
         }
     }
 
@@ -93,7 +100,7 @@ public record PlanView(
                 (before.isEmpty() ? creates : removes).add(resource);
             }
         }
-        return new PlanView(creates, updates, removes, preview.effects(), Optional.empty());
+        return new PlanView(creates, updates, removes, preview.effects(), preview.destroys(), Optional.empty());
     }
 
     private static Optional<JsonNode> view(Resources resources, Key key, LiveState live) {

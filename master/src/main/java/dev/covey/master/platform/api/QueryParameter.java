@@ -1,5 +1,6 @@
 package dev.covey.master.platform.api;
 
+import dev.covey.model.Problem;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,6 +17,10 @@ public record QueryParameter(
     /** Asks for a dry run. Every write has it, unless it is {@link EndpointDoc#withoutPlan}. */
     public static final QueryParameter PLAN =
             flag("plan", "Runs the same checks, changes nothing, and answers 200 with what would change.");
+
+    /** Confirms a write that destroys data. Every write that has {@link #PLAN} has it too. */
+    public static final QueryParameter DESTROY_DATA =
+            flag(Problem.DestroysData.CONFIRMATION, "Confirms the losses that the plan lists in 'destroys', if any.");
 
     /** The JSON Schema type of a value. */
     public enum ValueType {

@@ -27,6 +27,7 @@ final class CommandAttempt {
 
     final CommandActor actor;
     final Command command;
+    final DataLossGuard dataLoss;
     final CompletableFuture<CommandResult> result = new CompletableFuture<>();
 
     private final IdempotencyKey key;
@@ -37,7 +38,8 @@ final class CommandAttempt {
     private boolean confirmed;
     private boolean changesNothing;
 
-    CommandAttempt(CommandActor actor, IdempotencyKey key, Command command) {
+    CommandAttempt(CommandActor actor, IdempotencyKey key, Command command, DataLossGuard dataLoss) {
+        this.dataLoss = dataLoss;
         this.actor = actor;
         this.key = key;
         this.command = command;

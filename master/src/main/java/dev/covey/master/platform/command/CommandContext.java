@@ -19,7 +19,12 @@ import java.time.Instant;
  * @param resources at one revision
  * @param now cluster time
  */
-public record CommandContext(Resources resources, Instant now, IdGenerator ids, CommandActor actor) {
+public record CommandContext(
+        Resources resources, Instant now, IdGenerator ids, CommandActor actor, DataLossGuard dataLoss) {
+    /** Creates a context in which no change needs a confirmation. */
+    public CommandContext(Resources resources, Instant now, IdGenerator ids, CommandActor actor) {
+        this(resources, now, ids, actor, DataLossGuard.NONE);
+    }
 
     /** Returns a new transaction builder on this context's view. */
     public TransactionBuilder newTransaction() {
@@ -28,16 +33,20 @@ public record CommandContext(Resources resources, Instant now, IdGenerator ids, 
 
     /** Returns a copy that reads other resources. */
     public CommandContext with(Resources other) {
-        return new CommandContext(other, now, ids, actor);
+        return new CommandContext(other, now, ids, actor, dataLoss);
     }
 
-    /** Plans a command, and refuses it if it takes a name that is in use or does not fit into the store. */
+    /**
+     * Plans a command. Refuses it if it takes a name that is in use, does not fit into the store, or destroys data
+     * without a confirmation.
+     */
     public CommandPlan plan(Command command) {
         CommandPlan plan = planPart(command);
         // Some deletions first mark what they delete.
         if (!command.verb().equals("delete")) {
             CapacityGuard.check(resources.view(), plan.builder().changes(), command.isEssential());
         }
+        dataLoss.check(resources, plan.builder().changes());
         return plan;
     }
 

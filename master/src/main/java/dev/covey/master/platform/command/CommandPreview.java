@@ -18,8 +18,10 @@ import java.util.stream.Stream;
  * @param after a copy of the store with the command applied, which nobody else sees
  * @param resources those whose specifications it writes or deletes
  * @param effects its audit line, for changes to other rows; empty if it changes nothing
+ * @param destroys sentences about the data that it destroys
  */
-public record CommandPreview(Resources before, Resources after, List<Key> resources, List<String> effects) {
+public record CommandPreview(
+        Resources before, Resources after, List<Key> resources, List<String> effects, List<String> destroys) {
 
     /** Plans a command and applies it to a copy. Throws the refusals that a real run would. */
     public static CommandPreview of(Command command, CommandContext context) {
@@ -40,7 +42,8 @@ public record CommandPreview(Resources before, Resources after, List<Key> resour
                 context.resources(),
                 after,
                 changes.stream().flatMap(CommandPreview::resource).toList(),
-                effects);
+                effects,
+                context.dataLoss().losses(context.resources(), changes));
     }
 
     private static Stream<Key> resource(RowMutation change) {

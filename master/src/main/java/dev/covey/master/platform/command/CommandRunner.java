@@ -40,35 +40,54 @@ public final class CommandRunner {
     private final InstantSource time;
     private final IdGenerator ids;
     private final ResourceCache cache;
+    private final List<DataLossRule> rules;
     private final Deque<CommandAttempt> waiting = new ArrayDeque<>();
     private boolean running;
     private volatile Instant committedAt = Instant.EPOCH;
+
+    /** Creates a runner for Covey's own commands, which need no confirmation. */
+    public CommandRunner(Store store, InstantSource time, IdGenerator ids, ResourceCache cache) {
+        this(store, time, ids, cache, List.of());
+    }
 
     /**
      * Creates a runner.
      *
      * @param time cluster time
      * @param cache the cache shared by all readers of this store
+     * @param rules recognize the changes that need a confirmation
      */
-    public CommandRunner(Store store, InstantSource time, IdGenerator ids, ResourceCache cache) {
+    public CommandRunner(
+            Store store, InstantSource time, IdGenerator ids, ResourceCache cache, List<DataLossRule> rules) {
+        this.rules = List.copyOf(rules);
         this.store = store;
         this.time = time;
         this.ids = ids;
         this.cache = cache;
     }
 
-    /** Evaluates a function against the latest confirmed state without changing anything. */
+    /** Evaluates a function against the latest confirmed state without changing anything. It needs no confirmation. */
     public <T> CompletionStage<T> dryRun(CommandActor actor, Function<CommandContext, T> question) {
         return store.confirmedView()
-                .thenApply(view ->
-                        question.apply(new CommandContext(new Resources(view, cache), time.instant(), ids, actor)));
+                .thenApply(view -> question.apply(new CommandContext(
+                        new Resources(view, cache), time.instant(), ids, actor, new DataLossGuard(rules, true))));
     }
 
     /**
      * Applies a command at most once. It is planned again after a conflict, but never once it may have been applied.
      */
     public CompletionStage<CommandResult> run(CommandActor actor, IdempotencyKey key, Command command) {
-        CommandAttempt attempt = new CommandAttempt(actor, key, command);
+        return run(actor, key, command, false);
+    }
+
+    /**
+     * Applies a command at most once.
+     *
+     * @param destroyData whether the caller has confirmed that it may destroy data
+     */
+    public CompletionStage<CommandResult> run(
+            CommandActor actor, IdempotencyKey key, Command command, boolean destroyData) {
+        CommandAttempt attempt = new CommandAttempt(actor, key, command, new DataLossGuard(rules, destroyData));
         if (enqueue(attempt)) {
             drain();
         }

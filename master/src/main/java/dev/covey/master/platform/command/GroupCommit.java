@@ -62,7 +62,7 @@ final class GroupCommit {
             return true;
         }
         try {
-            CommandContext context = new CommandContext(resources, now, ids, attempt.actor);
+            CommandContext context = new CommandContext(resources, now, ids, attempt.actor, attempt.dataLoss);
             CommandPlan plan = context.plan(attempt.command);
             if (!plan.builder().isEmpty()) {
                 if (attempt.command.isAudited()) {

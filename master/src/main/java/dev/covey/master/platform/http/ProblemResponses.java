@@ -3,6 +3,7 @@ package dev.covey.master.platform.http;
 import dev.covey.model.Problem;
 import dev.covey.model.json.Json;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -34,6 +35,7 @@ public final class ProblemResponses {
                     Problem.AlreadyExists _,
                     Problem.RevisionMismatch _,
                     Problem.Conflict _,
+                    Problem.DestroysData _,
                     Problem.Forbidden _,
                     Problem.Locked _,
                     Problem.Unknown _,
@@ -60,7 +62,7 @@ public final class ProblemResponses {
             case Problem.Unauthenticated _ -> 401;
             case Problem.Forbidden _ -> 403;
             case Problem.NotFound _ -> 404;
-            case Problem.AlreadyExists _, Problem.Conflict _ -> 409;
+            case Problem.AlreadyExists _, Problem.Conflict _, Problem.DestroysData _ -> 409;
             case Problem.RevisionMismatch _ -> 412;
             case Problem.Locked _ -> 423;
             case Problem.LimitReached limit -> limit.code().equals("quota") ? 507 : 429;
@@ -84,6 +86,7 @@ public final class ProblemResponses {
                 details.put("resource", key.toString())
                         .put("expectedRevision", expected)
                         .put("revision", found);
+            case Problem.DestroysData(List<String> losses) -> losses.forEach(details.putArray("destroys")::add);
             case Problem.Locked(String operation, String _) -> details.put("operation", operation);
             case Problem.Unknown(String requestId) -> details.put("requestId", requestId);
             case Problem.Unavailable(String _, Duration retryAfter) ->

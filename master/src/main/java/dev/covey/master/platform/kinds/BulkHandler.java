@@ -257,7 +257,8 @@ final class BulkHandler {
                     Sha256Digests.hex(call.requestId() + " " + results.size() + names), fingerprint, true);
 
             try {
-                if (!CommandExecutor.await(call, commands.run(call.caller().actor(), key, batch))
+                if (!CommandExecutor.await(
+                                call, commands.run(call.caller().actor(), key, batch, call.confirmsDataLoss()))
                         .repeated()) {
                     return batch.results();
                 }

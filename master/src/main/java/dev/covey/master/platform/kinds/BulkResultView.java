@@ -33,20 +33,26 @@ record BulkResultView(int changed, int unchanged, int failed, List<Item> items) 
      *     failed; send it again.
      * @param problem Why it is refused or unknown.
      * @param fields In a dry run, what would change in a resource that exists and stays.
+     * @param destroys Sentences about the data that the write destroys, if it does. It then needs destroyData=true.
      */
     record Item(
             String name,
             @OmittedIfEmpty Optional<String> id,
             Outcome outcome,
             @OmittedIfEmpty Optional<ProblemResponses.ProblemView> problem,
-            @OmittedIfEmpty Optional<List<PlanView.FieldChange>> fields) {
+            @OmittedIfEmpty Optional<List<PlanView.FieldChange>> fields,
+            @OmittedIfEmpty Optional<List<String>> destroys) {
 
         Item(String name, Optional<String> id, Outcome outcome, Optional<ProblemResponses.ProblemView> problem) {
-            this(name, id, outcome, problem, Optional.empty());
+            this(name, id, outcome, problem, Optional.empty(), Optional.empty());
         }
 
         Item changing(List<PlanView.FieldChange> changes) {
-            return new Item(name, id, outcome, problem, Optional.of(changes));
+            return new Item(name, id, outcome, problem, Optional.of(changes), destroys);
+        }
+
+        Item destroying(List<String> losses) {
+            return losses.isEmpty() ? this : new Item(name, id, outcome, problem, fields, Optional.of(losses));
         }
 
         static Item done(String name, Key key, boolean changed) {
@@ -56,7 +62,8 @@ record BulkResultView(int changed, int unchanged, int failed, List<Item> items) 
 
         static Item failed(String name, Problem problem) {
             Outcome outcome = problem instanceof Problem.Unknown ? Outcome.UNKNOWN : Outcome.REFUSED;
-            return new Item(name, Optional.empty(), outcome, Optional.of(ProblemResponses.view(problem)));
+            return new Item(name, Optional.empty(), outcome, Optional.of(ProblemResponses.view(problem)))
+                    .destroying(problem instanceof Problem.DestroysData(List<String> losses) ? losses : List.of());
         }
 
         static Item repeated(String name) {

@@ -110,8 +110,9 @@ final class CommandBatch implements Command {
             throw new ProblemException(new Problem.LimitReached(
                     "too_many_changes", "This changes too much for a bulk request. Send it alone."));
         }
+        List<String> losses = context.dataLoss().losses(context.resources(), rows);
         pending.add(builder.conditions(), rows);
-        return BulkResultView.Item.done(entry.name(), plan.subject(), true);
+        return BulkResultView.Item.done(entry.name(), plan.subject(), true).destroying(losses);
     }
 
     /** Returns the results of the last plan, one for each entry. */

@@ -152,12 +152,13 @@ public final class KindEndpoints {
         if (!call.isDryRun() || kind.deletionPlan().isEmpty()) {
             return executor.finish(call, command);
         }
-        Resources resources = executor.dryRun(
-                        call, call.caller().actor(), context -> CommandPreview.of(command, context))
-                .before();
+        CommandPreview preview =
+                executor.dryRun(call, call.caller().actor(), context -> CommandPreview.of(command, context));
+        Resources resources = preview.before();
         return ApiResponse.json(kind.deletionPlan()
                 .orElseThrow()
-                .apply(kind.find(resources, kind.target(call)), new ViewContext(resources, executor.live())));
+                .apply(kind.find(resources, kind.target(call)), new ViewContext(resources, executor.live()))
+                .destroying(preview.destroys()));
     }
 
     private static Command command(ResourceKind<?, ?> kind, KindWrite write, ApiCall call) {

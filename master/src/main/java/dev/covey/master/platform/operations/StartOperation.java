@@ -3,19 +3,23 @@ package dev.covey.master.platform.operations;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.command.DataLossRule;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.model.ConfirmationCode;
 import dev.covey.model.EventSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.OperationSpec;
+import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.SealedSecret;
+import dev.covey.model.Type;
 import dev.covey.pki.RandomText;
 import dev.covey.runtime.resource.TimeOrderedIds;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Duration;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * Starts a long-running operation.
@@ -38,6 +42,23 @@ public record StartOperation(String id, String type, String subject, Map<String,
     /** Starts an operation whose job reads this record with {@link JobContext#parameters}. */
     public StartOperation(String id, String type, String subject, Record parameters) {
         this(id, type, subject, OperationParameters.write(parameters));
+    }
+
+    /**
+     * Returns the rule for a type of operation that destroys data. It applies when one is started or retried.
+     *
+     * @param loss returns a sentence about what is lost
+     */
+    public static DataLossRule destroying(String type, Function<OperationSpec, String> loss) {
+        return new DataLossRule(
+                Kind.OPERATION,
+                (id, before, after) -> after.get(Type.OPERATION, id).stream()
+                        .map(Resource::spec)
+                        .filter(next -> next.type().equals(type)
+                                && before.get(Type.OPERATION, id)
+                                        .filter(old -> old.spec().attempt() == next.attempt())
+                                        .isEmpty())
+                        .map(loss));
     }
 
     @Override

@@ -92,7 +92,7 @@ final class InstancesApiTest {
         assertThat(root.delete(FLAVORS + "/small").code()).isEqualTo("in_use");
         TestApiClient.Answer stopped = root.patch(INSTANCES + "/blog", "{\"running\":false}");
         assertThat(stopped.json().path("running").asBoolean(true)).isFalse();
-        assertThat(root.delete(INSTANCES + "/blog").status()).isEqualTo(204);
+        assertThat(root.delete(INSTANCES + "/blog?destroyData=true").status()).isEqualTo(204);
         assertThat(root.delete(IMAGES + "/web").status()).isEqualTo(204);
     }
 

@@ -25,7 +25,8 @@ public final class OpenApiDocument {
             Every path under /v1/clusters/self is also available under /v1/clusters/{name}/{id}, \
             where the id selects this cluster or a linked one. Errors are problem details (RFC 9457) \
             with a stable code. Unknown parameters and fields are refused. With ?plan=true a write \
-            answers 200 with a Plan; a bulk request, with its usual result. Reads without quorum carry \
+            answers 200 with a Plan; a bulk request, with its usual result. A write that destroys data \
+            is refused with the code destroys_data unless it has ?destroyData=true. Reads without quorum carry \
             Covey-Stale-Seconds. x-covey-access names the role that an operation needs.\
             """;
 

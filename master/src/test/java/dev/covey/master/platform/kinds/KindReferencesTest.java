@@ -63,7 +63,7 @@ final class KindReferencesTest {
                         .asString())
                 .isEqualTo("in_use");
 
-        root.delete(SELF + "/instances/front");
+        root.delete(SELF + "/instances/front?destroyData=true");
         assertThat(USED).allMatch(path -> root.delete(SELF + "/" + path).status() == 204);
     }
 

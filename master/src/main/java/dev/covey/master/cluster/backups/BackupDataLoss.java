@@ -1,0 +1,33 @@
+package dev.covey.master.cluster.backups;
+
+import dev.covey.master.platform.command.DataLossRule;
+import dev.covey.model.BackupSchedule;
+import dev.covey.model.Kind;
+import dev.covey.model.Type;
+import dev.covey.runtime.resource.Resources;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The change that deletes backups of the cluster: keeping fewer of them, once one has been saved. */
+public final class BackupDataLoss {
+    /** The rules, for the API's command runner. */
+    public static final List<DataLossRule> RULES = List.of(new DataLossRule(Kind.CLUSTER, BackupDataLoss::ofRetention));
+
+    private BackupDataLoss() {}
+
+    private static Stream<String> ofRetention(String id, Resources before, Resources after) {
+        int kept = schedule(before, id).map(BackupSchedule::keep).orElse(0);
+        return schedule(after, id).stream()
+                .filter(next -> next.keep() < kept
+                        && BackupHistory.of(before).lastGood().isPresent())
+                .map(next -> "The next backup of the cluster deletes all its backups but the newest %d."
+                        .formatted(next.keep()));
+    }
+
+    private static Optional<BackupSchedule> schedule(Resources resources, String id) {
+        return resources
+                .get(Type.OWN_CLUSTER, id)
+                .flatMap(cluster -> cluster.spec().backups());
+    }
+}

@@ -1,0 +1,52 @@
+package dev.covey.master.guests.backups;
+
+import dev.covey.master.platform.command.DataLossRule;
+import dev.covey.master.platform.operations.OperationParameters;
+import dev.covey.master.platform.operations.StartOperation;
+import dev.covey.model.Kind;
+import dev.covey.model.OperationSpec;
+import dev.covey.model.RepositorySchedule;
+import dev.covey.model.Type;
+import dev.covey.runtime.resource.Resources;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The changes that delete backups of instances. Removing a repository leaves its backups where they are. */
+public final class RepositoryDataLoss {
+    /** The rules, for the API's command runner. */
+    public static final List<DataLossRule> RULES = List.of(
+            StartOperation.destroying(RepositoryJob.Action.DELETE.type, RepositoryDataLoss::ofDeletion),
+            new DataLossRule(Kind.REPOSITORY, RepositoryDataLoss::ofRetention));
+
+    private RepositoryDataLoss() {}
+
+    private static String ofDeletion(OperationSpec operation) {
+        var asked = OperationParameters.of(operation, RepositoryJob.Parameters.class);
+        return "Backup %s is deleted from repository '%s'."
+                .formatted(asked.backup().orElseThrow(), asked.repository());
+    }
+
+    /** Only a worker can list the backups, so a repository counts as empty while no operation has saved to it. */
+    private static Stream<String> ofRetention(String id, Resources before, Resources after) {
+        return before.get(Type.REPOSITORY, id).stream()
+                .map(BackupRepository::of)
+                .filter(old -> after.get(Type.REPOSITORY, id)
+                        .filter(next ->
+                                keepsFewer(next.spec().schedule(), old.spec().schedule()))
+                        .isPresent())
+                .filter(old -> old.history(before, each -> each.spec().type().equals(RepositoryJob.Action.SAVE.type))
+                        .newest()
+                        .isPresent())
+                .map(old ->
+                        "The next backup to repository '%s' deletes the backups that the shorter retention does not keep."
+                                .formatted(old.name()));
+    }
+
+    private static boolean keepsFewer(RepositorySchedule next, RepositorySchedule old) {
+        return next.keepLast() < old.keepLast()
+                || next.keepHourly() < old.keepHourly()
+                || next.keepDaily() < old.keepDaily()
+                || next.keepWeekly() < old.keepWeekly()
+                || next.keepMonthly() < old.keepMonthly();
+    }
+}

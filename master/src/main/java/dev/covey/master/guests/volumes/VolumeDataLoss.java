@@ -1,0 +1,95 @@
+package dev.covey.master.guests.volumes;
+
+import dev.covey.master.guests.placement.PlacedVolume;
+import dev.covey.master.platform.command.DataLossRule;
+import dev.covey.master.platform.operations.OperationParameters;
+import dev.covey.master.platform.operations.StartOperation;
+import dev.covey.model.Kind;
+import dev.covey.model.OperationSpec;
+import dev.covey.model.PluralForms;
+import dev.covey.model.Type;
+import dev.covey.model.VolumeStatus;
+import dev.covey.runtime.resource.Resources;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The changes that destroy the data of a volume or of a snapshot. */
+public final class VolumeDataLoss {
+    /** The rules, for the API's command runner. */
+    public static final List<DataLossRule> RULES = List.of(
+            new DataLossRule(Kind.VOLUME, VolumeDataLoss::ofVolume),
+            new DataLossRule(Kind.NODE, VolumeDataLoss::ofNode),
+            StartOperation.destroying(
+                    VolumeAction.ROLL_BACK.type(),
+                    operation -> "Everything that was written to volume '%s' since snapshot '%s' is discarded."
+                            .formatted(operation.subject(), snapshot(operation))),
+            StartOperation.destroying(
+                    VolumeAction.DELETE_SNAPSHOT.type(),
+                    operation -> "Snapshot '%s' of volume '%s' is deleted."
+                            .formatted(snapshot(operation), operation.subject())));
+
+    private VolumeDataLoss() {}
+
+    private static String snapshot(OperationSpec operation) {
+        return OperationParameters.of(operation, VolumeAction.Parameters.class).snapshot();
+    }
+
+    private static Stream<String> ofVolume(String id, Resources before, Resources after) {
+        return before.get(Type.VOLUME, id).stream()
+                .flatMap(old -> loss(PlacedVolume.of(before, old), before, after).stream());
+    }
+
+    private static Stream<String> ofNode(String id, Resources before, Resources after) {
+        if (exists(after, id)) {
+            return Stream.empty();
+        }
+        return before.list(Type.VOLUME).stream()
+                .flatMap(old -> loss(PlacedVolume.of(before, old), before, after).stream())
+                .sorted();
+    }
+
+    private static Optional<String> loss(PlacedVolume old, Resources before, Resources after) {
+        if (!old.spec().holdsData() || old.spec().deleting()) {
+            return Optional.empty();
+        }
+        Optional<PlacedVolume> next = after.get(Type.VOLUME, old.id())
+                .filter(volume -> !volume.spec().deleting())
+                .map(volume -> PlacedVolume.of(after, volume));
+        if (next.isEmpty()) {
+            int snapshots = old.snapshots().size();
+            return Optional.of("Volume '%s' is deleted with its data%s."
+                    .formatted(old.name(), snapshots == 0 ? "" : " and " + PluralForms.count(snapshots, "snapshot")));
+        }
+        String node = old.location().node();
+        if (!old.isShared() && exists(before, node) && !exists(after, node)) {
+            return Optional.of(replicatedAt(next.get(), after)
+                    .map(at -> "Volume '%s' loses its snapshots, and all writes since its replica of %s."
+                            .formatted(old.name(), at.truncatedTo(ChronoUnit.SECONDS)))
+                    .orElse("Volume '%s' is lost, because this worker has its only copy.".formatted(old.name())));
+        }
+        boolean unreachable = old.resource()
+                .status()
+                .filter(status -> status.state() == VolumeStatus.State.UNREACHABLE)
+                .isPresent();
+        return unreachable
+                        && replicatedAt(old, before).isPresent()
+                        && replicatedAt(next.get(), after).isEmpty()
+                ? Optional.of("Volume '%s' loses its replica, which is its only copy that can be reached."
+                        .formatted(old.name()))
+                : Optional.empty();
+    }
+
+    /** Returns when the replica's data was current; empty unless a worker of the cluster has a complete replica. */
+    private static Optional<Instant> replicatedAt(PlacedVolume volume, Resources resources) {
+        return volume.replica(resources.view())
+                .filter(replica -> exists(resources, replica.node()))
+                .flatMap(VolumeStatus.Replica::dataFrom);
+    }
+
+    private static boolean exists(Resources resources, String node) {
+        return resources.get(Type.NODE, node).isPresent();
+    }
+}

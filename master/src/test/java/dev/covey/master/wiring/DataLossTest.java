@@ -1,0 +1,252 @@
+package dev.covey.master.wiring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.covey.master.wiring.ApplyCommandTest.Ended;
+import dev.covey.model.BackupSchedule;
+import dev.covey.model.ImageSpec;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.InstanceStatus;
+import dev.covey.model.Kind;
+import dev.covey.model.OperationSpec;
+import dev.covey.model.OperationStatus;
+import dev.covey.model.PoolSpec;
+import dev.covey.model.PublishedPort;
+import dev.covey.model.Type;
+import dev.covey.model.VolumeSpec;
+import dev.covey.model.VolumeStatus;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.wire.v1.ArchiveReply;
+import dev.covey.wire.v1.NodeReply;
+import dev.covey.wire.v1.StoredBackup;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+
+/** Every change that destroys data is marked in its plan and needs a confirmation, whichever client sends it. */
+final class DataLossTest {
+    /** A request, the same as a command, and what both must say. */
+    private static final String DESTRUCTIVE = """
+            PATCH instances/blog {'image': 'next'} | instance update blog --image next --no-wait | 'blog' is replaced
+            DELETE instances/blog | instance delete blog | own disk of instance 'blog' is deleted
+            DELETE instances/vm | instance delete vm | Volume 'vm-root' is deleted with its data
+            DELETE volumes/data | volume delete data | 'data' is deleted with its data and 1 snapshot
+            DELETE volumes/shared | volume delete shared | Volume 'shared' is deleted
+            DELETE volumes/data/snapshots/old | volume delete-snapshot data old --no-wait | Snapshot 'old'
+            POST volumes/data/snapshots/old:rollback | volume rollback data old --no-wait | since snapshot 'old'
+            POST operations/failed:retry {} | operation retry failed --no-wait | since snapshot 'old'
+            PATCH volumes/away {'replicateTo': ''} | volume update away --replicate-to= --no-wait | loses its replica
+            DELETE nodes/w3 | node remove w3 | Volume 'away' loses its replica
+            DELETE nodes/w1?compromised=true | node remove w1 --compromised --no-wait | 'blog' is lost with its worker
+            DELETE nodes/w1?compromised=true | node remove w1 --compromised --no-wait | has its only copy
+            DELETE nodes/w2?compromised=true | node remove w2 --compromised --no-wait | all writes since its replica
+            POST nodes/w1:drain | node drain w1 | instance 'lock' is deleted, because
+            POST nodes/w1:maintenance | node maintenance w1 | instance 'cache' is deleted, because
+            PATCH nodes/w1 {'availability': 'drained'} | node drain w1 | 'lock' is deleted
+            POST nodes/w2:resume | node resume w2 | instance 'guest' is deleted, because
+            PATCH instances/idle {'running': true} | instance start idle --no-wait | 'idle' is deleted, because
+            PATCH instances/pinned {'node': ''} | instance update pinned --node= --no-wait | 'pinned' is deleted
+            DELETE backup-repositories/vault/backups/b1 | backup instance delete b1 --no-wait | Backup b1 is deleted
+            PATCH backup-repositories/vault {'keepDaily': 1} | backup repository schedule vault --keep-daily 1 | shorter
+            PATCH backups {'keep': 1} | backup schedule --keep 1 | but the newest 1
+            """;
+
+    @TempDir
+    Path directory;
+
+    private GuestCluster cluster;
+
+    @BeforeEach
+    void start() throws IOException {
+        cluster = new GuestCluster(directory);
+        cluster.seed.create("next", new ImageSpec("c".repeat(64), 1, ImageSpec.Layout.ROOT, true));
+        cluster.instance("blog", "w1", "'image': 'web'");
+        cluster.instance("vm", "w1", "'image': 'debian'");
+        cluster.instance("lock", "w1", "'image': 'web', 'class': 'singleton'");
+        cluster.instance("cache", "w1", "'image': 'web', 'class': 'replica'");
+        cluster.instance("guest", "w1", "'image': 'web', 'class': 'replica', 'prefer': 'w2'");
+        cluster.instance("idle", "w2", "'image': 'web', 'class': 'singleton', 'running': false");
+        cluster.instance("pinned", "w2", "'image': 'web', 'class': 'singleton', 'node': 'w2'");
+        cluster.write("POST nodes/w2:drain");
+        cluster.volume("data", "w1", "", VolumeStatus.State.READY);
+        cluster.volume("copied", "w1", "w3", VolumeStatus.State.READY);
+        cluster.volume("away", "w2", "w3", VolumeStatus.State.UNREACHABLE);
+        cluster.seed
+                .create("nas", new PoolSpec(PoolSpec.Driver.SHARED, "/mnt/nas", List.of("w1")))
+                .create("shared", VolumeSpec.of(1L << 30, "nas", new VolumeSpec.Origin("w1", "", "shared-0")));
+        operation(
+                "failed", "volume-rollback", Map.of("volume", "data", "snapshot", "old"), OperationStatus.State.FAILED);
+
+        cluster.write(
+                "POST backup-repositories {'name': 'vault', 'to': '/srv/a', 'passphrase': '12345678', 'node': 'w1'}");
+        operation(
+                "saved",
+                "instance-backup",
+                Map.of("repository", "vault", "instances", "[]", "scheduled", "false"),
+                OperationStatus.State.SUCCEEDED);
+        cluster.local.fixture.worker.says = _ -> List.of(NodeReply.newBuilder()
+                .setArchive(ArchiveReply.newBuilder()
+                        .addBackups(StoredBackup.newBuilder().setId("b1"))));
+        cluster.write("PATCH backups {'to': '/srv/b', 'passphrase': 'an iron, often'}");
+        operation("backup", BackupSchedule.OPERATION, Map.of(), OperationStatus.State.SUCCEEDED);
+    }
+
+    private void operation(String id, String type, Map<String, String> parameters, OperationStatus.State state) {
+        cluster.seed
+                .create(id, OperationSpec.of(type, "data", "anna", parameters))
+                .status(Kind.OPERATION, id, new OperationStatus(state, 1, List.of(), List.of(), ""));
+    }
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    static Stream<Object[]> destructive() {
+        return DESTRUCTIVE.lines().map(line -> line.split(" \\| ", -1));
+    }
+
+    private Map<String, Long> rows() {
+        return cluster.local.fixture.rowRevisions();
+    }
+
+    private String plannedLosses(String request) {
+        TestApiClient.Answer plan = cluster.send(request, "plan=true");
+        assertThat(plan.status()).as(plan.text()).isEqualTo(200);
+        return plan.json().path("destroys").toString();
+    }
+
+    @ParameterizedTest
+    @MethodSource("destructive")
+    void aChangeThatDestroysDataIsMarkedAndNeedsAConfirmation(String request, String command, String loss) {
+        Map<String, Long> before = rows();
+        assertThat(plannedLosses(request)).contains(loss);
+
+        TestApiClient.Answer refused = cluster.send(request, "");
+        assertThat(refused.status()).as(refused.text()).isEqualTo(409);
+        assertThat(refused.code()).isEqualTo("destroys_data");
+        assertThat(refused.json().path("destroys")).hasToString(plannedLosses(request));
+
+        Ended unconfirmed = cluster.covey(command);
+        assertThat(unconfirmed.exit()).as(unconfirmed.toString()).isEqualTo(2);
+        assertThat(unconfirmed.out() + unconfirmed.err()).contains("! Destroys data: ", loss, "--yes");
+        assertThat(rows()).isEqualTo(before);
+
+        cluster.covey(command + " --yes").succeeded();
+        assertThat(rows()).isNotEqualTo(before);
+    }
+
+    @Test
+    void otherChangesAreNeitherMarkedNorRefused() {
+        cluster.write("POST flavors {'name': 'small', 'memoryBytes': 268435456}");
+        cluster.write("POST /v1/clusters {'name': 'shop', 'image': 'web', 'flavor': 'small', 'port': 80}");
+        cluster.write("POST volumes {'name': 'unused', 'bytes': 8388608}");
+        Resources resources = new Resources(cluster.local.fixture.store.view());
+        var shop = resources.find(Type.CLUSTER, "shop");
+        InstanceSpec member = resources
+                .find(Type.INSTANCE, "cache")
+                .spec()
+                .ownedBy(new InstanceSpec.MemberOwner(shop.id(), 1), new PublishedPort(30000, 80), "");
+        cluster.seed
+                .create("member", member)
+                .status(Kind.INSTANCE, "member", new InstanceStatus(InstanceStatus.State.RUNNING, "w3", ""));
+        for (String request : List.of(
+                "PATCH instances/blog {'image': 'web', 'environment': {'A': 'b'}}",
+                "PATCH instances/vm {'image': ''}",
+                "PATCH volumes/copied {'replicateTo': ''}",
+                "PATCH backup-repositories/vault {'keepDaily': 30}",
+                "POST nodes/w3:drain",
+                "POST nodes/w2:maintenance",
+                "DELETE volumes/unused",
+                "DELETE instances/member",
+                "DELETE backup-repositories/vault",
+                "PATCH /v1/clusters/shop/" + shop.id() + " {'image': 'next'}",
+                "DELETE /v1/clusters/shop/" + shop.id())) {
+            assertThat(plannedLosses(request)).as(request).isEqualTo("[]");
+            TestApiClient.Answer answer = cluster.send(request, "");
+            assertThat(answer.status()).as(request + answer.text()).isBetween(200, 204);
+        }
+    }
+
+    @Test
+    void aRemovalOfSeveralTransactionsIsRefusedBeforeTheFirst() {
+        IntStream.range(0, 31).forEach(i -> cluster.seed.inbound("in" + i, "w1", ""));
+        Map<String, Long> before = rows();
+        assertThat(cluster.send("DELETE nodes/w1?compromised=true", "").code()).isEqualTo("destroys_data");
+        assertThat(rows()).isEqualTo(before);
+    }
+
+    @Test
+    void aBulkRequestRefusesOnlyTheItemsThatDestroyData() {
+        cluster.write("POST volumes {'name': 'unused', 'bytes': 8388608}");
+        String request = "POST volumes:bulk {'action': 'delete', 'items': [{'name': 'data'}, {'name': 'unused'}]}";
+        JsonNode planned = cluster.send(request, "plan=true").json();
+        assertThat(planned.at("/items/0/destroys/0").asString()).contains("Volume 'data'");
+        assertThat(planned.at("/items/1/destroys").isMissingNode()).isTrue();
+
+        JsonNode tried = cluster.send(request, "").json();
+        assertThat(tried.at("/items/0/problem/code").asString()).isEqualTo("destroys_data");
+        assertThat(tried.at("/items/1/outcome").asString()).isEqualTo("changed");
+        assertThat(cluster.send(request, "destroyData=true")
+                        .json()
+                        .at("/items/0/outcome")
+                        .asString())
+                .isEqualTo("changed");
+
+        String command = "instance update --filter name=blog --image next";
+        assertThat(cluster.covey(command + " --plan").succeeded()).contains("! Destroys data: ");
+        assertThat(cluster.covey(command).err()).contains("! Destroys data: ", "--yes");
+        assertThat(cluster.covey(command + " --yes").succeeded()).contains("1 changed");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            {kind: instance, name: blog, image: next} | --resend | 'blog' is replaced
+            {kind: instance, name: blog, image: next, keypair: ops} | --resend | 'blog' is replaced
+            {kind: instance, name: idle, running: true} | --resend | 'idle' is deleted
+            {kind: instance, name: blog} | --prune | 'vm-root' is deleted
+            {kind: volume, name: copied} | --prune | 'data' is deleted
+            """)
+    void applyMarksTheChangeAndWritesNothingWithoutAConfirmation(String document, String option, String loss)
+            throws IOException {
+        String apply = apply(document) + " " + option;
+        Map<String, Long> before = rows();
+        assertThat(cluster.covey(apply + " --plan").succeeded()).contains("! Destroys data: ", loss);
+        assertThat(cluster.covey(apply + " --plan -o json").succeeded()).contains("\"destroys\":[\"");
+        Ended unconfirmed = cluster.covey(apply);
+        assertThat(unconfirmed.exit()).isEqualTo(2);
+        assertThat(unconfirmed.err()).contains(loss, "--yes");
+        assertThat(rows()).isEqualTo(before);
+
+        cluster.covey(apply + " --yes").succeeded();
+        assertThat(cluster.covey(apply + " --plan").succeeded()).doesNotContain("Destroys data");
+    }
+
+    @Test
+    void applyMarksAnImageThatTheSameFileCreates() throws IOException {
+        String apply =
+                apply("{kind: image, name: new, reference: example.org/web}, {kind: instance, name: blog, image: new}");
+        Map<String, Long> before = rows();
+        assertThat(cluster.covey(apply).err()).contains("'blog' is replaced by the new image", "--yes");
+        assertThat(rows()).isEqualTo(before);
+    }
+
+    /** Returns the command that applies these documents, after a keypair that does not exist yet. */
+    private String apply(String documents) throws IOException {
+        String yaml =
+                "[{kind: keypair, name: ops, publicKey: ssh-ed25519 %s}, %s]".formatted("A".repeat(68), documents);
+        return "apply -f " + Files.writeString(directory.resolve("cluster.yaml"), yaml);
+    }
+}
