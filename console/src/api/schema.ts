@@ -2889,7 +2889,7 @@ export interface VolumeSnapshotRequest {
 }
 
 export interface VolumeState {
-  state: "Pending" | "Ready" | "Failed" | "Unreachable" | "Deleting";
+  state: "Pending" | "Ready" | "Degraded" | "Failed" | "Unreachable" | "Deleting";
   why: string;
   node: string;
   nodeName: string;

@@ -21,6 +21,7 @@ const KINDS = {
   splitList: "split lists are not refreshed",
   instance: "instances are not running",
   volume: "volumes have failed",
+  degradedVolume: "volumes are degraded",
   operation: "operations have failed",
   progress: "operations are running",
   join: "machines ask to join",
@@ -199,10 +200,12 @@ function instanceConcern({ id, name, cluster, status }: Instance): Concern[] {
 }
 
 function volumeConcern({ id, name, status }: Volume): Concern[] {
-  const title = `Volume ${name} has failed`;
-  const to = `${MAP}/volumes/${id}`;
+  const at = { id, text: status.why, to: `${MAP}/volumes/${id}` };
+  if (status.state === "Degraded") {
+    return [{ ...at, kind: "degradedVolume", tone: "warn", title: `Volume ${name} is degraded` }];
+  }
   return status.state === "Failed"
-    ? [{ id, kind: "volume", tone: "bad", title, text: status.why, to }]
+    ? [{ ...at, kind: "volume", tone: "bad", title: `Volume ${name} has failed` }]
     : [];
 }
 

@@ -80,7 +80,7 @@ export function VolumeMenu(props: { volume: Volume }) {
 }
 
 export function unreadyReason({ status }: Volume): string | undefined {
-  return status.state === "Ready" ? undefined : "It is not ready.";
+  return status.state === "Ready" || status.state === "Degraded" ? undefined : "It is not ready.";
 }
 
 function attachedReason({ instance, instanceName }: Volume): string | undefined {

@@ -63,6 +63,21 @@ test("replicas show their age, before and after a failover", async ({
   await expect(page.getByRole("row", { name: "scratch" })).toContainText("no complete copy yet");
 });
 
+test("a volume whose replica's worker is removed is degraded", async ({ page, enter, cluster }) => {
+  await cluster.api("DELETE", "instances/builder?destroyData=true");
+  await cluster.api("PATCH", "volumes/uploads", { replicateTo: "lon-1" });
+  await cluster.api("DELETE", "nodes/lon-1");
+  await cluster.advance(3000);
+  await enter(LIST);
+  const uploads = page.getByRole("row", { name: /^uploads/ });
+  await expect(uploads).toContainText("Degraded");
+  await expect(uploads).toContainText("Its replica's worker was removed");
+  await page.getByRole("button", { name: /^Notifications/ }).click();
+  await expect(page.getByText("Volume uploads is degraded")).toBeVisible();
+  // The removed node's agent logs this as an error.
+  await cluster.control("take-errors");
+});
+
 test("a snapshot is taken, rolled back to and deleted", async ({ page, enter }) => {
   await enter(`${LIST}/database-root`);
   const inUse = page.getByRole("button", { name: "Roll back to installed" });

@@ -25,10 +25,17 @@ public record VolumeStatus(
         /** It has no worker yet, or its worker is creating it. */
         PENDING,
         READY,
+        /** It can be used, but it has lost the replica that it should have. */
+        DEGRADED,
         FAILED,
         /** Its worker is not responding. */
         UNREACHABLE,
-        DELETING
+        DELETING;
+
+        /** Returns whether the volume's own copy is in order, whatever the state of its replica. */
+        public boolean isUsable() {
+            return this == READY || this == DEGRADED;
+        }
     }
 
     /**

@@ -4,6 +4,7 @@ import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.output.CellFormatter;
 import java.time.InstantSource;
+import java.util.List;
 import picocli.CommandLine.Mixin;
 import tools.jackson.databind.JsonNode;
 
@@ -37,7 +38,7 @@ final class VolumeWaiter implements WriteHook {
                                         && item.at("/status/generation").asLong(0)
                                                 >= changed.path("generation").asLong(0))),
                 "Timed out waiting for the volume. See 'covey volume list'.");
-        if (!state(now).equals("Ready")) {
+        if (!List.of("Ready", "Degraded").contains(state(now))) {
             throw new CliException(
                     ExitCode.FAILED,
                     "Volume '%s' is not ready. %s%s"

@@ -18,6 +18,8 @@ import dev.covey.model.NodeStatus;
 import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
+import dev.covey.model.VolumeSpec;
+import dev.covey.model.VolumeStatus;
 import dev.covey.model.json.EnumNames;
 import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
@@ -111,7 +113,8 @@ public final class ClusterController implements Controller {
                 .ifPresent(warnings::add);
         ClusterStatus now = fullDisk(nodes, context.untrackedView())
                 .map(why -> new ClusterStatus(State.DEGRADED, why, warnings))
-                .orElseGet(() -> computeStatus(nodes, inbounds, warnings));
+                .orElseGet(() ->
+                        computeStatus(nodes, inbounds.degradation().or(() -> degradedVolumes(untracked)), warnings));
         TransactionBuilder builder = context.newTransaction();
         builder.status(cluster.key(), now);
         if (capacity.isPresent() && !capacity.equals(StoreCapacity.of(context.view()))) {
@@ -155,8 +158,23 @@ public final class ClusterController implements Controller {
         return node.alerts().stream().anyMatch(alert -> alert.cause() == HostAlert.Cause.DISK_FULL);
     }
 
+    /** Names a volume that has lost its replica. */
+    private static Optional<String> degradedVolumes(Resources resources) {
+        List<Resource<VolumeSpec, VolumeStatus>> degraded = resources.list(Type.VOLUME).stream()
+                .filter(volume -> volume.status()
+                        .filter(status -> status.state() == VolumeStatus.State.DEGRADED)
+                        .isPresent())
+                .toList();
+        String verb = degraded.size() == 1 ? "is" : "and %d more are".formatted(degraded.size() - 1);
+        return degraded.stream()
+                .findFirst()
+                .map(first -> "Volume '%s' %s degraded. %s"
+                        .formatted(
+                                first.name(), verb, first.status().orElseThrow().why()));
+    }
+
     private static ClusterStatus computeStatus(
-            List<Resource<NodeSpec, NodeStatus>> nodes, InboundProblems inbounds, List<String> warnings) {
+            List<Resource<NodeSpec, NodeStatus>> nodes, Optional<String> degradedWorkload, List<String> warnings) {
         if (warnings.stream().anyMatch(RivalIncarnation::isWarning)) {
             return new ClusterStatus(State.DEGRADED, "The cluster runs twice.", warnings);
         }
@@ -172,9 +190,8 @@ public final class ClusterController implements Controller {
         if (nodes.stream().noneMatch(n -> is(n, NodeStatus.State.READY))) {
             return new ClusterStatus(State.PROVISIONING, "No node is ready yet.", warnings);
         }
-        Optional<String> withdrawn = inbounds.degradation();
-        if (withdrawn.isPresent()) {
-            return new ClusterStatus(State.DEGRADED, withdrawn.get(), warnings);
+        if (degradedWorkload.isPresent()) {
+            return new ClusterStatus(State.DEGRADED, degradedWorkload.get(), warnings);
         }
         boolean clock = warnings.stream().anyMatch(ClusterWarnings::isClock);
         return clock

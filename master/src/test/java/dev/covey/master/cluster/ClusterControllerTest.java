@@ -20,6 +20,8 @@ import dev.covey.model.NodeStatus;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.OperationStatus;
 import dev.covey.model.Type;
+import dev.covey.model.VolumeSpec;
+import dev.covey.model.VolumeStatus;
 import dev.covey.runtime.clustertime.ClockJump;
 import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.quorum.MemberHealth;
@@ -346,5 +348,25 @@ class ClusterControllerTest {
                 List.of(),
                 List.of(),
                 List.of());
+    }
+
+    @Test
+    void aDegradedVolumeDegradesTheCluster() {
+        var location = new VolumeStatus.Location("m1", "data-0", true, false, "", 0);
+        bench.seed
+                .create("data", VolumeSpec.of(1, "", new VolumeSpec.Origin("m1", "", "")))
+                .status(
+                        Kind.VOLUME,
+                        "data",
+                        new VolumeStatus(
+                                VolumeStatus.State.DEGRADED, "Why.", 1, location, Optional.empty(), Optional.empty()))
+                .status(
+                        Kind.NODE,
+                        "m1",
+                        new NodeStatus(NodeStatus.State.READY, bench.clock.instant(), "", "1", List.of()));
+        bench.pass(Duration.ofSeconds(6));
+        ClusterStatus status = bench.resources().needOwnCluster().status().orElseThrow();
+        assertThat(status.state()).isEqualTo(ClusterStatus.State.DEGRADED);
+        assertThat(status.why()).isEqualTo("Volume 'data' is degraded. Why.");
     }
 }

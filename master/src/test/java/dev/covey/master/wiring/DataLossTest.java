@@ -249,4 +249,12 @@ final class DataLossTest {
                 "[{kind: keypair, name: ops, publicKey: ssh-ed25519 %s}, %s]".formatted("A".repeat(68), documents);
         return "apply -f " + Files.writeString(directory.resolve("cluster.yaml"), yaml);
     }
+
+    @Test
+    void removingTheWorkerOfAReplicaIsPlannedAndShown() {
+        assertThat(cluster.covey("node remove w3 --plan").succeeded()).containsPattern("'copied'.* degraded");
+        cluster.write("DELETE nodes/w3");
+        assertThat(cluster.covey("volume list").succeeded()).containsPattern("copied .*\\(removed\\)");
+        assertThat(cluster.covey("volume replicate copied").err()).contains("is not replicated");
+    }
 }

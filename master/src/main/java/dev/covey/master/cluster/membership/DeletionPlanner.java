@@ -1,5 +1,6 @@
 package dev.covey.master.cluster.membership;
 
+import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.api.LiveState;
 import dev.covey.master.platform.api.PlanView;
 import dev.covey.master.platform.metrics.NodeMetrics;
@@ -17,6 +18,7 @@ import dev.covey.runtime.resource.Resources;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -55,6 +57,12 @@ public final class DeletionPlanner {
         chains.forEach(chain -> effects.add(
                 "The chain of inbound '%s' breaks at hop %d, and carries no traffic until you change its hops."
                         .formatted(chain.name(), chain.spec().settings().hops().indexOf(node.id()) + 2)));
+        resources.list(Type.VOLUME).stream()
+                .filter(volume ->
+                        PlacedVolume.of(resources, volume).replicaNode().equals(Optional.of(node.id())))
+                .forEach(volume ->
+                        effects.add("Volume '%s' loses its replica, and is degraded until you give it a new one."
+                                .formatted(volume.name())));
         emptied(inbounds);
         connected(Stream.concat(inbounds.stream(), chains.stream()).toList());
         if (node.spec().mayVote()) {

@@ -158,6 +158,7 @@ public final class VolumeStatusPlanner {
         if (!volume.resource().status().equals(Optional.of(status))) {
             builder.status(volume.resource().key(), status);
             warnOfNewProblem(volume, status, report);
+            new ReplicaHealth(resources, volume).event(status).ifPresent(event -> context.event(builder, event));
         }
     }
 
@@ -168,7 +169,9 @@ public final class VolumeStatusPlanner {
                 .isPresent();
         boolean known = volume.resource()
                 .status()
-                .filter(old -> old.state() == now.state() && !old.why().isEmpty())
+                .filter(old -> old.state() == now.state()
+                        && !old.why().isEmpty()
+                        && !old.why().equals(ReplicaHealth.OUT_OF_SERVICE))
                 .isPresent();
         if (failing && !known) {
             context.event(
@@ -226,7 +229,10 @@ public final class VolumeStatusPlanner {
             return VolumeStatus.State.UNREACHABLE;
         }
         return switch (report.map(ObservedVolume::state).orElse(ReportedState.PREPARING)) {
-            case ACTIVE -> VolumeStatus.State.READY;
+            case ACTIVE ->
+                new ReplicaHealth(resources, volume).isDegraded()
+                        ? VolumeStatus.State.DEGRADED
+                        : VolumeStatus.State.READY;
             case PREPARING -> VolumeStatus.State.PENDING;
             case FAILED, WAITING, STOPPED, UNSTARTABLE, REFUSED, DRAINING, DELETED -> VolumeStatus.State.FAILED;
         };
@@ -236,10 +242,13 @@ public final class VolumeStatusPlanner {
         if (volume.location().node().isEmpty()) {
             return "It is created on the worker of the first instance that uses it.";
         }
+        ReplicaHealth replica = new ReplicaHealth(resources, volume);
         return state == VolumeStatus.State.UNREACHABLE
                 ? "Its worker is not responding."
-                : report.map(ObservedVolume::why)
-                        .filter(why -> !why.isEmpty())
+                : replica.problem()
+                        .filter(_ -> state == VolumeStatus.State.DEGRADED)
+                        .or(() -> report.map(ObservedVolume::why).filter(why -> !why.isEmpty()))
+                        .or(replica::note)
                         .orElseGet(() -> blocksFailover(volume)
                                 ? "Its instance cannot fail over, because this"
                                         + " volume has no replica beside the others."

@@ -70,7 +70,11 @@ public enum VolumeAction {
             }
             case REPLICATE ->
                 FieldChecks.require(
-                        volume.replicaNode().isPresent(), "volume", "'" + volume.name() + "' is not replicated.");
+                        volume.replicaNode()
+                                .flatMap(node -> resources.get(Type.NODE, node))
+                                .isPresent(),
+                        "volume",
+                        "'" + volume.name() + "' is not replicated.");
         }
     }
 

@@ -24,7 +24,7 @@ public final class VolumeChecks {
     /** Refuses a volume that its worker does not report as ready. */
     public static void requireReady(PlacedVolume volume) {
         Optional<VolumeStatus> status = volume.resource().status();
-        if (status.filter(each -> each.state() == VolumeStatus.State.READY).isEmpty()) {
+        if (status.filter(each -> each.state().isUsable()).isEmpty()) {
             throw CommandPreconditions.conflict(
                     "volume_not_ready",
                     "Volume '%s' is not ready. %s"

@@ -40,6 +40,7 @@ public record VolumeView(
     /**
      * The standby copy of a volume.
      *
+     * @param nodeName Its worker, or "(removed)".
      * @param dataFrom When its data was current; absent until the first replication is complete.
      */
     public record ReplicationView(String nodeName, int everyMinutes, Optional<Instant> dataFrom) {}
@@ -82,11 +83,7 @@ public record VolumeView(
                 context.name(Type.INSTANCE, spec.instance()),
                 path,
                 spec.holdsData(),
-                spec.replication()
-                        .map(replication -> new ReplicationView(
-                                context.name(Type.NODE, volume.replicaNode().orElse(replication.node())),
-                                replication.everyMinutes(),
-                                status.flatMap(VolumeStatus::replica).flatMap(VolumeStatus.Replica::dataFrom))),
+                spec.replication().map(replication -> replication(volume, replication, context)),
                 volume.snapshots().stream()
                         .map(each -> new SnapshotView(each.name(), each.at(), each.bytes()))
                         .toList(),
@@ -97,5 +94,19 @@ public record VolumeView(
                         context.name(Type.NODE, node),
                         status.map(VolumeStatus::generation).orElse(0L),
                         status.flatMap(VolumeStatus::failover)));
+    }
+
+    private static ReplicationView replication(
+            PlacedVolume volume, VolumeSpec.Replication replication, ViewContext context) {
+        String worker = context.name(Type.NODE, volume.replicaNode().orElse(replication.node()));
+        return worker.isEmpty()
+                ? new ReplicationView("(removed)", replication.everyMinutes(), Optional.empty())
+                : new ReplicationView(
+                        worker,
+                        replication.everyMinutes(),
+                        volume.resource()
+                                .status()
+                                .flatMap(VolumeStatus::replica)
+                                .flatMap(VolumeStatus.Replica::dataFrom));
     }
 }

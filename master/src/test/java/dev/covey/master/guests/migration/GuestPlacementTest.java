@@ -3,6 +3,8 @@ package dev.covey.master.guests.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.covey.master.cluster.membership.ChangeNode;
+import dev.covey.master.cluster.membership.NodeInput;
 import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.guests.instances.InstancesController;
 import dev.covey.master.guests.instances.ObservedInstance;
@@ -22,11 +24,13 @@ import dev.covey.model.LaunchSettings;
 import dev.covey.model.MachineSettings;
 import dev.covey.model.NodePurpose;
 import dev.covey.model.NodeRole;
+import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.OperationStatus;
 import dev.covey.model.PoolSpec;
 import dev.covey.model.ReportedState;
+import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.VolumeMount;
 import dev.covey.model.VolumeSpec;
@@ -46,6 +50,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Who owns a guest and its volumes through migrations, drains and the loss of workers. */
 final class GuestPlacementTest {
@@ -305,6 +311,77 @@ final class GuestPlacementTest {
         assertThat(resources().list(Type.VOLUME))
                 .extracting(volume -> volume.spec().origin())
                 .contains(new VolumeSpec.Origin("a", "", "root-0"));
+    }
+
+    private void replicatedTo(String node) {
+        put(
+                ObservedVolume.REPLICA_PREFIX + "root",
+                new ObservedVolume(
+                        node, "root-r0", 1, ReportedState.ACTIVE, "", false, Optional.of(engine.clock.instant())));
+    }
+
+    private void assertVolume(VolumeStatus.State state, String why) {
+        engine.settle();
+        VolumeStatus status = resources().require(Type.VOLUME, "root").status().orElseThrow();
+        assertThat(status.state()).isEqualTo(state);
+        assertThat(status.why()).contains(why);
+    }
+
+    private List<String> volumeEvents() {
+        return resources().list(Type.EVENT).stream()
+                .map(Resource::spec)
+                .filter(event -> event.reason().startsWith("volume_"))
+                .map(event -> event.reason() + " " + event.severity())
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"was removed, ALARM", "is lost, WARNING", "no longer serves instances, WARNING"})
+    void aVolumeIsDegradedFromTheLossOfItsReplicaUntilANewOneIsComplete(String cause, String severity) {
+        createGuest("", Optional.of(new VolumeSpec.Replication("c", 5)));
+        assertVolume(VolumeStatus.State.READY, "");
+        replicatedTo("c");
+        switch (cause) {
+            case "was removed" -> engine.seed.delete(Type.NODE, "c");
+            case "is lost" ->
+                engine.seed.status(
+                        Kind.NODE,
+                        "c",
+                        new NodeStatus(NodeStatus.State.LOST, engine.clock.instant(), "", "1", List.of()));
+            default -> engine.seed.change(Type.NODE, "c", spec -> spec.withPurposes(Set.of(NodePurpose.VPN)));
+        }
+        assertVolume(
+                VolumeStatus.State.DEGRADED,
+                cause + ". For a new replica, run 'covey volume update --replicate-to NODE root'.");
+        assertThat(new MigrationChecks(resources(), resources().require(Type.WORKER_INSTANCE, "vm")).target("b"))
+                .as("a degraded volume can still move")
+                .isEqualTo("b");
+
+        engine.seed.change(
+                Type.VOLUME, "root", spec -> spec.withReplication(Optional.of(new VolumeSpec.Replication("b", 5))));
+        assertVolume(VolumeStatus.State.DEGRADED, "not complete yet");
+        replicatedTo("b");
+        assertVolume(VolumeStatus.State.READY, "");
+        assertThat(volumeEvents()).containsExactlyInAnyOrder("volume_degraded " + severity, "volume_recovered NOTICE");
+    }
+
+    private void drain(String node) {
+        engine.seed.commit(new ChangeNode(node, NodeInput.of(NodeSpec.Availability.DRAINED))
+                .plan(new CommandContext(
+                        resources(),
+                        engine.clock.instant(),
+                        new SeededIdGenerator(1),
+                        new CommandActor("anna", AccessRole.ADMIN)))
+                .builder());
+    }
+
+    @Test
+    void aReplicaOnADrainedWorkerIsPointedOutWithoutAnEvent() {
+        createGuest("", Optional.of(new VolumeSpec.Replication("c", 5)));
+        replicatedTo("c");
+        drain("c");
+        assertVolume(VolumeStatus.State.READY, "out of service");
+        assertThat(volumeEvents()).isEmpty();
     }
 
     @Test
