@@ -2911,6 +2911,25 @@ export interface WebhookAnswer {
   answer: string;
 }
 
+export interface Workload {
+  kind: string;
+  names: string[];
+  outcomes: {
+    agentRestart: string;
+    reboot: string;
+    drain: string;
+    removal: string;
+    loss: string;
+    restore: string;
+  };
+}
+
+export interface WorkloadList {
+  items: Workload[];
+  continue?: string;
+  revision: number;
+}
+
 export interface Paths {
   "/v1/clusters": {
     GET: {
@@ -3128,6 +3147,9 @@ export interface Paths {
   };
   "nodes/{node}:makeMaster": {
     POST: { query: { plan?: boolean; destroyData?: boolean }; answer: Node | Operation };
+  };
+  "nodes/{node}/workloads": {
+    GET: { query: { filter?: string; sort?: string }; answer: WorkloadList };
   };
   "masters": {
     GET: { answer: Masters };

@@ -27,6 +27,14 @@ test("a master swap to a worker runs once the code is entered", async ({
   await expect(code).toBeHidden();
 });
 
+test("a worker's panel says what each operation does to its workloads", async ({ page, enter }) => {
+  await enter("/clusters/self?view=list");
+  await open(page, "fra-2");
+  await expect(page.getByRole("complementary", { name: "Server" })).toContainText(
+    "Leaves all subscriptions. Connected users stay.",
+  );
+});
+
 test("a worker is added to the masters and made a worker again", async ({
   page,
   enter,

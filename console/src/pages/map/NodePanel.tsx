@@ -17,6 +17,7 @@ import { coefficient, sentence } from "~/util/words";
 import { NodeActions } from "./NodeActions";
 import { NodeCharts } from "./NodeCharts";
 import { NodeLinks } from "./NodeLinks";
+import { NodeWorkloads } from "./NodeWorkloads";
 import styles from "./panel.module.css";
 
 export function NodePanel(props: { node: Node; inbounds: readonly Inbound[] }) {
@@ -42,6 +43,7 @@ export function NodePanel(props: { node: Node; inbounds: readonly Inbound[] }) {
       <NodeLinks node={node.id} />
       <NodeFacts node={node} />
       {worker ? <NodeInbounds inbounds={inbounds} /> : null}
+      {worker ? <NodeWorkloads node={node} /> : null}
     </>
   );
 }

@@ -6,6 +6,7 @@ import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TextTable;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -21,6 +22,15 @@ public final class NodeCommands {
 
     static final String ALL = "nodes";
     static final String PURPOSES = "What the new worker may be given: any of vpn,instances,balancer. Defaults to all.";
+
+    /** The labels of a workload's outcomes, with their fields in the API. */
+    private static final List<Map.Entry<String, String>> OPERATIONS = List.of(
+            Map.entry("Agent restarts", "agentRestart"),
+            Map.entry("Node reboots", "reboot"),
+            Map.entry("Node is drained", "drain"),
+            Map.entry("Node is removed", "removal"),
+            Map.entry("Node is lost", "loss"),
+            Map.entry("Cluster restored", "restore"));
 
     private final InstantSource clock;
 
@@ -104,6 +114,26 @@ public final class NodeCommands {
             @Parameters(paramLabel = "NAME", description = "The requested node name, or the request's id.")
                     String machine) {
         PendingJoins.decide(globalOptions, machine, "reject", "Rejected '%s' with key %s.");
+    }
+
+    @Command(name = "workloads", description = "Shows what a node runs, and what each operation does to it.")
+    void workloads(
+            @Mixin GlobalOptions globalOptions,
+            @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node) {
+        JsonNode all = globalOptions.client().list(ApiRequests.of(ALL, node) + "/workloads");
+        OutputPrinter output = globalOptions.output();
+        if (output.isMachineReadable() || all.path("items").isEmpty()) {
+            output.done(all, "The node has no workloads.");
+            return;
+        }
+        for (JsonNode workload : all.path("items")) {
+            output.value(CellFormatter.text(workload.path("kind")) + ": "
+                    + String.join(", ", CellFormatter.texts(workload.path("names"))));
+            OPERATIONS.forEach(operation -> output.value("  %-18s%s"
+                    .formatted(
+                            operation.getKey(),
+                            CellFormatter.text(workload.path("outcomes").path(operation.getValue())))));
+        }
     }
 
     @Command(name = "rename", description = "Renames a node.")

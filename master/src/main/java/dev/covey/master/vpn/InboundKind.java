@@ -1,6 +1,5 @@
 package dev.covey.master.vpn;
 
-import dev.covey.master.cluster.membership.DeletionPlanner;
 import dev.covey.master.platform.api.QueryParameter;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.StoreSealer;
@@ -89,7 +88,8 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
                     PortSharingCheck.mayLeave(inbound, change.resources());
                     return change.delete(inbound);
                 })
-                .deletionPlan((inbound, views) -> new DeletionPlanner(views.resources(), views.live()).inbound(inbound))
+                .deletionPlan(
+                        (inbound, views) -> new VpnDeletionPlanner(views.resources(), views.metrics()).inbound(inbound))
                 .afterCreation("It is on node '{nodeName}', port {port}.")
                 .note("create", OPENED, "allowedNetworks")
                 .note("update", OPENED, "allowedNetworks")

@@ -1,7 +1,6 @@
 package dev.covey.master.vpn;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.covey.master.cluster.membership.DeletionPlanner;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.command.CommandPlan;
@@ -37,7 +36,7 @@ public final class RouteKind {
                         .check((_, change) -> CommandPreconditions.unlocked(change.resources())))
                 .refersTo(Kind.SPLIT_LIST, RouteSpec::splitList)
                 .delete("Deletes a route. Its inbounds are kept, without a route.", RouteKind::delete)
-                .deletionPlan((route, views) -> new DeletionPlanner(views.resources(), views.live()).route(route))
+                .deletionPlan((route, views) -> new VpnDeletionPlanner(views.resources(), views.metrics()).route(route))
                 .columns(
                         "Manages routes (pools of inbounds).",
                         Column.of("Algorithm", "algorithm"),

@@ -14,7 +14,6 @@ import dev.covey.master.cluster.administrators.OidcLoginEndpoints;
 import dev.covey.master.cluster.administrators.SessionEndpoints;
 import dev.covey.master.cluster.administrators.TotpCodes;
 import dev.covey.master.cluster.administrators.TotpEndpoints;
-import dev.covey.master.cluster.backups.BackupDataLoss;
 import dev.covey.master.cluster.backups.BackupEndpoints;
 import dev.covey.master.cluster.backups.BackupLister;
 import dev.covey.master.cluster.backups.BackupTargetResolver;
@@ -56,12 +55,10 @@ import dev.covey.master.cluster.time.TimeEndpoints;
 import dev.covey.master.cluster.upgrade.NodeUpgradeClient;
 import dev.covey.master.cluster.upgrade.UpgradeEndpoints;
 import dev.covey.master.cluster.watch.WatchStreams;
+import dev.covey.master.cluster.workloads.NodeWorkloads;
 import dev.covey.master.elastic.ElasticClusterHandler;
 import dev.covey.master.elastic.openstack.StackEffectHandler;
 import dev.covey.master.elastic.openstack.StackReconciler;
-import dev.covey.master.guests.backups.RepositoryDataLoss;
-import dev.covey.master.guests.instances.InstanceDataLoss;
-import dev.covey.master.guests.volumes.VolumeDataLoss;
 import dev.covey.master.platform.api.ActiveMasterForwarder;
 import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.ApiRouter;
@@ -76,7 +73,6 @@ import dev.covey.master.platform.auth.FailedLoginAudit;
 import dev.covey.master.platform.auth.PasswordHashingPool;
 import dev.covey.master.platform.auth.RequestAuthenticator;
 import dev.covey.master.platform.command.CommandRunner;
-import dev.covey.master.platform.command.DataLossRule;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.forwarding.MetricsMirror;
 import dev.covey.master.platform.http.ApiRequest;
@@ -142,10 +138,6 @@ public final class MasterApi implements AutoCloseable {
 
     private static final Duration HISTORY_INTERVAL = Duration.ofMinutes(1);
 
-    private static final List<DataLossRule> DATA_LOSS_RULES = Stream.of(
-                    InstanceDataLoss.RULES, VolumeDataLoss.RULES, RepositoryDataLoss.RULES, BackupDataLoss.RULES)
-            .flatMap(List::stream)
-            .toList();
     private static final Logger LOG = LoggerFactory.getLogger(MasterApi.class);
 
     private final Function<ApiRequest, ApiResponse> handler;
@@ -304,7 +296,8 @@ public final class MasterApi implements AutoCloseable {
                     () -> X509Fingerprint.of(
                             dependencies.trust().authorities().get().current()),
                     machine.time());
-            this.commands = new CommandRunner(state.store(), machine.time(), machine.ids(), cache, DATA_LOSS_RULES);
+            this.commands = new CommandRunner(
+                    state.store(), machine.time(), machine.ids(), cache, WorkloadWiring.dataLossRules());
             this.executor = new CommandExecutor(reader, live, commands);
             this.authenticator = new RequestAuthenticator(
                     machine.time(), dependencies.trust().root());
@@ -482,7 +475,9 @@ public final class MasterApi implements AutoCloseable {
             LeadershipTransferHandler transfer = new LeadershipTransferHandler(
                     executor, live.quorum(), dependencies.trust().seals(), machine.ids());
             List<ApiEndpoint> all = new ArrayList<>();
-            all.addAll(new NodeEndpoints(executor, kinds, connecting(), transfer, new CompromisePlanner()).endpoints());
+            NodeWorkloads workloads = WorkloadWiring.workloads(live.metrics());
+            all.addAll(new NodeEndpoints(executor, kinds, connecting(), transfer, new CompromisePlanner(), workloads)
+                    .endpoints());
             all.addAll(new LeaveEndpoint(executor, transfer).endpoints());
             MasterEndpoints masters = new MasterEndpoints(executor, machine.time());
             all.addAll(masters.endpoints());
@@ -517,7 +512,8 @@ public final class MasterApi implements AutoCloseable {
                             executor,
                             new NodeUpgradeClient(external.broker()),
                             external.packages().releases(),
-                            machine.ids())
+                            machine.ids(),
+                            workloads)
                     .endpoints());
             return all;
         }

@@ -45,10 +45,6 @@ record NodeExposure(Resources resources, Resource<NodeSpec, NodeStatus> node) {
     /** Returns sentences about what Covey does. */
     List<String> automatic() {
         return Stream.of(
-                        naming(
-                                "Its instances are treated as on a lost worker; those that cannot move stay unreachable"
-                                        + " until you delete them: %s.",
-                                resources.stream(Type.INSTANCE).filter(this::runsThere)),
                         naming("Covey orders certificates with new keys for: %s.", acmeDomains().stream()),
                         naming("Covey revokes the join string %s.", joinStrings().stream()))
                 .flatMap(Optional::stream)

@@ -1,70 +1,44 @@
 package dev.covey.master.cluster.membership;
 
-import dev.covey.master.guests.placement.PlacedVolume;
+import dev.covey.master.cluster.workloads.NodeWorkloads;
 import dev.covey.master.platform.api.LiveState;
 import dev.covey.master.platform.api.PlanView;
-import dev.covey.master.platform.metrics.NodeMetrics;
-import dev.covey.model.InboundSpec;
-import dev.covey.model.InboundStatus;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
-import dev.covey.model.PluralForms;
 import dev.covey.model.Resource;
-import dev.covey.model.RouteSpec;
-import dev.covey.model.RouteStatus;
-import dev.covey.model.Type;
 import dev.covey.runtime.quorum.QuorumView;
 import dev.covey.runtime.resource.Resources;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/** Describes the effects of a deletion for {@code ?plan=true}, without changing anything. Not thread-safe. */
-public final class DeletionPlanner {
+/** Describes the removal of a node or a master for {@code ?plan=true}, without changing anything. Not thread-safe. */
+final class DeletionPlanner {
 
     private final Resources resources;
     private final LiveState live;
     private final List<Resource<?, ?>> removes = new ArrayList<>();
     private final List<String> effects = new ArrayList<>();
 
-    public DeletionPlanner(Resources resources, LiveState live) {
+    DeletionPlanner(Resources resources, LiveState live) {
         this.resources = resources;
         this.live = live;
     }
 
-    PlanView node(Resource<NodeSpec, NodeStatus> node) {
-        describe(node);
+    PlanView node(Resource<NodeSpec, NodeStatus> node, NodeWorkloads workloads) {
+        describe(node, workloads);
         return PlanView.deletion(removes, effects).checkedBy(() -> checkRemovable(node, false));
     }
 
-    PlanView compromised(Resource<NodeSpec, NodeStatus> node, CompromiseResponse response) {
-        describe(node);
+    PlanView compromised(Resource<NodeSpec, NodeStatus> node, NodeWorkloads workloads, CompromiseResponse response) {
+        describe(node, workloads);
         effects.addAll(response.describe(resources, node));
         return PlanView.deletion(removes, effects).checkedBy(() -> checkRemovable(node, true));
     }
 
-    private void describe(Resource<NodeSpec, NodeStatus> node) {
-        List<Resource<InboundSpec, InboundStatus>> inbounds = DeleteNode.inbounds(resources, node.id());
+    private void describe(Resource<NodeSpec, NodeStatus> node, NodeWorkloads workloads) {
         removes.add(node);
-        removes.addAll(inbounds);
-        List<Resource<InboundSpec, InboundStatus>> chains = resources.stream(Type.INBOUND)
-                .filter(inbound -> inbound.spec().settings().hops().contains(node.id()))
-                .toList();
-        chains.forEach(chain -> effects.add(
-                "The chain of inbound '%s' breaks at hop %d, and carries no traffic until you change its hops."
-                        .formatted(chain.name(), chain.spec().settings().hops().indexOf(node.id()) + 2)));
-        resources.list(Type.VOLUME).stream()
-                .filter(volume ->
-                        PlacedVolume.of(resources, volume).replicaNode().equals(Optional.of(node.id())))
-                .forEach(volume ->
-                        effects.add("Volume '%s' loses its replica, and is degraded until you give it a new one."
-                                .formatted(volume.name())));
-        emptied(inbounds);
-        connected(Stream.concat(inbounds.stream(), chains.stream()).toList());
+        removes.addAll(DeleteNode.inbounds(resources, node.id()));
+        effects.addAll(workloads.describeRemoval(resources, node.id()));
         if (node.spec().mayVote()) {
             effects.add(oneLess(node));
         }
@@ -99,54 +73,6 @@ public final class DeletionPlanner {
         }
         if (node.spec().mayVote()) {
             new VoterRemovalCheck(live.quorum().view(), resources).check(node, false);
-        }
-    }
-
-    public PlanView inbound(Resource<InboundSpec, InboundStatus> inbound) {
-        removes.add(inbound);
-        emptied(List.of(inbound));
-        connected(List.of(inbound));
-        return PlanView.deletion(removes, effects);
-    }
-
-    public PlanView route(Resource<RouteSpec, RouteStatus> route) {
-        removes.add(route);
-        long inbounds = resources.list(Type.INBOUND).stream()
-                .filter(i -> i.spec().route().equals(route.id()))
-                .count();
-        if (inbounds > 0) {
-            effects.add(PluralForms.count(inbounds, "inbound stays", "inbounds stay")
-                    + " without a route, hidden from users.");
-        }
-        long users = resources.stream(Type.USER)
-                .filter(u -> u.spec().settings().routes().equals(List.of(route.id())))
-                .count();
-        if (users > 0) {
-            effects.add(PluralForms.count(users, "user") + " may use this route only and will be left with none.");
-        }
-        return PlanView.deletion(removes, effects);
-    }
-
-    private void emptied(List<Resource<InboundSpec, InboundStatus>> going) {
-        Set<String> ids = going.stream().map(Resource::id).collect(Collectors.toSet());
-        Map<String, Long> left = resources.list(Type.INBOUND).stream()
-                .filter(i -> !ids.contains(i.id()))
-                .collect(Collectors.groupingBy(i -> i.spec().route(), Collectors.counting()));
-        going.stream()
-                .map(i -> i.spec().route())
-                .filter(route -> !route.isEmpty() && !left.containsKey(route))
-                .distinct()
-                .flatMap(route -> resources.get(Type.ROUTE, route).stream())
-                .forEach(r -> effects.add("Route '" + r.name() + "' becomes empty."));
-    }
-
-    private void connected(List<Resource<InboundSpec, InboundStatus>> going) {
-        int online = going.stream()
-                .flatMap(i -> live.metrics().inbound(i.id()).stream())
-                .mapToInt(NodeMetrics.InboundMetrics::online)
-                .sum();
-        if (online > 0) {
-            effects.add(online + " connected users are disconnected.");
         }
     }
 }

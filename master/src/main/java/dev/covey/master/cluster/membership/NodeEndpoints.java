@@ -2,20 +2,27 @@ package dev.covey.master.cluster.membership;
 
 import static dev.covey.master.platform.api.ApiEndpoint.SELF;
 
+import dev.covey.master.cluster.workloads.NodeWorkloads;
+import dev.covey.master.cluster.workloads.WorkloadOutcomes;
+import dev.covey.master.cluster.workloads.WorkloadView;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.CommandExecutor;
 import dev.covey.master.platform.api.EndpointDoc;
+import dev.covey.master.platform.api.ListHandler;
 import dev.covey.master.platform.api.PlanView;
 import dev.covey.master.platform.api.QueryParameter;
 import dev.covey.master.platform.api.ReadResult;
 import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.IntRange;
 import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.master.platform.http.ResourceList;
+import dev.covey.master.platform.kinds.KindCommand;
 import dev.covey.master.platform.kinds.KindEndpoints;
 import dev.covey.master.platform.kinds.RequestOption;
 import dev.covey.master.platform.kinds.ResourceKind;
@@ -31,6 +38,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.ShellWords;
 import dev.covey.model.Type;
 import dev.covey.model.ValueFormat;
+import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,6 +63,7 @@ public final class NodeEndpoints {
     private final SshConnectHandler handler;
     private final LeadershipTransferHandler transfer;
     private final CompromiseResponse response;
+    private final NodeWorkloads workloads;
 
     /** Creates the endpoints. */
     public NodeEndpoints(
@@ -62,12 +71,14 @@ public final class NodeEndpoints {
             KindEndpoints kinds,
             SshConnectHandler handler,
             LeadershipTransferHandler transfer,
-            CompromiseResponse response) {
+            CompromiseResponse response,
+            NodeWorkloads workloads) {
         this.executor = executor;
         this.kinds = kinds;
         this.handler = handler;
         this.transfer = transfer;
         this.response = response;
+        this.workloads = workloads;
     }
 
     /** Returns the endpoints. */
@@ -106,7 +117,15 @@ public final class NodeEndpoints {
                                                 + " Operation).",
                                         NodeView.class)
                                 .orOperation(),
-                        transfer::makeMaster));
+                        transfer::makeMaster),
+                ApiEndpoint.reads(
+                        ONE + "/workloads",
+                        AccessLevel.VIEWER,
+                        EndpointDoc.lists(
+                                TAG,
+                                "Lists what a node runs, and what each operation on the node does to it.",
+                                WorkloadView.class),
+                        this::listWorkloads));
     }
 
     /** Removal is not among these writes: its check of the quorum holds for one node at a time. */
@@ -161,8 +180,31 @@ public final class NodeEndpoints {
                         Column.of("Key", "keyPin"));
     }
 
-    private static Function<WriteRequest, Command> set(NodeSpec.Availability availability) {
-        return write -> new ChangeNode(write.target(), NodeInput.of(availability));
+    private ApiResponse listWorkloads(ApiCall call) {
+        ReadResult result = executor.reading(call);
+        Resources resources = result.resources();
+        var all = workloads.on(
+                resources,
+                List.of(resources.find(Type.NODE, call.variable("node")).id()));
+        return result.mark(ApiResponse.json(new ResourceList<>(
+                ListHandler.select(call, all), resources.view().revision())));
+    }
+
+    private Function<WriteRequest, Command> set(NodeSpec.Availability availability) {
+        return write -> change(write.target(), NodeInput.of(availability));
+    }
+
+    /** Returns a change whose plan says what happens to the workloads, if it takes the node out of service. */
+    private Command change(String node, NodeInput input) {
+        Command change = new ChangeNode(node, input);
+        if (input.availability().orElse(NodeSpec.Availability.ACTIVE) == NodeSpec.Availability.ACTIVE) {
+            return change;
+        }
+        return new KindCommand(change.kind(), change.verb(), context -> {
+            CommandPlan plan = change.plan(context);
+            return plan.withEffects(workloads.describe(
+                    context.resources(), List.of(plan.subject().id()), WorkloadOutcomes::drain));
+        });
     }
 
     private Command update(WriteRequest write) {
@@ -179,7 +221,7 @@ public final class NodeEndpoints {
                 new LabelPatch(body.labels()));
         Optional<String> role = body.role();
         role.ifPresent(roleNames -> keepsRole(write.target(), roleNames));
-        return new ChangeNode(write.target(), input);
+        return change(write.target(), input);
     }
 
     /** Rejects role changes, which go through {@link MasterRoleEndpoints}. */
@@ -219,7 +261,9 @@ public final class NodeEndpoints {
             ReadResult result = executor.reading(call);
             var planner = new DeletionPlanner(result.resources(), executor.live());
             var found = result.resources().find(Type.NODE, node);
-            PlanView plan = COMPROMISED.isSet(call) ? planner.compromised(found, response) : planner.node(found);
+            PlanView plan = COMPROMISED.isSet(call)
+                    ? planner.compromised(found, workloads, response)
+                    : planner.node(found, workloads);
             List<String> losses = executor.dryRun(
                     call,
                     call.caller().actor(),

@@ -1,5 +1,6 @@
 package dev.covey.master.cluster.upgrade;
 
+import dev.covey.master.cluster.workloads.NodeWorkloads;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.api.ApiEndpoint;
@@ -26,7 +27,11 @@ import java.util.Optional;
 
 /** REST endpoints that show versions, plan and start upgrades, and raise the feature level. */
 public record UpgradeEndpoints(
-        CommandExecutor executor, NodeUpgradeClient nodes, ReleaseRepository releases, IdGenerator ids) {
+        CommandExecutor executor,
+        NodeUpgradeClient nodes,
+        ReleaseRepository releases,
+        IdGenerator ids,
+        NodeWorkloads workloads) {
     /** The path of the cluster's versions and feature level. */
     public static final String PATH = ApiEndpoint.SELF + "/upgrade";
 
@@ -119,7 +124,7 @@ public record UpgradeEndpoints(
                 .map(Resource::id)
                 .toList();
         Map<String, UpgradeReport> reports = nodes.survey(ready);
-        return new UpgradePlanner(request, state, executor.live().quorum().view(), reports, release);
+        return new UpgradePlanner(request, state, executor.live().quorum().view(), reports, release, workloads);
     }
 
     private ApiResponse start(ApiCall call) {

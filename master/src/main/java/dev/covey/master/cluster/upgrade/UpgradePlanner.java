@@ -2,6 +2,8 @@ package dev.covey.master.cluster.upgrade;
 
 import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.cluster.membership.VersionSkewPolicy;
+import dev.covey.master.cluster.workloads.NodeWorkloads;
+import dev.covey.master.cluster.workloads.WorkloadOutcomes;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.version.ReleaseVersion;
 import dev.covey.model.NodeSpec;
@@ -12,7 +14,6 @@ import dev.covey.model.Type;
 import dev.covey.runtime.quorum.FaultTolerance;
 import dev.covey.runtime.quorum.QuorumMember;
 import dev.covey.runtime.quorum.QuorumView;
-import dev.covey.runtime.time.SingletonTimeouts;
 import dev.covey.wire.v1.UpgradeReport;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,7 +35,8 @@ record UpgradePlanner(
         UpgradeState state,
         QuorumView quorum,
         Map<String, UpgradeReport> reports,
-        Optional<ReleaseRepository.Release> release) {
+        Optional<ReleaseRepository.Release> release,
+        NodeWorkloads workloads) {
     UpgradePlanView plan() {
         ReleaseVersion target = release.map(ReleaseRepository.Release::version)
                 .or(() -> request.version().flatMap(ReleaseVersion::parse))
@@ -54,7 +56,10 @@ record UpgradePlanner(
                     obstacle(node, target).ifPresent(why -> obstacles.add("Node '%s' %s".formatted(node.name(), why))));
         }
         return new UpgradePlanView(
-                target.toString(), changing.stream().map(this::step).toList(), obstacles, notes());
+                target.toString(),
+                changing.stream().map(this::step).toList(),
+                obstacles,
+                notes(changing.stream().map(Resource::id).toList()));
     }
 
     private UpgradePlanView.UpgradeStep step(Resource<NodeSpec, NodeStatus> node) {
@@ -139,14 +144,12 @@ record UpgradePlanner(
                 || tolerance.reached() == tolerance.votes().size();
     }
 
-    private List<String> notes() {
+    private List<String> notes(List<String> changing) {
         List<String> notes = new ArrayList<>();
         if (quorum.voters().size() < 3) {
             notes.add("With fewer than three votes, the API is unavailable while a master restarts.");
         }
-        notes.add(
-                "VPN connections, load balancers and containers keep running. A singleton instance is stopped if its node's agent is away for %d seconds."
-                        .formatted(SingletonTimeouts.STOPPED.toSeconds()));
+        notes.addAll(workloads.describe(state.resources(), changing, WorkloadOutcomes::agentRestart));
         if (!request.goesBack()) {
             notes.add("You can go back with 'covey upgrade --back' until 'covey upgrade finalize'"
                     + " raises the feature level.");

@@ -66,10 +66,8 @@ public final class InstanceDataLoss {
     /** Returns whether {@link InstanceRescheduler} moves it off a healthy worker as soon as another has room. */
     private static boolean isRecreated(WorkerInstanceSpec instance, String node, Resources resources) {
         String preferred = instance.placement().prefer();
-        return instance.kind().moves()
+        return InstanceWorkload.of(instance).movesWithoutDisk()
                 && instance.running()
-                && instance.options().volumes().isEmpty()
-                && instance.placement().node().isEmpty()
                 && (!isActive(resources, node) || (!preferred.equals(node) && isActive(resources, preferred)));
     }
 

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  *
  * @param after a copy of the store with the command applied, which nobody else sees
  * @param resources those whose specifications it writes or deletes
- * @param effects its audit line, for changes to other rows; empty if it changes nothing
+ * @param effects its audit line, for changes to other rows, and the consequences that it names
  * @param destroys sentences about the data that it destroys
  */
 public record CommandPreview(
@@ -35,6 +35,7 @@ public record CommandPreview(
         if (!changes.isEmpty()) {
             effects.add(command.action() + (plan.detail().isEmpty() ? "" : ": " + plan.detail()));
         }
+        effects.addAll(plan.effects());
         if (!plan.last()) {
             effects.add("This is the first of several transactions.");
         }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.covey.master.cluster.membership.ChangeNode;
 import dev.covey.master.cluster.membership.NodeInput;
 import dev.covey.master.cluster.membership.ObservedNode;
+import dev.covey.master.guests.instances.InstanceWorkload;
 import dev.covey.master.guests.instances.InstancesController;
 import dev.covey.master.guests.instances.ObservedInstance;
 import dev.covey.master.guests.placement.InstanceMigration;
@@ -16,6 +17,7 @@ import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.metrics.NodeLiveness;
 import dev.covey.model.AccessRole;
 import dev.covey.model.FlavorSpec;
+import dev.covey.model.ImageSpec;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceOptions;
 import dev.covey.model.InstanceSpec;
@@ -52,6 +54,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Who owns a guest and its volumes through migrations, drains and the loss of workers. */
 final class GuestPlacementTest {
@@ -373,6 +376,55 @@ final class GuestPlacementTest {
                         new SeededIdGenerator(1),
                         new CommandActor("anna", AccessRole.ADMIN)))
                 .builder());
+    }
+
+    /** Creates "vm" on "a" as an instance of this kind. */
+    private void createAs(InstanceWorkload kind) {
+        createGuest("", Optional.empty());
+        boolean machine = kind == InstanceWorkload.KEEP_MACHINE || kind == InstanceWorkload.SINGLETON_WITH_VOLUMES;
+        InstanceClass instanceClass = switch (kind) {
+            case KEEP_CONTAINER, KEEP_MACHINE -> InstanceClass.KEEP;
+            case REPLICA -> InstanceClass.REPLICA;
+            case SINGLETON_WITH_VOLUMES, SINGLETON_WITHOUT_VOLUMES, PINNED -> InstanceClass.SINGLETON;
+        };
+        var placement = new InstanceSpec.Placement(kind == InstanceWorkload.PINNED ? "a" : "", "", "", "");
+        engine.seed
+                .create("web", new ImageSpec("a".repeat(64), 1, ImageSpec.Layout.ROOT, true))
+                .create("small", new FlavorSpec(1000, GIBIBYTE, 0))
+                .change(
+                        Type.WORKER_INSTANCE,
+                        "vm",
+                        old -> new WorkerInstanceSpec(
+                                machine ? "" : "web",
+                                "small",
+                                true,
+                                List.of(),
+                                Map.of(),
+                                List.of(),
+                                placement,
+                                instanceClass,
+                                Optional.empty(),
+                                LaunchSettings.NONE,
+                                machine ? old.options() : InstanceOptions.DEFAULT));
+        assertThat(InstanceWorkload.of(
+                        resources().require(Type.WORKER_INSTANCE, "vm").spec()))
+                .isEqualTo(kind);
+    }
+
+    @ParameterizedTest
+    @EnumSource(InstanceWorkload.class)
+    void aDrainDoesWhatTheKindOfWorkloadSays(InstanceWorkload kind) {
+        createAs(kind);
+        drain("a");
+        engine.pass(Duration.ofMinutes(2));
+        boolean migrates = !resources().list(Type.OPERATION).isEmpty();
+        boolean stays = resources()
+                .require(Type.INSTANCE, "vm")
+                .status()
+                .orElseThrow()
+                .node()
+                .equals("a");
+        assertThat(kind.outcomes().drain()).contains(migrates ? "Migrates" : stays ? "Stays" : "with a new disk");
     }
 
     @Test

@@ -1,0 +1,52 @@
+package dev.covey.master.cluster.workloads;
+
+import dev.covey.runtime.resource.Resources;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Asks all kinds of workload what an operation on nodes does to them. Thread-safe. */
+public record NodeWorkloads(List<WorkloadKind> kinds) {
+    private static final int MAX_NAMED = 20;
+
+    /** Returns the workloads on the nodes with these ids, without the kinds that they do not have. */
+    public List<WorkloadView> on(Resources resources, List<String> nodes) {
+        return kinds.stream()
+                .map(kind -> new WorkloadView(
+                        kind.title(),
+                        nodes.stream()
+                                .flatMap(node -> kind.namesOn(resources, node))
+                                .distinct()
+                                .sorted()
+                                .toList(),
+                        kind.outcomes()))
+                .filter(workload -> !workload.names().isEmpty())
+                .toList();
+    }
+
+    /**
+     * Returns the lines of a plan, one for each kind of workload on the nodes with these ids.
+     *
+     * @param operation selects the outcome, such as {@code WorkloadOutcomes::drain}
+     */
+    public List<String> describe(
+            Resources resources, List<String> nodes, Function<WorkloadOutcomes, String> operation) {
+        return on(resources, nodes).stream()
+                .map(each -> "%s %s: %s".formatted(each.kind(), listed(each.names()), operation.apply(each.outcomes())))
+                .toList();
+    }
+
+    /** Returns the lines of the plan for removing the node with this id. */
+    public List<String> describeRemoval(Resources resources, String node) {
+        return Stream.concat(
+                        describe(resources, List.of(node), WorkloadOutcomes::removal).stream(),
+                        kinds.stream().flatMap(kind -> kind.removalEffects(resources, node).stream()))
+                .toList();
+    }
+
+    private static String listed(List<String> names) {
+        String more = names.size() > MAX_NAMED ? " and %d more".formatted(names.size() - MAX_NAMED) : "";
+        return names.stream().limit(MAX_NAMED).collect(Collectors.joining("', '", "'", "'")) + more;
+    }
+}

@@ -1,0 +1,11 @@
+package dev.covey.master.cluster.workloads;
+
+import java.util.List;
+
+/**
+ * The workloads of one kind on a node.
+ *
+ * @param kind What one of them is called.
+ * @param names Their names, in alphabetical order.
+ */
+public record WorkloadView(String kind, List<String> names, WorkloadOutcomes outcomes) {}

@@ -1,0 +1,77 @@
+package dev.covey.master.elastic;
+
+import dev.covey.master.cluster.workloads.WorkloadKind;
+import dev.covey.master.cluster.workloads.WorkloadOutcomes;
+import dev.covey.model.BalancerDrain;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.runtime.resource.Resources;
+import java.util.stream.Stream;
+
+/** What the operations on a node do to its load balancers and to the instances of elastic clusters. */
+@SuppressWarnings("ImmutableEnumChecker") // the outcomes are a record of strings
+public enum ElasticWorkload implements WorkloadKind {
+    INSTANCE(
+            "Elastic instance",
+            new WorkloadOutcomes(
+                    "Keeps serving.",
+                    "Is shut down. It starts again with the node, or is replaced if the node stays away.",
+                    "Is replaced on another worker first, and then finishes its requests.",
+                    "Prevents the removal until a drain has replaced it. On a compromised node, it is replaced.",
+                    "Is replaced on another worker.",
+                    "Keeps serving, if the backup has it. The cluster then returns to its desired size.")),
+    LOAD_BALANCER(
+            "Load balancer",
+            new WorkloadOutcomes(
+                    "Keeps serving.",
+                    "Stops until the node is back. Its floating address moves to another load balancer.",
+                    "Is replaced on another worker first, and then finishes its requests.",
+                    "Is replaced on another worker, without waiting for its requests. Drain the node first.",
+                    "Is replaced on another worker. Its floating address moves at once.",
+                    "Serves the instances and domains that the backup has."));
+
+    private final String title;
+    private final WorkloadOutcomes outcomes;
+
+    ElasticWorkload(String title, WorkloadOutcomes outcomes) {
+        this.title = title;
+        this.outcomes = outcomes;
+    }
+
+    @Override
+    public String title() {
+        return title;
+    }
+
+    @Override
+    public WorkloadOutcomes outcomes() {
+        return outcomes;
+    }
+
+    @Override
+    public Stream<String> namesOn(Resources resources, String node) {
+        return switch (this) {
+            case INSTANCE ->
+                resources.list(Type.WORKER_INSTANCE).stream()
+                        .filter(instance -> instance.spec().owner().isPresent())
+                        .filter(instance -> instance.status()
+                                .filter(status -> status.node().equals(node))
+                                .isPresent())
+                        .map(Resource::name);
+            case LOAD_BALANCER ->
+                resources.list(Type.LOAD_BALANCER).stream()
+                        .map(Resource::spec)
+                        .filter(balancer -> balancer.node().equals(node) && !balancer.isIn(BalancerDrain.Phase.STOPPED))
+                        .map(balancer -> siteName(resources, balancer.cluster()));
+        };
+    }
+
+    /** A load balancer is known by the elastic cluster or the single instance that it serves. */
+    private static String siteName(Resources resources, String id) {
+        return resources
+                .get(Type.CLUSTER, id)
+                .map(Resource::name)
+                .or(() -> resources.get(Type.INSTANCE, id).map(Resource::name))
+                .orElse(id);
+    }
+}

@@ -1,0 +1,124 @@
+package dev.covey.master.guests.instances;
+
+import dev.covey.master.cluster.workloads.WorkloadKind;
+import dev.covey.master.cluster.workloads.WorkloadOutcomes;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.runtime.resource.Resources;
+import java.util.stream.Stream;
+
+/** What the operations on a node do to the instances that belong to no elastic cluster. */
+@SuppressWarnings("ImmutableEnumChecker") // the outcomes are a record of strings
+public enum InstanceWorkload implements WorkloadKind {
+    KEEP_CONTAINER(
+            "Container of class keep",
+            new WorkloadOutcomes(
+                    Shared.RUNS,
+                    Shared.RESTARTS,
+                    "Stays on the node and keeps running.",
+                    Shared.BLOCKS,
+                    Shared.WAITS,
+                    Shared.RESTORED)),
+    KEEP_MACHINE(
+            "Virtual machine of class keep",
+            new WorkloadOutcomes(
+                    Shared.RUNS, Shared.RESTARTS, Shared.MIGRATES, Shared.BLOCKS, Shared.WAITS, Shared.RESTORED)),
+    REPLICA(
+            "Instance of class replica",
+            new WorkloadOutcomes(
+                    Shared.RUNS,
+                    "Is shut down. It starts again with the node, or is replaced if the node stays away.",
+                    "Starts on another worker with a new disk, if it runs. This needs a confirmation.",
+                    Shared.BLOCKS,
+                    "Starts on another worker with a new disk.",
+                    Shared.RUNS)),
+    SINGLETON_WITH_VOLUMES(
+            "Singleton with volumes",
+            new WorkloadOutcomes(
+                    Shared.RUNS,
+                    Shared.MOVES_FIRST,
+                    Shared.MIGRATES,
+                    Shared.BLOCKS,
+                    "Starts on another worker once its lease has run out, if its volumes are shared or their replicas are within the limit on data loss. Otherwise it waits, and an alarm names the command that accepts the loss.",
+                    Shared.RESTORED)),
+    SINGLETON_WITHOUT_VOLUMES(
+            "Singleton without volumes",
+            new WorkloadOutcomes(
+                    Shared.RUNS,
+                    Shared.MOVES_FIRST,
+                    "Stops, and starts on another worker with a new disk, if it runs. This needs a confirmation.",
+                    Shared.BLOCKS,
+                    "Starts on another worker with a new disk once its lease has run out.",
+                    Shared.RUNS)),
+    PINNED(
+            "Pinned instance",
+            new WorkloadOutcomes(
+                    Shared.RUNS,
+                    Shared.RESTARTS,
+                    "Stays on the node and keeps running.",
+                    Shared.BLOCKS,
+                    Shared.WAITS,
+                    Shared.RESTORED));
+
+    /** The answers that several kinds share. */
+    private static final class Shared {
+        static final String RUNS = "Keeps running.";
+        static final String RESTARTS = "Is shut down, and starts again with the node.";
+        static final String MOVES_FIRST =
+                "By default, first migrates to another worker with its current data. If it cannot, it is shut down and waits for the node.";
+        static final String MIGRATES = "Migrates to another worker with its data. It stays if no worker fits.";
+        static final String BLOCKS = "Prevents the removal. On a compromised node, it is treated as on a lost one.";
+        static final String WAITS = "Waits for the node.";
+        static final String RESTORED =
+                "Starts only on the newest copy of its volumes. Otherwise it waits, and says which command continues.";
+
+        private Shared() {}
+    }
+
+    private final String title;
+    private final WorkloadOutcomes outcomes;
+
+    InstanceWorkload(String title, WorkloadOutcomes outcomes) {
+        this.title = title;
+        this.outcomes = outcomes;
+    }
+
+    @Override
+    public String title() {
+        return title;
+    }
+
+    @Override
+    public WorkloadOutcomes outcomes() {
+        return outcomes;
+    }
+
+    @Override
+    public Stream<String> namesOn(Resources resources, String node) {
+        return resources.list(Type.WORKER_INSTANCE).stream()
+                .filter(instance -> instance.status()
+                        .filter(status -> status.node().equals(node))
+                        .isPresent())
+                .filter(instance -> instance.spec().owner().isEmpty() && of(instance.spec()) == this)
+                .map(Resource::name);
+    }
+
+    /** Returns the kind of an instance that has no owner. */
+    public static InstanceWorkload of(WorkerInstanceSpec instance) {
+        if (!instance.placement().node().isEmpty()) {
+            return PINNED;
+        }
+        return switch (instance.kind()) {
+            case KEEP -> instance.options().machine().isPresent() ? KEEP_MACHINE : KEEP_CONTAINER;
+            case REPLICA -> REPLICA;
+            case SINGLETON ->
+                instance.options().volumes().isEmpty() ? SINGLETON_WITHOUT_VOLUMES : SINGLETON_WITH_VOLUMES;
+        };
+    }
+
+    /** Returns whether it leaves a healthy worker by being created anew, without its disk. */
+    boolean movesWithoutDisk() {
+        return this == REPLICA || this == SINGLETON_WITHOUT_VOLUMES;
+    }
+}
