@@ -38,7 +38,8 @@ jobs:
           cache-dependency-path: go/*/go.sum
       - run: git config --global --add safe.directory "$PWD"
       - run: ./dev ${{ matrix.command }}
-      - if: failure()
+      # Also after a green run, which may have the first failure of a repeated test.
+      - if: ${{ !cancelled() }}
         uses: actions/upload-artifact@v5
         with:
           name: logs-${{ strategy.job-index }}

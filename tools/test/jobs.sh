@@ -4,6 +4,7 @@
 
 results=$root/build/test
 job_limit_seconds=1200
+repeatable=${BASH_SOURCE[0]%/*}/repeatable.txt
 
 # in_background COMMAND...: runs a function beside this shell. TERM stops it and all that it runs.
 in_background() {
@@ -73,16 +74,18 @@ run_job() {
 }
 
 # run_tests JOB FOLDER COMMAND... [--select-class=CLASS...]: a job that writes JUnit reports. CI
-# runs the classes with failed tests once more, so that nobody's work waits for somebody else's bug;
-# the summary calls them flaky. A command that selects no classes gets their files as arguments.
+# runs the classes with failed tests once more if repeatable.txt allows that for every failure. The
+# summary calls them flaky, and the folder first-failure keeps the log and the reports. A command
+# that selects no classes gets their files as arguments.
 run_tests() {
     local out=$results/$1 failures again others='' status=0
     if ! run_job "$@"; then
         failures=$(read_reports "$out" | sed -n 's/^failed\t/flaky: /p')
         [ "${CI:-}" = true ] && [ -n "$failures" ] || return 1
+        ! grep -q '^final' <<<"$(read_reports "$out")" || return 1
         mapfile -t again < <(read_reports "$out" | sed -n 's/^repeat\t//p')
         others=$(read_reports "$out" "${again[*]}")
-        mv "$out/log" "$out/first.log" && rm "$out"/*.xml
+        mkdir "$out/first-failure" && mv "$out/log" "$out"/*.xml "$out/first-failure"
         [[ ${!#} != --select-class=* ]] || again=("${again[@]/#/--select-class=}")
         while [[ ${!#} == --select-class=* ]]; do set -- "${@:1:$#-1}"; done
         run_job "$@" "${again[@]}" && echo "$failures" >"$out/flaky" || status=1
@@ -95,8 +98,9 @@ run_tests() {
 # read_reports FOLDER [LEFT_OUT]: what the JUnit reports below the folder say, as reports.awk prints
 # it, and what a first run said of the classes that were not repeated.
 read_reports() {
-    find "$1" -name '*.xml' -print0 | LC_ALL=C sort -z |
-        xargs -0 -r awk -v left_out=" ${2:-} " -f "${BASH_SOURCE[0]%/*}/reports.awk"
+    find "$1" -name first-failure -prune -o -name '*.xml' -print0 | LC_ALL=C sort -z |
+        xargs -0 -r awk -v left_out=" ${2:-} " -v repeatable="$repeatable" \
+            -f "${BASH_SOURCE[0]%/*}/reports.awk"
     find "$1" -name not-repeated -exec cat {} +
 }
 

@@ -1,7 +1,16 @@
 # Reads reports in JUnit's XML format as JUnit, Vitest and Playwright write them. Prints lines of
 # tab-separated fields: for each test "passed", "failed" or "skipped", then its name and the reason;
 # for each class or file of tests "seconds", the sum of its tests' times, then its name; for each
-# one with a failed test "repeat", then its name. Ignores the classes in left_out (" a.B a.C ").
+# one with a failed test "repeat" if the file that the variable "repeatable" names allows a second
+# run after each of its failures, or else "final", then its name. Ignores the classes in left_out
+# (" a.B a.C ").
+
+BEGIN { while ((getline < repeatable) > 0) if ($1 ~ /^(any|timeout)$/) allowed[$2] = $1 }
+
+function may_repeat(    pattern) {
+    for (pattern in allowed) if (class ~ pattern && (allowed[pattern] == "any" || timeout)) return 1
+    return 0
+}
 
 function attribute(line, name,    found) {
     if (!match(line, "[ <]" name "=\"[^\"]*\"")) return ""
@@ -22,10 +31,17 @@ function why(line,    found) {
 function finish() {
     if (state != "" && class in seconds) {
         print state "\t" name (reason == "" ? "" : ": " reason)
-        if (state == "failed") failed[class]
+        if (state == "failed") failed[class] += !may_repeat()
     }
     state = reason = ""
+    timeout = in_failure = 0
 }
+
+# A wait ran out, and no assertion failed inside it.
+/^ *<(failure|error)[ \/>]/ && !in_text { in_failure = 1 }
+in_failure && /(type="|^Caused by: )org\.awaitility\.core\.ConditionTimeout/ { timeout = 1 }
+in_failure && /^Caused by: [^ ]*(Assertion|opentest4j)/ { timeout = 0 }
+/<\/(failure|error)>|^ *<system-/ { in_failure = 0 }
 
 # Output and stack traces may quote anything, reports included.
 in_text { in_text = !/\]\]>/ || /<!\[CDATA\[/; next }
@@ -44,5 +60,5 @@ in_text { in_text = !/\]\]>/ || /<!\[CDATA\[/; next }
 END {
     finish()
     for (class in seconds) printf "seconds\t%.1f\t%s\n", seconds[class], class
-    for (class in failed) print "repeat\t" class
+    for (class in failed) print (failed[class] ? "final" : "repeat") "\t" class
 }

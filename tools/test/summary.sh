@@ -40,6 +40,7 @@ summary() {
         END { for (layer in sum) printf "%7d  %s\n", sum[layer], layer }' | sort -rn
     echo "The run took $(($1 / 60)) min $(($1 % 60)) s."
     cat "$results"/*/*/flaky 2>/dev/null
+    find "$results" -name first-failure -printf 'repeated: see build/test/%P\n' 2>/dev/null
     sed -n 's/^skipped\t/skipped: /p' <<<"$tests"
     sed -n 's/^failed\t/failed: /p' <<<"$tests"
     if [ "$1" -gt $slow_seconds ]; then

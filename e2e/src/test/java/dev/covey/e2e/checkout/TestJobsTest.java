@@ -20,8 +20,9 @@ final class TestJobsTest {
 
     /** Fails the first time only. */
     private static final String FLAKY = """
+            repeatable=$root/repeatable.txt
             run_tests unit/a . sh -c '[ -e tried ] && exec cp green.xml $0
-                touch tried; cp red.xml $0; exit 1' $results/unit/a
+                touch tried; echo why; cp red.xml $0; exit 1' $results/unit/a
             """;
 
     @TempDir
@@ -29,6 +30,7 @@ final class TestJobsTest {
 
     @BeforeEach
     void writeReports() throws IOException {
+        Files.writeString(root.resolve("repeatable.txt"), "any ^a\\.[BC]$\n");
         Files.writeString(
                 root.resolve("green.xml"),
                 "<testsuite>\n  <testcase classname=\"a.test.ts\" name=\"x\" time=\"30\"/>\n");
@@ -132,8 +134,49 @@ final class TestJobsTest {
     void continuousIntegrationRetriesAFlakyTestAndNamesIt() {
         BashRunner.Result result = run("CI=true\n" + FLAKY + "summary 1");
 
-        assertThat(result.out()).contains("flaky: a.B.breaks: 1 < 2");
+        assertThat(result.out()).contains("flaky: a.B.breaks: 1 < 2", "repeated: see build/test/unit/a/first-failure");
+        assertThat(root.resolve("build/test/unit/a/first-failure/log")).hasContent("why");
+        assertThat(root.resolve("build/test/unit/a/first-failure/red.xml")).exists();
         assertThat(result.exit()).isZero();
+    }
+
+    @Test
+    void oneFailureThatMayNotBeRepeatedFailsTheJob() throws IOException {
+        Files.writeString(root.resolve("repeatable.txt"), "any ^a\\.B$\n");
+
+        assertThat(run("CI=true\n" + FLAKY + "summary 1").exit()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "a.LinearizabilityTest, assertion, final",
+        "a.LinearizabilityTest, timeout, final",
+        "a.ChaosTest, timeout, final",
+        "a.SingletonTest, timeout, final",
+        "a.GuestFailoverTest, timeout, final",
+        "a.RandomStoryTest, assertion, final",
+        "a.MembershipFaultsTest, timeout, final",
+        "a.NewlyWrittenTest, timeout, final",
+        "a.ElasticTest, assertion, final",
+        "a.ElasticTest, timeout assertion, final",
+        "a.ElasticTest, timeout, repeat",
+        "src/page.test.tsx, assertion, repeat"
+    })
+    void aTestIsNeverRepeatedAfterABrokenPromise(String name, String causes, String verdict) throws IOException {
+        String trace = causes.replace(" ", "\n")
+                .replace("timeout", "Caused by: org.awaitility.core.ConditionTimeoutException: late")
+                .replace("assertion", "Caused by: org.opentest4j.AssertionFailedError: wrong");
+        Files.writeString(Files.createDirectory(root.resolve("job")).resolve("report.xml"), """
+                <testcase name="x" classname="%s">
+                <failure type="java.lang.AssertionError"><![CDATA[java.lang.AssertionError: with the nodes' logs
+                %s
+                ]]></failure>
+                <system-out><![CDATA[
+                Caused by: org.awaitility.core.ConditionTimeoutException: only quoted
+                ]]></system-out>
+                """.formatted(name, trace));
+
+        assertThat(run("read_reports $root/job").out()).endsWith(verdict + "\t" + name + "\n");
     }
 
     @ParameterizedTest
@@ -142,14 +185,14 @@ final class TestJobsTest {
             throws IOException {
         Files.writeString(root.resolve("one.xml"), "<testcase classname=\"a.C\" name=\"y\">\n<failure/>\n");
         BashRunner.Result result = run("""
-                CI=true
+                CI=true repeatable=$root/repeatable.txt
                 run_tests unit/a . sh -c '[ ! -e tried ] && { touch tried; cp green.xml one.xml $0; exit 1; }
                     echo "$@" >tried; grep -v failure one.xml >$0/one.xml' $results/unit/a %s
                 summary 1
                 """.formatted(selected));
 
         assertThat(root.resolve("tried")).hasContent(repeated);
-        assertThat(result.out()).endsWith("flaky: a.C.y\n2 passed, 0 failed, 0 skipped\n");
+        assertThat(result.out()).contains("flaky: a.C.y\n").endsWith("2 passed, 0 failed, 0 skipped\n");
     }
 
     @ParameterizedTest
