@@ -18,7 +18,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A master and a worker lose power and all unsynced data, and boot with a wrong clock. */
 @Tag("acceptance")
-@Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class PowerCutTest {
     private static final Duration YEAR = Duration.ofDays(365);
