@@ -239,13 +239,12 @@ final class FirewallTest {
     void aRebootLoadsTheConfirmedRulesFirst() {
         FirewallLab lab = CLUSTER.get();
         lab.trial(BASE + "[RULES]\nIN HTTP(ACCEPT)", 60, lab.two);
-        // A test host keeps its units in memory and has no network service, so the test adds both.
-        lab.two.run("cp -a /etc/systemd/system /root/units");
+        // A test host has no network service, so the test adds one.
         lab.two.reboot();
         lab.two.startSystemd();
         lab.two.run("""
                 set -e
-                cd /etc/systemd/system && cp -a /root/units/. .
+                cd /etc/systemd/system
                 echo '[Unit]' >network-pre.target
                 cat >network.service <<'END'
                 [Unit]

@@ -11,12 +11,12 @@ import org.junit.jupiter.api.Assumptions;
  * Shifts the time of day of programs that use the C library, with libfaketime. The monotonic clock is left alone, as it
  * is on a machine whose wall clock is wrong.
  */
-final class FakeWallClock {
+public final class FakeWallClock {
 
     private FakeWallClock() {}
 
     /** Returns the environment variables for an offset; skips the test without the library. */
-    static List<String> environment(Duration offset) {
+    public static List<String> environment(Duration offset) {
         if (offset.isZero()) {
             return List.of();
         }

@@ -34,7 +34,7 @@ public final class LabHost {
     private @Nullable ProcessorLimit processor;
     private List<String> clock = List.of();
     private long init;
-    private long systemd;
+    private volatile long systemd;
 
     LabHost(String name, VirtualLink link, Set<HostCondition> conditions, Path lab, List<String> hidden) {
         this.name = name;
@@ -163,7 +163,7 @@ public final class LabHost {
         }
     }
 
-    /** Makes systemd the first process of the host until its power fails. Call it right after boot. */
+    /** Makes systemd the first process of the host until its power fails. Call it right after each boot. */
     public void startSystemd() {
         Assumptions.assumeTrue(
                 Files.exists(Path.of("/lib/systemd/systemd")) && Files.isDirectory(Path.of("/sys/fs/cgroup/systemd")),
@@ -205,6 +205,15 @@ public final class LabHost {
         link.remove();
         if (conditions.contains(HostCondition.WRONG_CLOCK)) {
             setClock(Duration.ofDays(365));
+        }
+    }
+
+    /** Shuts a host with systemd down in the normal way: all units stop, the disk is synced, and the power goes off. */
+    public void shutDown() {
+        try {
+            run(Duration.ofMinutes(7), "systemctl start shutdown.target && sync -f /");
+        } finally {
+            powerOff();
         }
     }
 
@@ -285,10 +294,20 @@ public final class LabHost {
 
     /** Moves the host away from all others, so far one way; zero brings it back. */
     public void away(Duration oneWay) {
+        away(oneWay, 0);
+    }
+
+    /** The same over a link that loses a share of its frames, from 0 to 1. Call it again after each boot. */
+    public void away(Duration oneWay, double loss) {
         link.shorten();
         if (oneWay.isPositive()) {
-            link.lengthen(oneWay);
+            link.lengthen(oneWay, loss);
         }
+    }
+
+    /** Returns whether the content of a process's {@code /proc/PID/cgroup} places it under this host's systemd. */
+    public boolean ownsControlGroup(String groups) {
+        return groups.contains("/" + link.net() + "/");
     }
 
     /** Returns the processes in the host's network. */

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -43,14 +44,15 @@ public final class LinkDelay {
 
     private LinkDelay() {}
 
-    /** Joins two devices of kind tap, so many microseconds apart, until it is killed. */
+    /** Joins two devices of kind tap, so many microseconds apart and with a share of lost frames, until it is killed. */
     public static void main(String[] arguments) throws IOException {
         long nanos = Duration.of(Long.parseLong(arguments[2]), java.time.temporal.ChronoUnit.MICROS)
                 .toNanos();
         int near = attach(arguments[0]);
         int far = attach(arguments[1]);
-        carry(near, far, nanos);
-        carry(far, near, nanos);
+        double loss = Double.parseDouble(arguments[3]);
+        carry(near, far, nanos, loss);
+        carry(far, near, nanos, loss);
     }
 
     private static int attach(String device) throws IOException {
@@ -70,17 +72,20 @@ public final class LinkDelay {
         }
     }
 
-    private static void carry(int from, int to, long nanos) {
+    private static void carry(int from, int to, long nanos, double loss) {
         BlockingQueue<Late> underWay = new LinkedBlockingQueue<>();
-        Thread.ofPlatform().start(() -> take(from, nanos, underWay));
+        Thread.ofPlatform().start(() -> take(from, nanos, loss, underWay));
         Thread.ofPlatform().start(() -> give(to, underWay));
     }
 
-    private static void take(int device, long nanos, BlockingQueue<Late> underWay) {
+    private static void take(int device, long nanos, double loss, BlockingQueue<Late> underWay) {
         MemorySegment buffer = Arena.ofAuto().allocate(LARGEST_FRAME);
         for (long size = move(READ, device, buffer, LARGEST_FRAME);
                 size > 0;
                 size = move(READ, device, buffer, LARGEST_FRAME)) {
+            if (ThreadLocalRandom.current().nextDouble() < loss) {
+                continue;
+            }
             byte[] frame = buffer.asSlice(0, size).toArray(ValueLayout.JAVA_BYTE);
             underWay.add(new Late(ByteBuffer.wrap(frame), System.nanoTime() + nanos));
         }

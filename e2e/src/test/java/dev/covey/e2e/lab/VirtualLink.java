@@ -114,7 +114,7 @@ final class VirtualLink {
     }
 
     /** Puts the host so far from the switch, one way. What this starts ends with the host. */
-    void lengthen(Duration oneWay) {
+    void lengthen(Duration oneWay, double loss) {
         List<String> ends = List.of("h" + number, "s" + number);
         ends.forEach(end -> ip(sw, "tuntap add mode tap " + end));
         ip(sw, "link add b" + number + " type bridge");
@@ -129,6 +129,7 @@ final class VirtualLink {
         command.addAll(List.of(System.getProperty("java.class.path"), LinkDelay.class.getName()));
         command.addAll(ends);
         command.add(String.valueOf(oneWay.toNanos() / 1_000));
+        command.add(String.valueOf(loss));
         try {
             line = Optional.of(new ProcessBuilder(command).inheritIO().start());
         } catch (IOException e) {

@@ -26,22 +26,26 @@ if [ $$ = 1 ]; then
     exec env -i container=lab /lib/systemd/systemd --log-target=null
 fi
 
-for units in /etc/systemd/system /lib/systemd/system /lib/systemd/system-generators; do
+# The units that the host has installed outlast a boot. multi-user.target starts the enabled ones.
+mkdir -p /var/lib/lab-units
+mount --bind /var/lib/lab-units /etc/systemd/system
+for units in /lib/systemd/system /lib/systemd/system-generators; do
     mount -t tmpfs units "$units"
 done
 for target in default sysinit basic multi-user; do
     echo '[Unit]' >"/etc/systemd/system/$target.target"
 done
+printf '[Unit]\nDefaultDependencies=no\n' >/etc/systemd/system/shutdown.target
 printf '[Manager]\nDefaultEnvironment="%s" "%s" "%s"\n' "JAVA_HOME=$JAVA_HOME" \
     "COVEY_JAVA_OPTS=$COVEY_JAVA_OPTS" "COVEY_XRAY=$COVEY_XRAY" >/etc/systemd/system.conf
-mkdir /etc/systemd/system/service.d
+mkdir -p /etc/systemd/system/service.d
 printf '[Service]\nStandardOutput=append:/var/log/units.log\n' \
     >/etc/systemd/system/service.d/log.conf
 
 mount_groups
 for each in "${controllers[@]}"; do
     group=/sys/fs/cgroup/$each$(sed -n "s/.*[:=]$each://p" /proc/self/cgroup)/$1
-    mkdir "$group"
+    mkdir -p "$group"
     if [ "$each" = cpuset ]; then
         cp "$group"/../cpuset.{cpus,mems} "$group"
     fi
