@@ -9,11 +9,24 @@ import java.util.List;
  */
 public sealed interface Problem {
 
+    /** The sentence with which a refusal says that its request had no effect. */
+    String NOTHING_DONE = "Nothing was done.";
+
     /** Returns the stable, machine-readable code, such as {@code not_found}. */
     String code();
 
     /** Returns one or two human-readable sentences, which never contain a secret. */
     String message();
+
+    /** Returns what to report if this problem ends a request that has already committed a part of its changes. */
+    default Problem afterPartialChange() {
+        return this instanceof Unknown
+                ? this
+                : new Failed(
+                        "partly_applied",
+                        "Only a part of the change was applied. %s Repeat the request to finish it."
+                                .formatted(message().replace(" " + NOTHING_DONE, "")));
+    }
 
     /**
      * A value that is not allowed, whatever the state of the cluster. The reason does not name the field, so that a

@@ -16,7 +16,7 @@ public final class RequestLog {
 
     private static final String PREFIX = "~request/";
 
-    /** Holds the revision up to which requests are forgotten. */
+    /** Holds the revision up to which requests are forgotten, even by the {@link RequestDigests}. */
     private static final Bytes FLOOR = Bytes.of("~request-floor");
 
     private RequestLog() {}
@@ -45,7 +45,9 @@ public final class RequestLog {
                             ? new CommitOutcome.Done(row.modRevision(), true)
                             : new CommitOutcome.Refused(new StoreRefusal.RequestIdReused(id)));
         }
-        return id.since() < floor(keys) ? Optional.of(new CommitOutcome.Unknown()) : Optional.empty();
+        return id.since() < floor(keys) || RequestDigests.contains(keys, key(id))
+                ? Optional.of(new CommitOutcome.Unknown())
+                : Optional.empty();
     }
 
     private static long floor(KeySpace keys) {
@@ -68,11 +70,20 @@ public final class RequestLog {
         return new KvTransaction.Write(key(id), Bytes.of(fingerprint(id) + subject));
     }
 
-    static KvTransaction.Write forgetUpTo(long revision) {
+    /** Returns the writes that start a new incarnation's log at a revision, with the digests of the old one's ids. */
+    static List<KvTransaction.Write> inherit(KeySpace old, long revision) {
+        List<KvTransaction.Write> writes = new ArrayList<>();
+        RequestDigests.rows(old).forEach(row -> writes.add(new KvTransaction.Write(row.key(), row.value())));
+        writes.addAll(RequestDigests.add(old, old.list(KeyRange.prefix(Bytes.of(PREFIX)))));
+        writes.add(forgetUpTo(revision));
+        return writes;
+    }
+
+    private static KvTransaction.Write forgetUpTo(long revision) {
         return new KvTransaction.Write(FLOOR, Bytes.of(Long.toString(revision)));
     }
 
-    /** Returns a transaction that forgets the oldest {@code batch} requests if {@code keep} remain. */
+    /** Returns a transaction that reduces the oldest {@code batch} requests to digests if {@code keep} remain. */
     public static Optional<KvTransaction> prune(KeySpace keys, int keep, int batch) {
         List<KeyValue> rows = keys.list(KeyRange.prefix(Bytes.of(PREFIX)));
         if (rows.size() < keep + batch) {
@@ -84,7 +95,15 @@ public final class RequestLog {
                 .toList();
         List<KvTransaction.Write> writes = new ArrayList<>();
         oldest.forEach(row -> writes.add(new KvTransaction.Write(row.key(), null)));
-        writes.add(forgetUpTo(oldest.getLast().modRevision()));
+        writes.addAll(RequestDigests.add(keys, oldest));
+        List<KeyValue> digests = RequestDigests.rows(keys);
+        long floor = floor(keys);
+        for (KeyValue dropped : digests.subList(0, Math.max(0, digests.size() + 1 - RequestDigests.MAX_ROWS))) {
+            writes.add(new KvTransaction.Write(dropped.key(), null));
+            floor = Math.max(floor, dropped.modRevision());
+        }
+        // Even an unchanged floor is written, which fails the transactions that rest on the log before this one.
+        writes.add(forgetUpTo(floor));
         return Optional.of(new KvTransaction(List.of(floorUnchanged(keys)), writes));
     }
 }

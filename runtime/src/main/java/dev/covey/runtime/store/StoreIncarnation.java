@@ -7,6 +7,7 @@ import dev.covey.runtime.keyspace.KeyValue;
 import dev.covey.runtime.keyspace.KvTransaction;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -47,12 +48,13 @@ public final class StoreIncarnation {
         return Math.max(old.revision() + MIN_LEAP, seconds << RANDOM_BITS) + ids.below(1L << RANDOM_BITS);
     }
 
-    /** Returns the same rows in a higher incarnation, without claim, request ids and history. */
+    /**
+     * Returns the same rows in a higher incarnation, without claim and history, and with only digests of request ids.
+     */
     public static KeySpace next(KeySpace old, long incarnation) {
         long first = Math.max(incarnation, old.revision() + MIN_LEAP);
-        return KeySpace.of(first, old.list(KeySpaceView.range("")))
-                .apply(List.of(
-                        RequestLog.forgetUpTo(first),
-                        new KvTransaction.Write(ROW, Bytes.of(Long.toString(incarnation)))));
+        List<KvTransaction.Write> writes = new ArrayList<>(RequestLog.inherit(old, first));
+        writes.add(new KvTransaction.Write(ROW, Bytes.of(Long.toString(incarnation))));
+        return KeySpace.of(first, old.list(KeySpaceView.range(""))).apply(writes);
     }
 }

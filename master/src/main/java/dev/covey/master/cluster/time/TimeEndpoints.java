@@ -12,6 +12,7 @@ import dev.covey.master.platform.command.CommandRunner;
 import dev.covey.master.platform.command.IdempotencyKey;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.RequestMethod;
+import dev.covey.model.ProblemException;
 import dev.covey.model.Type;
 import dev.covey.runtime.clustertime.ClockJump;
 import dev.covey.runtime.clustertime.ClusterTime;
@@ -149,8 +150,12 @@ public final class TimeEndpoints {
     }
 
     private void run(ApiCall call, Command batch) {
-        var _ = CommandExecutor.await(
-                call, commands.run(call.caller().actor(), new IdempotencyKey(ids.id(), new byte[0]), batch));
+        try {
+            var _ = CommandExecutor.await(
+                    call, commands.run(call.caller().actor(), new IdempotencyKey(ids.id(), new byte[0]), batch));
+        } catch (ProblemException e) {
+            throw new ProblemException(e.problem().afterPartialChange());
+        }
     }
 
     /**

@@ -48,7 +48,7 @@ final class CommandAttempt {
 
     /** Returns the id under which the store remembers this request. */
     RequestId requestId(StoreView view) {
-        since = since < 0 ? view.revision() : since;
+        since = since < 0 ? Math.min(view.revision(), key.since().orElse(Long.MAX_VALUE)) : since;
         return new RequestId(actor.name(), key.id(), fingerprint, since);
     }
 
@@ -108,7 +108,7 @@ final class CommandAttempt {
             case CommitOutcome.Done _ when !plan.last() && parts < MAX_PARTS -> parts++;
             case CommitOutcome.Done _, CommitOutcome.Refused(StoreRefusal.Conflict _) -> {
                 if (++attempts >= MAX_ATTEMPTS) {
-                    result.completeExceptionally(unavailable("concurrent changes kept conflicting"));
+                    fail(unavailable("concurrent changes kept conflicting"));
                 }
             }
             case CommitOutcome.Refused _ when shared -> attempts = MAX_SHARED_ATTEMPTS;
@@ -116,8 +116,16 @@ final class CommandAttempt {
         }
     }
 
-    private void failWith(CommitOutcome outcome) {
+    /** Ends the command with a failure. Once a part is committed, that is never a plain refusal. */
+    void fail(Throwable failure) {
         result.completeExceptionally(
+                parts > 0 && failure instanceof ProblemException refusal
+                        ? new ProblemException(refusal.problem().afterPartialChange())
+                        : failure);
+    }
+
+    private void failWith(CommitOutcome outcome) {
+        fail(
                 switch (outcome) {
                     case CommitOutcome.Refused(StoreRefusal refusal) -> refused(refusal);
                     case CommitOutcome.NotLeader _ -> unavailable("this master is not the active one");
@@ -127,7 +135,7 @@ final class CommandAttempt {
 
     static ProblemException unavailable(String why) {
         return new ProblemException(
-                new Problem.Unavailable("Cannot change the cluster: " + why + ". Nothing was done.", SOON));
+                new Problem.Unavailable("Cannot change the cluster: " + why + ". " + Problem.NOTHING_DONE, SOON));
     }
 
     private static RuntimeException refused(StoreRefusal refusal) {

@@ -97,8 +97,7 @@ public final class CommandRunner {
     /** Returns whether the caller must start {@link #drain}. */
     private synchronized boolean enqueue(CommandAttempt attempt) {
         if (waiting.size() >= MAX_WAITING) {
-            attempt.result.completeExceptionally(
-                    CommandAttempt.unavailable(MAX_WAITING + " changes are already waiting"));
+            attempt.fail(CommandAttempt.unavailable(MAX_WAITING + " changes are already waiting"));
             return false;
         }
         waiting.add(attempt);
@@ -135,7 +134,7 @@ public final class CommandRunner {
                     if (failure == null) {
                         requeue(attempts, group);
                     } else {
-                        attempts.forEach(attempt -> attempt.result.completeExceptionally(explained(failure)));
+                        attempts.forEach(attempt -> attempt.fail(explained(failure)));
                     }
                     return true;
                 });

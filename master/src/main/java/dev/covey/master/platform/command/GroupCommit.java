@@ -73,7 +73,7 @@ final class GroupCommit {
             return !attempt.isVerdictFinal(pending.changes().isEmpty()) || acceptUnchanged(attempt, plan);
         } catch (RuntimeException refusal) {
             if (attempt.isVerdictFinal(pending.changes().isEmpty())) {
-                attempt.result.completeExceptionally(refusal);
+                attempt.fail(refusal);
             }
             return true;
         }

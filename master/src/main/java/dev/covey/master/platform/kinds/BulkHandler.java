@@ -253,8 +253,7 @@ final class BulkHandler {
         private List<BulkResultView.Item> commit(CommandBatch batch, List<CommandBatch.Entry> entries) {
             List<String> names = entries.stream().map(CommandBatch.Entry::name).toList();
             // A repeated request may select other resources, so the names are part of a batch's id.
-            var key = new IdempotencyKey(
-                    Sha256Digests.hex(call.requestId() + " " + results.size() + names), fingerprint, true);
+            var key = new IdempotencyKey(call.requestId(), fingerprint, true).part(results.size() + names.toString());
 
             try {
                 if (!CommandExecutor.await(

@@ -11,10 +11,16 @@ import dev.covey.model.ResourceMeta;
 import dev.covey.model.RouteSpec;
 import dev.covey.model.Type;
 import dev.covey.runtime.ids.SeededIdGenerator;
+import dev.covey.runtime.keyspace.Bytes;
+import dev.covey.runtime.keyspace.KeyRange;
+import dev.covey.runtime.keyspace.KeySpace;
 import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.KeySpaceView;
+import dev.covey.runtime.store.RequestLog;
 import dev.covey.runtime.store.Store;
+import dev.covey.runtime.store.StoreIncarnation;
 import dev.covey.runtime.store.StoreTransaction;
 import dev.covey.runtime.store.memory.MemoryCluster;
 import dev.covey.runtime.time.FakeClock;
@@ -29,6 +35,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CommandRunnerTest {
 
@@ -268,5 +276,78 @@ class CommandRunnerTest {
 
         assertThat(List.of(lost, reader)).allMatch(CompletableFuture::isCompletedExceptionally);
         assertThat(labelOf("first")).isEqualTo("kept");
+    }
+
+    /** Commits one part, and then meets the fault while it plans the second. */
+    private static Command twoParts(Runnable fault) {
+        return new TestCommand(context -> {
+            boolean first = context.resources().view().get("x/part/1").isEmpty();
+            if (!first) {
+                fault.run();
+            }
+            TransactionBuilder builder = context.newTransaction().put(first ? "x/part/1" : "x/part/2", new byte[0]);
+            CommandPlan plan = CommandPlan.of(builder, new Key(Kind.ROUTE, "none"), "");
+            return first ? plan.partial() : plan;
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"deposed", "refused"})
+    void aCommandThatFailsAfterItsFirstPartSaysSoAndCanBeFinished(String fault) {
+        var result = run("parts", twoParts(() -> {
+            if (fault.equals("refused")) {
+                throw new ProblemException(new Problem.LimitReached("quota", "It is full. Nothing was done."));
+            }
+            cluster.elect("b");
+        }));
+
+        assertThat(store.view().list("x/part/")).hasSize(1);
+        assertThat(problem(result).message()).doesNotContain("Nothing was done");
+        assertThat(problem(result).code()).isEqualTo("partly_applied");
+        cluster.elect("a");
+        run("parts", twoParts(() -> {})).join();
+        assertThat(store.view().list("x/part/")).hasSize(2);
+    }
+
+    /** Offers a request to a master with these keys, and returns whether the master would apply it. */
+    private boolean wouldApply(KeySpace keys, String id) {
+        var attempt = new CommandAttempt(
+                new CommandActor("ada", AccessRole.ADMIN),
+                new IdempotencyKey(id, new byte[0], true),
+                create("again"),
+                DataLossGuard.NONE);
+        GroupCommit group = new GroupCommit(new KeySpaceView(keys), cache, clock.instant(), new SeededIdGenerator(2));
+        group.offer(attempt);
+        return group.contains(attempt);
+    }
+
+    @Test
+    void aRetryIsNotAppliedAfterItsIdHasLeftTheLog() {
+        run("old", label("first", "x")).join();
+        KeySpace keys = store.view().keys();
+        KeySpace pruned = RequestLog.prune(keys, 0, 2).flatMap(keys::execute).orElseThrow();
+
+        for (KeySpace later : List.of(pruned, StoreIncarnation.next(keys, 2), StoreIncarnation.next(pruned, 2))) {
+            assertThat(wouldApply(later, "old")).isFalse();
+            assertThat(wouldApply(later, "new")).isTrue();
+        }
+    }
+
+    @Test
+    void anIdWithARevisionIsNotAppliedAgainEvenAfterItsDigestIsGone() {
+        String old = "rev-%d:a".formatted(store.view().revision());
+        run(old, label("first", "x")).join();
+        IntStream.range(0, 140).forEach(i -> run(label("first", "v" + i)).join());
+        KeySpace keys = store.view().keys();
+        for (int i = 0; i < 140; i++) {
+            keys = RequestLog.prune(keys, 0, 1).flatMap(keys::execute).orElseThrow();
+        }
+
+        assertThat(keys.list(KeyRange.prefix(Bytes.of("~request-digests/")))).hasSize(128);
+        assertThat(wouldApply(keys, old)).isFalse();
+        assertThat(wouldApply(
+                        keys, new IdempotencyKey(old, new byte[0]).part("1").id()))
+                .isFalse();
+        assertThat(wouldApply(keys, "rev-%d:b".formatted(keys.revision()))).isTrue();
     }
 }
