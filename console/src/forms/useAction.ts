@@ -25,7 +25,7 @@ export function useAction<I, O>(
   const last = useRef<{ input: I; requestId: string } | null>(null);
 
   const attempt = useCallback(
-    async (input: I, requestId: string) => {
+    async (input: I, requestId: string, earlier?: ApiProblem) => {
       last.current = { input, requestId };
       setBusy(true);
       setProblem(undefined);
@@ -34,7 +34,9 @@ export function useAction<I, O>(
         onDone?.(output, input);
         return true;
       } catch (error) {
-        setProblem(asProblem(error));
+        const found = asProblem(error);
+        // "Nothing was done" holds for this attempt, but not for one that got no answer.
+        setProblem(found.code === "unavailable" && earlier?.outcomeUnknown ? earlier : found);
         return false;
       } finally {
         setBusy(false);
@@ -49,8 +51,8 @@ export function useAction<I, O>(
       () =>
         last.current === null
           ? Promise.resolve(false)
-          : attempt(last.current.input, last.current.requestId),
-      [attempt],
+          : attempt(last.current.input, last.current.requestId, problem),
+      [attempt, problem],
     ),
     busy,
     problem,

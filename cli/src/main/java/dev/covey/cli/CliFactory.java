@@ -252,8 +252,10 @@ public final class CliFactory {
         }
         CommandSpec command = line.getCommandSpec();
         return switch (e) {
-            case CliException exception ->
-                printError(line, FieldRefusals.message(command, exception).replace('\n', '?'), exception.exit());
+            case CliException thrown -> {
+                CliException error = RootCommand.historyOf(command).qualify(thrown);
+                yield printError(line, FieldRefusals.message(command, error).replace('\n', '?'), error.exit());
+            }
             case ProblemException problem ->
                 printError(line, FieldRefusals.message(command, problem.problem()), ExitCode.of(problem.problem()));
             default -> printError(line, "Internal error: " + e, ExitCode.FAILED);

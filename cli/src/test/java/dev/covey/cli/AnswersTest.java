@@ -102,6 +102,34 @@ final class AnswersTest {
         assertThat(CliRunner.run(directory, "user", "list").exit()).isEqualTo(6);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {404, 409, 503})
+    void aRefusalAfterALostResponseLeavesTheOutcomeUnknown(int status) {
+        master.answer(_ -> master.asked().size() == 1 ? Answer.NONE : Answer.problem(status, "some_code"));
+        assertThat(CliRunner.run(directory, "user", "create", "anna").exit()).isEqualTo(7);
+    }
+
+    @Test
+    void aCommandThatHasWrittenNeverSaysThatNothingWasDone() throws Exception {
+        Answer refusal = new Answer(503, "{\"detail\":\"No master. Nothing was done.\"}");
+        String rules = Files.writeString(directory.resolve("rules"), "").toString();
+        master.answer(_ -> refusal);
+        assertThat(CliRunner.run(directory, "firewall", "apply", rules).err()).contains("Nothing was done");
+
+        master.answer(asked -> asked.method().equals("PUT") ? Answer.json("{}") : refusal);
+        assertThat(CliRunner.run(directory, "firewall", "apply", rules).err())
+                .contains("earlier changes remain")
+                .doesNotContain("Nothing was done");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"webhook show", "mail show", "syslog show", "user list --cluster other"})
+    void whatAnOutdatedAnswerLacksIsNotDenied(String command) {
+        assertThat(CliRunner.run(directory, command.split(" ")).exit()).isEqualTo(3);
+        master.stale = true;
+        assertThat(CliRunner.run(directory, command.split(" ")).exit()).isEqualTo(6);
+    }
+
     @Test
     void aWriteThatWasNeverSentIsNotReportedAsPossiblyApplied() {
         master.close();

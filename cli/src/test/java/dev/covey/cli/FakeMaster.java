@@ -72,6 +72,9 @@ final class FakeMaster implements AutoCloseable {
         }
     }
 
+    /** Whether answers are marked as possibly outdated. */
+    volatile boolean stale;
+
     private final HttpsServer server;
     private final ConcurrentLinkedQueue<Asked> asked = new ConcurrentLinkedQueue<>();
     private volatile Function<Asked, Answer> answers = a -> Answer.json("{}");
@@ -126,6 +129,9 @@ final class FakeMaster implements AutoCloseable {
                 return;
             }
             byte[] content = answer.body().getBytes(StandardCharsets.UTF_8);
+            if (stale) {
+                exchange.getResponseHeaders().add("Covey-Stale-Seconds", "5");
+            }
             exchange.sendResponseHeaders(answer.status(), content.length == 0 ? -1 : content.length);
             exchange.getResponseBody().write(content);
         }

@@ -42,22 +42,28 @@ public final class ApiClient {
     private final MasterLocator locator;
     private final String cluster;
     private final Optional<Consumer<List<String>>> confirmDataLoss;
+    private final RequestHistory history;
 
     /** The TLS connection of the last request; the JDK closes it when this client is collected. */
     private @Nullable HttpConnection idle;
 
     /** Creates a client without connecting. */
     public ApiClient(ApiTarget target) {
-        this(target, MasterLocator.NONE);
+        this(target, MasterLocator.NONE, new RequestHistory());
     }
 
-    /** Creates a client that follows the masters with this locator, without connecting. */
-    public ApiClient(ApiTarget target, MasterLocator locator) {
-        this(target, locator, SELF, Optional.empty());
+    /** Creates a client that follows the masters with this locator and adds to a history, without connecting. */
+    public ApiClient(ApiTarget target, MasterLocator locator, RequestHistory history) {
+        this(target, locator, history, SELF, Optional.empty());
     }
 
     private ApiClient(
-            ApiTarget target, MasterLocator locator, String cluster, Optional<Consumer<List<String>>> confirmDataLoss) {
+            ApiTarget target,
+            MasterLocator locator,
+            RequestHistory history,
+            String cluster,
+            Optional<Consumer<List<String>>> confirmDataLoss) {
+        this.history = history;
         this.confirmDataLoss = confirmDataLoss;
         this.locator = locator;
         this.target = target;
@@ -82,7 +88,7 @@ public final class ApiClient {
     }
 
     private ApiClient withPath(String path) {
-        return new ApiClient(target, locator, path, confirmDataLoss);
+        return new ApiClient(target, locator, history, path, confirmDataLoss);
     }
 
     /**
@@ -92,7 +98,7 @@ public final class ApiClient {
      * @param ask gets the API's sentences about the losses, and throws to refuse
      */
     public ApiClient confirmingWith(Consumer<List<String>> ask) {
-        return new ApiClient(target, locator, cluster, Optional.of(ask));
+        return new ApiClient(target, locator, history, cluster, Optional.of(ask));
     }
 
     /** Returns the API path of the cluster with this name or id; fails if the master does not list it. */
@@ -226,13 +232,24 @@ public final class ApiClient {
             try {
                 HttpConnection connection = connection();
                 sent++;
-                return exchange(connection, request);
+                ApiReply reply = exchange(connection, request);
+                history.add(request.method(), request.path(), reply);
+                return reply;
+            } catch (CliException refusal) {
+                throw sent > 1 && !request.method().equals("GET") ? afterLostAnswer(refusal) : refusal;
             } catch (IOException e) {
                 if (attempt > 1 || sent == 0 || e instanceof SocketTimeoutException) {
                     throw unreachable(sent > 0 && !request.method().equals("GET"), e);
                 }
             }
         }
+    }
+
+    /** The first attempt may have been applied, and may even be the cause of the refusal, unless it is invalid. */
+    private CliException afterLostAnswer(CliException refusal) {
+        return refusal.exit() == ExitCode.USAGE
+                ? refusal
+                : unreachable(true, new IOException("a second attempt was refused (%s)".formatted(refusal.code())));
     }
 
     private HttpConnection connection() throws IOException {
@@ -349,7 +366,7 @@ public final class ApiClient {
             String text = detail.isEmpty() ? problem.path("title").asString("") : detail;
             String page = problem.path("documentation").asString("");
             String help = page.startsWith("/docs/") ? " Read more: " + target.server() + page : "";
-            return new CliException(exit, text + help, Optional.of(problem));
+            return new CliException(exit, history.qualify(text) + help, Optional.of(problem));
         } catch (ProblemException e) {
             return new CliException(exit, "The server answered with HTTP status " + status + ".");
         }

@@ -73,7 +73,7 @@ public final class GlobalOptions {
             LoginContexts contexts = LoginContexts.ofUser();
             ApiTarget target = ApiTarget.find(overrides, contexts);
             MasterLocator locator = server == null ? contexts.locator(target) : MasterLocator.NONE;
-            client = new ApiClient(target, locator).forCluster(cluster);
+            client = new ApiClient(target, locator, RootCommand.historyOf(spec)).forCluster(cluster);
         }
         return client;
     }

@@ -1,11 +1,13 @@
 package dev.covey.cli.command;
 
+import dev.covey.cli.client.RequestHistory;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** The top-level {@code covey} command and the commands without subcommands. */
@@ -18,6 +20,14 @@ import picocli.CommandLine.Option;
 public final class RootCommand {
 
     private Optional<StatusReport.Source> statusSource = Optional.empty();
+    private final RequestHistory history = new RequestHistory();
+
+    /** Returns the history of the command line that a command belongs to. */
+    public static RequestHistory historyOf(@Nullable CommandSpec command) {
+        return command != null && command.root().userObject() instanceof RootCommand root
+                ? root.history
+                : new RequestHistory();
+    }
 
     /** Lets the status commands use the node on this machine; otherwise they only call the API. */
     public void statusFrom(StatusReport.Source source) {

@@ -91,7 +91,7 @@ public final class RemoteClient {
                 try {
                     RemoteResponse response = send(access, address, request);
                     preferred.put(access.addresses(), address);
-                    return response;
+                    return sent ? afterLostAnswer(request, response) : response;
                 } catch (IOException e) {
                     boolean reached = !NodeHttpsClient.wasNotSent(e);
                     if (reached && (e instanceof HttpTimeoutException || e instanceof InterruptedIOException)) {
@@ -105,6 +105,14 @@ public final class RemoteClient {
         throw sent && request.changes()
                 ? new ProblemException(new Problem.Unknown(request.requestId()))
                 : unavailable(String.join("; ", why));
+    }
+
+    /** A refusal of a repeated write says nothing about the attempt that lost its answer. */
+    private static RemoteResponse afterLostAnswer(RemoteRequest request, RemoteResponse response) {
+        if (request.changes() && response.status() >= 400) {
+            throw new ProblemException(new Problem.Unknown(request.requestId()));
+        }
+        return response;
     }
 
     /** Fetches a linked cluster's status. */

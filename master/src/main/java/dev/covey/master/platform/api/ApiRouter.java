@@ -212,12 +212,13 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
                 ? attempt.get().orElseGet(() -> handle(endpoint, call))
                 : new FailoverRetry(delegates.leadership(), Clock.system(), problem -> refusal(call.request(), problem))
                         .run(call.isRepeatable(), attempt)
-                        .orElseThrow(ApiRouter::noActiveMaster);
+                        .orElseThrow(() -> noActiveMaster(call.request()));
     }
 
-    private static ProblemException noActiveMaster() {
+    private static ProblemException noActiveMaster(ApiRequest request) {
         return new ProblemException(new Problem.Unavailable(
-                "No active master can be reached from here. Nothing was done. Try again in a moment.",
+                "No active master can be reached from here.%s Try again in a moment."
+                        .formatted(request.method().safe() ? "" : " " + Problem.NOTHING_DONE),
                 Duration.ofSeconds(1)));
     }
 

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -175,6 +176,22 @@ final class HostileClusterTest {
             assertThat(server.heard)
                     .isNotEmpty()
                     .allSatisfy(head -> assertThat(head).contains("Request-Id: request-7"));
+        }
+    }
+
+    @Test
+    void aRefusalAfterALostResponseLeavesTheOutcomeUnknown() {
+        AtomicInteger attempts = new AtomicInteger();
+        HostileServer.Script refusal = HostileServer.text("HTTP/1.1 503 Unavailable\nContent-Length: 0\n\n");
+        try (HostileServer server = new HostileServer(serverCertificates, out -> {
+            if (attempts.incrementAndGet() > 1) {
+                refusal.play(out);
+            }
+        })) {
+            RemoteClusterAccess access =
+                    new RemoteClusterAccess(List.of(server.address()), serverCertificates.digest(), TOKEN);
+            RemoteRequest write = new RemoteRequest("POST", "/v1/x", Map.of(), new byte[0], "request-7");
+            assertThatThrownBy(() -> client.ask(access, write)).hasMessageContaining("outcome is unknown");
         }
     }
 }
