@@ -122,4 +122,22 @@ final class OutdatedCopyTest {
         assertThat(behind.with("Authorization", "Bearer wrong").get(USERS).status())
                 .isEqualTo(401);
     }
+
+    @Test
+    void aMasterThatIsCutOffDeniesNoConfigurationFile() {
+        cluster.elect("m1");
+        TestApiClient active = first.found().start().root();
+        TestApiClient behind = second.start().root();
+        cluster.cut("m2");
+        String files = "/v1/clusters/self/config-files";
+        active.post(files + ":write", "{\"action\":\"put\",\"path\":\"a\",\"content\":\"\"}");
+        List<String> reads = List.of("?path=a", "/content?path=a", "/content?path=a&version=1", "/history?path=a");
+
+        assertThat(reads).map(read -> behind.get(files + read).status()).containsOnly(503);
+
+        cluster.heal("m2");
+        awaitReady(behind);
+        assertThat(reads).map(read -> behind.get(files + read).status()).containsOnly(200);
+        assertThat(behind.get(files + "/history?path=b").status()).isEqualTo(404);
+    }
 }

@@ -2,6 +2,7 @@ package dev.covey.master.platform.api;
 
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.HttpErrors;
+import dev.covey.master.platform.http.ProblemResponses;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.Problem;
@@ -99,9 +100,8 @@ public final class StoreReader {
 
     /** Returns whether a problem says that something does not exist or is not allowed. */
     static boolean isDenial(Problem problem) {
-        return problem instanceof Problem.Unauthenticated
-                || problem instanceof Problem.Forbidden
-                || problem instanceof Problem.NotFound;
+        int status = ProblemResponses.status(problem);
+        return status == 401 || status == 403 || status == 404;
     }
 
     /** Returns an up-to-date view, or fails with {@link Problem.Unavailable}; at once if there is no leader. */
