@@ -16,7 +16,7 @@ public final class WebhookOutbox {
     static final String PREFIX = "x/outbox/";
 
     /** The output that a controller declares in order to call {@link #add}. */
-    public static final ControllerOutput ADDITIONS = new ControllerOutput(PREFIX, true);
+    public static final ControllerOutput ADDITIONS = new ControllerOutput(PREFIX, true, false);
 
     private WebhookOutbox() {}
 

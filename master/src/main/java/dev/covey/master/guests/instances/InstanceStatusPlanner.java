@@ -55,7 +55,17 @@ record InstanceStatusPlanner(
             decision.migration().write(view(), instance.id(), builder);
         }
         volumes.follow(instance.spec(), decision.status().node(), decision.copies());
+        movePin(instance, decision.status().node());
         return decision.status();
+    }
+
+    /** A pin follows the instance to the target of a migration, and back if the migration fails. */
+    private void movePin(Resource<WorkerInstanceSpec, InstanceStatus> instance, String owner) {
+        InstanceSpec.Placement old = instance.spec().placement();
+        if (!old.node().isEmpty() && !old.node().equals(owner)) {
+            var moved = new InstanceSpec.Placement(owner, old.zone(), old.apart(), old.together(), "");
+            builder.update(instance, instance.spec().with(moved));
+        }
     }
 
     private InstanceStatus schedule(Resource<WorkerInstanceSpec, InstanceStatus> instance) {

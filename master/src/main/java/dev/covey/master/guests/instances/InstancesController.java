@@ -98,6 +98,7 @@ public final class InstancesController implements Controller {
     public Set<ControllerOutput> outputs() {
         return Set.of(
                 ControllerOutput.status(Kind.INSTANCE),
+                ControllerOutput.update(Kind.INSTANCE),
                 ControllerOutput.rows(Key.specPrefix(Kind.VOLUME)),
                 ControllerOutput.rows(InstanceMigration.PREFIX));
     }

@@ -5,7 +5,6 @@ import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
-import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Kind;
 import dev.covey.model.Resource;
@@ -62,18 +61,6 @@ record AdvanceMigration(String instance, String operation, InstanceMigration.Pha
             begin(context, found, builder).write(view, instance, builder);
         } else if (copying.isPresent()) {
             copying.get().in(phase, context.now(), "").write(view, instance, builder);
-            InstanceSpec.Placement placement = found.spec().placement();
-            if (phase == InstanceMigration.Phase.COMMITTED && !placement.node().isEmpty()) {
-                builder.update(
-                        found,
-                        found.spec()
-                                .with(new InstanceSpec.Placement(
-                                        copying.get().target(),
-                                        placement.zone(),
-                                        placement.apart(),
-                                        placement.together(),
-                                        "")));
-            }
         }
         return CommandPlan.of(builder, found.key(), "name " + found.name());
     }

@@ -252,6 +252,28 @@ final class GuestPlacementTest {
         assertThat(phase()).isEqualTo(InstanceMigration.Phase.ABORTED);
     }
 
+    @ParameterizedTest
+    @CsvSource({"started, b", "refused, a", "lost, a", "cancelled, a"})
+    void aPinEndsOnTheWorkerThatHasTheGuest(String end, String owner) {
+        createGuest("", Optional.empty());
+        engine.seed.change(
+                Type.WORKER_INSTANCE,
+                "vm",
+                spec -> spec.with(new InstanceSpec.Placement(
+                        "a", "", spec.placement().apart(), spec.placement().together(), "")));
+        advance(InstanceMigration.Phase.COPYING);
+        advance(end.equals("cancelled") ? InstanceMigration.Phase.ABORTED : InstanceMigration.Phase.COMMITTED);
+        switch (end) {
+            case "started" -> report("b", ReportedState.ACTIVE, 1);
+            case "refused" -> report("b", ReportedState.REFUSED, 1);
+            default -> lose("b");
+        }
+
+        var guest = resources().require(Type.WORKER_INSTANCE, "vm");
+        assertThat(guest.status().orElseThrow().node()).isEqualTo(owner);
+        assertThat(guest.spec().placement().node()).isEqualTo(owner);
+    }
+
     @Test
     void aTargetThatIsLostAfterTheSwitchLeavesASingletonToTheSourceNotToAnOlderReplica() {
         createGuest("", Optional.of(new VolumeSpec.Replication("c", 5)));
