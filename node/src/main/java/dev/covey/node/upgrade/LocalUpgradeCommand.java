@@ -106,7 +106,7 @@ public final class LocalUpgradeCommand implements Runnable {
             requireNoSwitch(directory);
         }
         output.note("Restarting the node.");
-        new VersionSwitch(directory, clock).start("local", versions, home, TIMEOUT_SECONDS);
+        new VersionSwitch(directory, clock).start(VersionSwitch.LOCAL, versions, home, TIMEOUT_SECONDS);
         awaitSwitch(directory);
         output.done(result, "The node is healthy and runs Covey %s.".formatted(target));
     }

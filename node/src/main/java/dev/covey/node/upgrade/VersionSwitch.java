@@ -16,13 +16,19 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Restarts a node's service with another version, and restores the old one unless the node becomes healthy. This runs
  * in a process of its own, from the program that started it: the rollback depends neither on the new version nor on a
  * master.
+ *
+ * @param service restarts the node's service from an installation
  */
-record VersionSwitch(DataDirectory directory, Clock clock) {
+record VersionSwitch(DataDirectory directory, Clock clock, Consumer<Path> service) {
+    /** The attempt of a switch that no master has ordered. */
+    static final String LOCAL = "local";
+
     private static final Duration POLL = Duration.ofMillis(250);
 
     /** How long one process must stay healthy. */
@@ -30,6 +36,10 @@ record VersionSwitch(DataDirectory directory, Clock clock) {
 
     /** The time to stop the service twice. */
     private static final Duration STOP_MARGIN = Duration.ofSeconds(150);
+
+    VersionSwitch(DataDirectory directory, Clock clock) {
+        this(directory, clock, home -> SystemService.of(home, directory.root()).install());
+    }
 
     /** Records a switch and starts the process that performs it. */
     void start(String attempt, InstalledVersions versions, Path to, int timeoutSeconds) throws IOException {
@@ -84,8 +94,8 @@ record VersionSwitch(DataDirectory directory, Clock clock) {
     private String switchOrRollBack(SwitchRecord record) throws IOException {
         InstalledVersions versions = new InstalledVersions(Path.of(record.from()));
         Path to = Path.of(record.to());
-        // A version that is not running is not worth returning to.
-        boolean rollBack = health().isPresent();
+        // A version that is not running is not worth returning to. One that took a master's order was running.
+        boolean rollBack = !record.attempt().equals(LOCAL) || directory.isHeld();
         Optional<Path> previous = Files.exists(versions.previous())
                 ? Optional.of(versions.previous().toRealPath())
                 : Optional.empty();
@@ -101,6 +111,8 @@ record VersionSwitch(DataDirectory directory, Clock clock) {
             restart(versions, versions.running());
             DurableFiles.symlink(versions.previous(), previous.orElse(versions.running()));
             why += ", so the node returned to " + InstalledVersions.versionOf(versions.running());
+        } else {
+            why += ". The node keeps it, because its previous version was not running";
         }
         return "%s. See %s or 'journalctl -u covey' there.".formatted(why, directory.log());
     }
@@ -116,7 +128,7 @@ record VersionSwitch(DataDirectory directory, Clock clock) {
 
     private void restart(InstalledVersions versions, Path home) throws IOException {
         versions.activate(home);
-        SystemService.of(versions.current(), directory.root()).install();
+        service.accept(versions.current());
     }
 
     /** Restarts the node and returns why it did not become healthy. */
@@ -145,12 +157,9 @@ record VersionSwitch(DataDirectory directory, Clock clock) {
     /** Returns the node's process id if its database runs and a master confirms its heartbeats. */
     private Optional<String> healthyProcess() {
         // The socket is asked first: testing the lock could refuse a node that is just starting.
-        return health().filter(health ->
+        return NodeHealth.ask(directory.healthSocket(), STABLE)
+                .filter(health ->
                         !health.master().isEmpty() && health.database().isEmpty() && directory.isReady())
                 .flatMap(_ -> directory.holder());
-    }
-
-    private Optional<NodeHealth> health() {
-        return NodeHealth.ask(directory.healthSocket(), STABLE);
     }
 }
