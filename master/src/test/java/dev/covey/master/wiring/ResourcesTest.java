@@ -334,6 +334,16 @@ final class ResourcesTest {
     }
 
     @Test
+    void removingTheActiveOneOfTwoMastersIsRefusedWithTheWayToReplaceIt() {
+        new ResourceSeeder(fixture.store).node("m2", NodeRole.MASTER);
+        for (String path : List.of("/masters/m1?force=true", "/masters/m1?plan=true", "/nodes/m1?force=true")) {
+            assertThat(root.delete(SELF + path).json().toString())
+                    .as(path)
+                    .contains("last_voter", "'covey master remove m2' and then 'covey master swap m2'");
+        }
+    }
+
+    @Test
     void removingAMasterRequiresForceIfItLowersFaultTolerance() {
         ResourceSeeder seed = new ResourceSeeder(fixture.store);
         String last = SELF + "/masters/m1";

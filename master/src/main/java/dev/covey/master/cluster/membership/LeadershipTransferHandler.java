@@ -92,7 +92,12 @@ public final class LeadershipTransferHandler {
                     "Node '%s' is the active master. Make another master active first, with".formatted(node.name())
                             + " 'covey master transfer'.");
         }
-        if (others) {
+        // DeleteNode refuses the last master, but not the only one that votes.
+        if (others
+                || resources.list(Type.NODE).stream()
+                                .filter(n -> n.spec().master())
+                                .count()
+                        > 1) {
             VoterRemovalCheck check = new VoterRemovalCheck(view, resources);
             check.check(node, forced);
             check.checkMayStopAtOnce(node);

@@ -4,6 +4,7 @@ import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
+import dev.covey.model.ShellWords;
 import dev.covey.model.Type;
 import dev.covey.runtime.quorum.FaultTolerance;
 import dev.covey.runtime.quorum.QuorumMember;
@@ -40,8 +41,7 @@ record VoterRemovalCheck(QuorumView group, Resources resources) {
         if (after.votes().isEmpty()) {
             throw CommandPreconditions.conflict(
                     "last_voter",
-                    "'%s' is the only master that votes. Add masters until".formatted(node.name())
-                            + " there are three; see 'covey masters'.");
+                    "'%s' is the only master that votes. %s".formatted(node.name(), howToReplace(resources, node)));
         }
         if (!after.quorate()) {
             throw CommandPreconditions.conflict(
@@ -76,6 +76,21 @@ record VoterRemovalCheck(QuorumView group, Resources resources) {
                     "The vote of '%s' is still needed for a majority. Let the last change finish (see 'covey masters'), and remove lost masters first."
                             .formatted(node.name()));
         }
+    }
+
+    /** Says how to replace the only voter. A swap takes a worker or an observer, so a second master must become one. */
+    private static String howToReplace(Resources resources, Resource<NodeSpec, NodeStatus> voter) {
+        return resources.list(Type.NODE).stream()
+                        .filter(other -> other.spec().master()
+                                && !other.spec().observer()
+                                && !other.id().equals(voter.id()))
+                        .findFirst()
+                        .map(other -> ShellWords.lastArgument(other.name()))
+                        .map(name ->
+                                "To replace it with the other master, run 'covey master remove %s' and then 'covey master swap %s'."
+                                        .formatted(name, name))
+                        .orElse("To replace it with a worker, run 'covey master swap NODE'.")
+                + " Or add masters until there are three.";
     }
 
     /** Returns "witness" or "master", for messages. */
