@@ -3,6 +3,7 @@ package dev.covey.agent.cluster.firewall;
 import dev.covey.model.CidrBlock;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.NetworkNames;
+import dev.covey.wire.FirewallSets;
 import dev.covey.wire.v1.FirewallAddressSet;
 import dev.covey.wire.v1.FirewallChain;
 import dev.covey.wire.v1.FirewallRule;
@@ -138,7 +139,7 @@ final class NftablesScript {
         }
         ruleset.getRulesList().forEach(rule -> counter(checked(rule.getId(), "[0-9a-f]{1,32}")));
         for (Hook hook : HOOKS) {
-            StringBuilder body = new StringBuilder();
+            StringBuilder body = new StringBuilder(openConnections(hook.chain(), sets));
             if (hook.chain() == FirewallChain.NODE_IN && ruleset.getRulesCount() > 0) {
                 body.append("ct state invalid drop\n");
             }
@@ -149,6 +150,22 @@ final class NftablesScript {
             }
             chain(prefix + hook.name(), body.toString());
         }
+    }
+
+    /**
+     * Connection tracking may start with this table. It then takes the next packet of an open TCP connection for a new
+     * connection, in whichever direction that packet goes. Such a packet has no SYN flag, so it cannot open one. From
+     * strangers it still has to pass the rules: the kernel's reset would answer a port scan.
+     */
+    private static String openConnections(FirewallChain chain, Map<String, String> sets) {
+        String accept = "tcp flags & (syn | rst | ack) == ack ct state new accept\n";
+        String nodes = sets.get(FirewallSets.NODES);
+        if (chain == FirewallChain.NODE_IN && nodes != null) {
+            return Stream.of(Family.values())
+                    .map(family -> "%s saddr @%s%s %s".formatted(family.header, nodes, family.protocol, accept))
+                    .collect(Collectors.joining());
+        }
+        return chain == FirewallChain.NODE_OUT ? accept : "";
     }
 
     private void set(String name, Family family, FirewallAddressSet set) {

@@ -16,6 +16,7 @@ import dev.covey.model.ResourceSpec;
 import dev.covey.model.Type;
 import dev.covey.model.WorkerInstanceSpec;
 import dev.covey.pki.Sha256Digests;
+import dev.covey.wire.FirewallSets;
 import dev.covey.wire.v1.FirewallAction;
 import dev.covey.wire.v1.FirewallAddressSet;
 import dev.covey.wire.v1.FirewallChain;
@@ -37,7 +38,7 @@ import java.util.stream.Stream;
 /** Compiles a configuration and the cluster's inventory to each node's rules. Not thread-safe. */
 public final class FirewallCompiler {
     /** The built-in set of all nodes' addresses. */
-    static final String NODES = "+nodes";
+    static final String NODES = FirewallSets.NODES;
 
     private static final String BLACKLIST = "+blacklist";
 
