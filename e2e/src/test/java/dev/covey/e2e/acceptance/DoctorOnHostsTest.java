@@ -40,6 +40,7 @@ final class DoctorOnHostsTest {
             assertThat(awaitOutput(worker, "nodes -o json", "three", "Ready")).doesNotContain("keyPin", "labels");
             aCopyIsRefused();
             aPauseAndAFullDiskAreReported(process);
+            faultsOfThePathAreNamed();
             mastersBehindFirewallsHaveNoLeader();
             aWorkerMovesAndIsCutOff();
             worker.powerOff();
@@ -73,6 +74,33 @@ final class DoctorOnHostsTest {
             awaitOutput(worker, "doctor", "This machine paused for", "The disk of 'three' is full");
             cluster.three.run("umount -l /var/lib/covey/agent");
             awaitEvent("Node 'three': The disk has space again");
+        }
+
+        private void faultsOfThePathAreNamed() {
+            assertThat(machines.tried(worker, "doctor")).doesNotContain("MTU", "packet loss");
+            // The first SYN to each port is lost.
+            dropOnWorker(
+                    "output", "tcp flags syn add @seen { ip daddr . tcp dport limit rate 1/hour burst 1 packets }");
+            assertThat(machines.tried(worker, "doctor")).doesNotContain("cannot reach", "cut off", "does not answer");
+            dropOnWorker("input", "numgen random mod 100 < 3");
+            awaitOutput(worker, "doctor", "packet loss");
+            dropOnWorker("input", "meta length > 1300");
+            assertThat(awaitOutput(worker, "doctor", "smaller MTU", "yes (3 of 3"))
+                    .doesNotContain("frozen");
+            worker.run("nft delete table inet t");
+        }
+
+        private void dropOnWorker(String hook, String match) {
+            worker.run("""
+                    nft -f - <<END
+                    table inet t
+                    delete table inet t
+                    table inet t {
+                        set seen { type ipv4_addr . inet_service; flags dynamic; }
+                        chain c { type filter hook %s priority 0; ip daddr != 127.0.0.0/8 %s drop; }
+                    }
+                    END
+                    """.formatted(hook, match));
         }
 
         private void mastersBehindFirewallsHaveNoLeader() {

@@ -14,8 +14,13 @@ import tools.jackson.databind.JsonNode;
  *
  * @param replies of the masters that this node knows, by node id
  * @param probes the ports that this machine and the answering masters tried, by who tried them
+ * @param paths the faults of the network between this machine and masters, by node id
  */
-record ClusterObservation(LocalNodeState self, Map<String, MasterReply> replies, Map<String, List<PortProbe>> probes) {
+record ClusterObservation(
+        LocalNodeState self,
+        Map<String, MasterReply> replies,
+        Map<String, List<PortProbe>> probes,
+        Map<String, PathFault> paths) {
 
     Stream<JsonNode> answers() {
         return replies.values().stream()
@@ -88,6 +93,24 @@ record ClusterObservation(LocalNodeState self, Map<String, MasterReply> replies,
                 .filter(probe -> probe.node().equals(id));
     }
 
+    private Stream<PortProbe> ownProbesOf(String id) {
+        return probes.getOrDefault(self.id(), List.of()).stream()
+                .filter(probe -> probe.node().equals(id));
+    }
+
+    /** Returns an address at which this machine has reached another node. */
+    Optional<String> reachedHost(String id) {
+        return ownProbesOf(id)
+                .filter(probe -> probe.result() == PortProbe.Result.OPEN && !id.equals(self.id()))
+                .map(probe -> probe.address().host())
+                .findFirst();
+    }
+
+    private boolean hasOnlyOpenPorts(String id) {
+        return reachedHost(id).isPresent()
+                && ownProbesOf(id).allMatch(probe -> probe.result() == PortProbe.Result.OPEN);
+    }
+
     /** Whether something shows that Covey runs on a node and responds. */
     boolean runs(String id) {
         MasterReply reply = replies.get(id);
@@ -128,6 +151,9 @@ record ClusterObservation(LocalNodeState self, Map<String, MasterReply> replies,
                 .filter(reply -> reply.getValue() instanceof MasterReply.TimedOut)
                 .anyMatch(reply ->
                         !member(reply.getKey()).path("state").asString("").equals("unreachable"));
-        return awaited || self.hung() || (!hasQuorum() && mostKnowALeader());
+        boolean missed = replies.entrySet().stream()
+                .anyMatch(reply ->
+                        reply.getValue() instanceof MasterReply.Unreachable && hasOnlyOpenPorts(reply.getKey()));
+        return awaited || missed || self.hung() || (!hasQuorum() && mostKnowALeader());
     }
 }

@@ -44,13 +44,13 @@ final class ClusterObserver {
 
     /**
      * Observes the cluster. While machines are only slow, it asks again with three times the time-out, until that has
-     * reached nine seconds.
+     * reached nine seconds. Masters that still time out are tested for an MTU black hole.
      */
     static ClusterObservation observe(DataDirectory directory, NodeFile file, Clock clock, Duration timeout) {
         ClusterObservation seen = new ClusterObserver(directory, file, clock, timeout).observe();
         return seen.isInconclusive() && timeout.compareTo(TIMEOUT) < 0
                 ? observe(directory, file, clock, timeout.multipliedBy(3))
-                : seen;
+                : new PathExaminer(new KnownMasters(directory, clock), clock).findBlackHoles(seen, timeout);
     }
 
     /** Blocks for about the time-out, and for three times as long at most. */
@@ -75,7 +75,7 @@ final class ClusterObserver {
             LocalNodeState self = LocalNodeState.read(directory, file, client.timeout());
             Map<String, MasterReply> replies = new TreeMap<>();
             asked.forEach((id, attempts) -> replies.put(id, best(attempts, deadline)));
-            return new ClusterObservation(self, replies, probes(replies, round.results()));
+            return new ClusterObservation(self, replies, probes(replies, round.results()), Map.of());
         }
     }
 

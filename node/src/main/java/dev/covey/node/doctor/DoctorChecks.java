@@ -53,7 +53,8 @@ public final class DoctorChecks {
                     "there is none in " + directory.root(),
                     "Create one with 'covey up' or 'covey join', or set --data-dir."));
         }
-        ClusterObservation seen = ClusterObserver.observe(directory, node.get(), clock, timeout);
+        ClusterObservation seen = new PathExaminer(new KnownMasters(directory, clock), clock)
+                .findLoss(ClusterObserver.observe(directory, node.get(), clock, timeout));
         List<CheckResult> findings = new ArrayList<>(new ClusterDiagnosis(seen).findings());
         if (seen.hasQuorum()) {
             findings.addAll(cluster(seen.best().at("/cluster/status")));

@@ -107,6 +107,7 @@ record NetworkChecks(ClusterObservation seen) {
             return List.of(down(check, id));
         }
         List<CheckResult> findings = new ArrayList<>(blocked(check, id));
+        Optional.ofNullable(seen.paths().get(id)).ifPresent(fault -> findings.addFirst(path(check, id, fault)));
         if (reply instanceof MasterReply.Rejected(String why)) {
             findings.add(CheckResult.warn(
                     check,
@@ -125,6 +126,24 @@ record NetworkChecks(ClusterObservation seen) {
                     "Run 'covey doctor' there, and read its log: 'journalctl -u covey'."));
         }
         return findings.isEmpty() ? List.of(CheckResult.ok(check, "answers")) : findings;
+    }
+
+    private CheckResult path(String check, String id, PathFault fault) {
+        String host = seen.reachedHost(id).orElseGet(() -> seen.host(id));
+        return switch (fault) {
+            case PathFault.MtuBlackHole _ ->
+                CheckResult.warn(
+                        check,
+                        "answers only in small packets: the path to %s probably has a smaller MTU than its ends"
+                                .formatted(host),
+                        "Find the largest size with 'ping -M do -s 1400 %s'. Lower the MTU of this machine's interface, or let ICMP through on the way."
+                                .formatted(host));
+            case PathFault.PacketLoss(int lost, int sent) ->
+                CheckResult.warn(
+                        check,
+                        "packet loss: %d of %d round trips to %s got no answer".formatted(lost, sent, host),
+                        "Find the lossy hop with 'mtr %s'.".formatted(host));
+        };
     }
 
     private CheckResult down(String check, String id) {
@@ -161,6 +180,10 @@ record NetworkChecks(ClusterObservation seen) {
                 sources.stream().allMatch(id -> reaches(probe.node(), id)) ? " (the other direction works)" : "";
         String remedy = "Allow TCP port %d in the firewalls between them ('nft list ruleset')."
                 .formatted(probe.address().port());
+        if (probe.result() == PortProbe.Result.SILENT
+                && seen.paths().values().stream().anyMatch(PathFault.PacketLoss.class::isInstance)) {
+            remedy = "Packet loss may be the cause. If the same port fails again: " + remedy;
+        }
         return CheckResult.warn(
                 check,
                 "runs, but %s cannot reach %s%s".formatted(names, probe.address(), direction),

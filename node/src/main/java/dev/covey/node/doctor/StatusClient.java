@@ -16,6 +16,7 @@ import dev.covey.pki.tls.TlsContexts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -53,7 +54,23 @@ record StatusClient(InstantSource clock, Duration timeout, boolean probe) {
 
     /** Asks with this node's certificate. It ignores dates, as members do among themselves. */
     MasterReply ask(String master, HostPort address, NodeIdentity identity) {
-        Socket tcp = new Socket(java.net.Proxy.NO_PROXY);
+        MasterReply reply = ask(new Socket(java.net.Proxy.NO_PROXY), master, address, identity);
+        // One broken connection does not show that the master refuses this node.
+        return reply instanceof MasterReply.Rejected
+                ? ask(new Socket(java.net.Proxy.NO_PROXY), master, address, identity)
+                : reply;
+    }
+
+    /** Asks in packets that fit any MTU. */
+    MasterReply askInSmallPackets(String master, HostPort address, NodeIdentity identity) {
+        try {
+            return ask(new SmallPacketSocket(), master, address, identity);
+        } catch (SocketException e) {
+            return new MasterReply.Unreachable();
+        }
+    }
+
+    private MasterReply ask(Socket tcp, String master, HostPort address, NodeIdentity identity) {
         try (tcp) {
             tcp.connect(new InetSocketAddress(address.host(), address.port()), millis(step()));
             tcp.setTcpNoDelay(true);

@@ -30,6 +30,7 @@ final class ClusterDiagnosisTest {
 
     private final Map<String, MasterReply> replies = new TreeMap<>();
     private final Map<String, Result> closed = new HashMap<>();
+    private final Map<String, PathFault> paths = new HashMap<>();
     private Predicate<String> lacks = _ -> false;
     private List<Integer> links = List.of();
 
@@ -101,7 +102,7 @@ final class ClusterDiagnosisTest {
                 true);
         LocalNodeState self = new LocalNodeState(
                 file, true, false, Optional.empty(), new DiskSpace(1L << 40, 1L << 40), "10.0.0.9", lacks);
-        return new ClusterDiagnosis(new ClusterObservation(self, replies, probes)).report();
+        return new ClusterDiagnosis(new ClusterObservation(self, replies, probes, paths)).report();
     }
 
     private void assertReport(String state, String... problems) {
@@ -192,5 +193,13 @@ final class ClusterDiagnosisTest {
         closed.clear();
         closed.put(".>b:8445", Result.SILENT);
         assertThat(report().problems()).singleElement().asString().contains("cannot reach b:8445");
+    }
+
+    @Test
+    void aSilentPortUnderPacketLossIsNotBlamedOnAFirewallAlone() {
+        answer("b", "a", "b", "c");
+        paths.put("b", new PathFault.PacketLoss(90, 400));
+        closed.put("a>b:8445", Result.SILENT);
+        assertReport("Active", "packet loss: 90 of 400", "Packet loss may be the cause");
     }
 }

@@ -5,13 +5,16 @@ import dev.covey.model.json.EnumNames;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
-import java.net.Socket;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
+import java.nio.channels.UnsupportedAddressTypeException;
 import java.time.Duration;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The result of one attempt to open a TCP connection to a node.
+ * The result of trying to open a TCP connection to a node.
  *
  * @param node the id of the node that was dialled
  */
@@ -27,15 +30,37 @@ public record PortProbe(String node, HostPort address, Result result) {
         SILENT
     }
 
-    /** Connects and closes at once; sends no data. Blocks for the time-out and a name lookup. */
+    /** TCP repeats a lost SYN only after a second, which is longer than most time-outs here. */
+    private static final int ATTEMPTS = 4;
+
+    /**
+     * Connects and closes at once; sends no data. While nothing answers, it starts further attempts beside the first,
+     * so that a lost packet does not make a port look blocked. Blocks for the time-out and a name lookup.
+     */
     static PortProbe run(String node, HostPort address, Duration timeout) {
-        try (Socket socket = new Socket(java.net.Proxy.NO_PROXY)) {
-            socket.connect(
-                    new InetSocketAddress(address.host(), address.port()),
-                    Math.toIntExact(Math.max(1, timeout.toMillis())));
-            return new PortProbe(node, address, Result.OPEN);
-        } catch (IOException e) {
+        try (Selector selector = Selector.open()) {
+            var target = new InetSocketAddress(address.host(), address.port());
+            boolean open = !target.isUnresolved()
+                    && connects(target, selector, ATTEMPTS, Math.max(1, timeout.toMillis() / ATTEMPTS));
+            return new PortProbe(node, address, open ? Result.OPEN : Result.SILENT);
+        } catch (IOException | UnsupportedAddressTypeException e) {
             return new PortProbe(node, address, e instanceof ConnectException ? Result.REFUSED : Result.SILENT);
+        }
+    }
+
+    private static boolean connects(InetSocketAddress target, Selector selector, int attempts, long waitMillis)
+            throws IOException {
+        try (SocketChannel channel = SocketChannel.open()) {
+            channel.configureBlocking(false).register(selector, SelectionKey.OP_CONNECT);
+            if (channel.connect(target)) {
+                return true;
+            }
+            if (selector.select(waitMillis) > 0) {
+                return ((SocketChannel)
+                                selector.selectedKeys().iterator().next().channel())
+                        .finishConnect();
+            }
+            return attempts > 1 && connects(target, selector, attempts - 1, waitMillis);
         }
     }
 
