@@ -10,6 +10,7 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"slices"
 	"sync/atomic"
 	"syscall"
 	"time"
@@ -101,9 +102,14 @@ func newPool() chan net.Conn {
 	return pool
 }
 
-// query reads from the node's copy of the files.
+// query reads from the node's copy of the files, without those that are being replaced.
 func (c *client) query(operation, path string) (reply, syscall.Errno) {
-	return c.call(c.reads, request{Operation: operation, Path: path})
+	if isReplaced(path) {
+		return reply{}, syscall.ENOENT
+	}
+	rep, errno := c.call(c.reads, request{Operation: operation, Path: path})
+	rep.Entries = slices.DeleteFunc(rep.Entries, func(e entry) bool { return isReplaced(e.Path) })
+	return rep, errno
 }
 
 // prepareWrite updates the node's copy, and fails if the path is not writable now. Shells ignore
@@ -113,16 +119,19 @@ func (c *client) prepareWrite(path string) syscall.Errno {
 	return errno
 }
 
-// commit returns once a majority of the masters has the change.
-func (c *client) commit(user string, ch change) syscall.Errno {
+// commitNow is commit without regard to replacements.
+func (c *client) commitNow(user string, ch change) syscall.Errno {
 	_, errno := c.call(c.writes,
 		request{"write", cmp.Or(ch.Target, ch.Path), &write{User: user, Change: ch}})
 	return errno
 }
 
 // claim creates an empty file unless the path exists. It does nothing, and returns false, where a
-// rule's command would see the empty file.
+// rule's command would see the empty file, or where the old file still holds the name.
 func (c *client) claim(user, path string, a attributes) (bool, syscall.Errno) {
+	if isReplaced(path) {
+		return false, 0
+	}
 	put := change{Action: "put", Path: path, Content: []byte{}, ExpectedDigest: new(""),
 		attributes: a}
 	rep, errno := c.call(c.writes, request{"write", path, &write{user, put, true}})

@@ -263,7 +263,8 @@ func (d *dirNode) Rename(ctx context.Context, name string, parent fs.InodeEmbedd
 	} else {
 		rename.ExpectedDigest = recentReads.digest(caller(ctx).Pid, rename.Target)
 	}
-	if file := d.file(name); file != nil {
+	file := d.file(name)
+	if file != nil {
 		defer file.lock()()
 		if file.unsaved.Load() != nil {
 			if errno := file.save(file.draft, author(ctx)); errno != 0 {
@@ -271,7 +272,12 @@ func (d *dirNode) Rename(ctx context.Context, name string, parent fs.InodeEmbedd
 			}
 		}
 	}
-	errno := d.agent.commit(author(ctx), rename)
+	var errno syscall.Errno
+	if file != nil && isBackup(caller(ctx).Pid, rename) {
+		errno = d.renameToBackup(ctx, name, rename)
+	} else {
+		errno = d.agent.commit(author(ctx), rename)
+	}
 	// After ESTALE the kernel repeats the rename, and that must fail too.
 	if errno == 0 {
 		recentReads.forget(caller(ctx).Pid, rename.Target)

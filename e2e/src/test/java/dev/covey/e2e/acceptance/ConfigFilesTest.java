@@ -147,6 +147,13 @@ final class ConfigFilesTest {
             on(worker, "eventually fails 'Permission denied' mkdir unruled");
             on(one, "covey config rule set / --writers all");
             on(worker, "editors; copies; version_control; locks_and_watches; attributes; limits");
+            on(worker, "saves");
+            on(two, "eventually test -e gone.bak -a ! -e gone");
+            assertThat(TestMachines.asked(one, "config-files/history?path=saved")
+                            .path("items"))
+                    .extracting(version -> version.path("type").asString())
+                    .hasSizeGreaterThan(8)
+                    .containsOnly("file");
             on(witness, "eventually holds edited 'nano sed'; git -C repository fsck --strict");
             try (RunningProcess tail = two.start("tail", "tail -f -s 0.1 /etc/covey/cluster/edited")) {
                 until("tail has the file", () -> tail.output().contains("nano sed"));

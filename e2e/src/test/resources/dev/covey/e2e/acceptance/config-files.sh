@@ -34,6 +34,27 @@ editors() {
     holds edited 'nano sed'
 }
 
+# No way of saving deletes the file on the way. The test reads its history afterwards.
+saves() {
+    echo 0 >saved
+    vi -N -u NONE -es -c 'set backupcopy=no' -c s/0/1/ -c wq saved
+    vi -N -u NONE -es -c 'set backupcopy=yes' -c s/1/2/ -c wq saved
+    sed -i s/2/3/ saved
+    sed -i.before s/3/4/ saved
+    perl -i.bak -pe s/4/5/ saved
+    echo 6 >saved.new && mv saved.new saved
+    holds saved 6 && holds saved.before 3 && holds saved.bak 4
+    echo 7 >/root/next && cp --backup=numbered /root/next saved
+    holds saved 7 && holds saved.~1~ 6
+    vi -N -u NONE -es -c 'set backupcopy=no' -c %d -c wq saved
+    test -f saved -a ! -s saved
+    # A rename that no new file follows is still a rename.
+    mkdir moved && echo x >moved/a && echo x >gone
+    mv moved/a moved/a.bak && mv gone gone.bak
+    test "$(ls moved)" = a.bak -a ! -e gone
+    rm -r moved
+}
+
 describe() { (cd "$1" && find . -printf '%p %m %u %Ts\n' | sort); }
 
 copies() {
@@ -118,6 +139,8 @@ validators() {
     printf 'listen web\n  bind :8080\n' | tee proxy/a.cfg
     sed -i s/8080/8081/ proxy/a.cfg
     fails 'Bad message' sed -i s/bind/bond/ proxy/a.cfg
+    fails 'Bad message' sed -i.bak s/bind/bond/ proxy/a.cfg
+    eventually test -e proxy/a.cfg
     fails 'Bad message' cp /etc/passwd proxy/a.cfg
     fails '' vi -N -u NONE -es -c '%s/bind/bond/' -c wq proxy/a.cfg
     VISUAL='sed -i s/bind/bond/' fails 'Your version is in.*unknown keyword' \
