@@ -251,7 +251,7 @@ final class UsageLedger {
         }
     }
 
-    /** Handles a conflict: either an earlier attempt was committed, or a mark was deleted. */
+    /** Handles a conflict: an earlier attempt was committed, or a mark was rewritten or deleted. */
     private void resolveConflict(PendingUsageCommit going, Map<Long, UsageCounter> totals) {
         StoreView view = store.view();
         Map<NodeLedger, PendingUsageCommit.Part> left = new LinkedHashMap<>();
@@ -263,6 +263,10 @@ final class UsageLedger {
             if (row.map(UsageMark::read).equals(Optional.of(entry.getValue().mark()))) {
                 revision = row.get().modRevision();
             } else if (row.map(StoreRow::modRevision).orElse(0L) == node.rowRevision()) {
+                left.put(node, entry.getValue());
+            } else if (row.map(UsageMark::read).equals(Optional.of(node.committed()))) {
+                // A rotation of the database's key writes every row again, with the same content.
+                node.committed(node.committed(), row.get().modRevision());
                 left.put(node, entry.getValue());
             } else {
                 LOG.warn("the usage mark of node {} changed; resuming from it", node.node);

@@ -14,6 +14,7 @@ import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
+import dev.covey.runtime.store.StoreTransaction;
 import dev.covey.wire.AccountNumbers;
 import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.FromMaster.MessageCase;
@@ -223,6 +224,20 @@ class DispatchUsageTest {
         bench.pass(FLUSH);
 
         assertThat(counted(1)).isEqualTo(110);
+    }
+
+    @Test
+    void usageIsKeptWhenAKeyRotationRewritesTheMark() {
+        bench.activeUser("u", 1);
+        FakeAgent agent = registered("w1");
+        agent.usage("e1", 1, 1, 100);
+        live(agent, 11);
+        agent.usage("e1", 2, 1, 50);
+        var rewrite = UsageMark.of(bench.store.view(), "w1").put("w1");
+        var _ = bench.store.commit(StoreTransaction.of(List.of(), List.of(rewrite), "test", "rotation"));
+        live(agent, 12);
+
+        assertThat(counted(1)).isEqualTo(150);
     }
 
     @Test
