@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param exposure what the cluster shows to whom, if that was changed; see {@link #exposureSettings}
  * @param requireTotp whether every administrator needs a second factor, if that was changed; see {@link #requiresTotp}
  * @param timeZone an IANA name, if it was changed; see {@link #zone}
+ * @param failover leases and planned absences, if that was changed; see {@link #failoverSettings}
  */
 public record OwnClusterSpec(
         String profileTitle,
@@ -37,13 +38,14 @@ public record OwnClusterSpec(
         Optional<Long> nodeTimeoutMillis,
         Optional<ExposureSettings> exposure,
         Optional<Boolean> requireTotp,
-        Optional<String> timeZone)
+        Optional<String> timeZone,
+        Optional<FailoverSettings> failover)
         implements ClusterSpec {
 
     /** Outlasts the pauses of a busy machine. A crashed leader is replaced without this wait. */
     public static final Duration DEFAULT_ELECTION_TIMEOUT = Duration.ofSeconds(2);
 
-    /** Also the minimum: it equals the delay before a silent worker's instances are rescheduled. */
+    /** Also the minimum: it equals the delay before a silent worker's replicas are rescheduled. */
     public static final Duration DEFAULT_NODE_TIMEOUT = Duration.ofSeconds(12);
 
     /** A node that is known to be slow gets this many times as long as others. */
@@ -79,6 +81,7 @@ public record OwnClusterSpec(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -99,7 +102,8 @@ public record OwnClusterSpec(
                 nodeMillis,
                 exposure,
                 requireTotp,
-                timeZone);
+                timeZone,
+                failover);
     }
 
     /** Returns a copy that requires a second factor, or does not. */
@@ -118,7 +122,8 @@ public record OwnClusterSpec(
                 nodeTimeoutMillis,
                 exposure,
                 Optional.of(required),
-                timeZone);
+                timeZone,
+                failover);
     }
 
     /** Returns a copy with another allow list for instances. */
@@ -137,7 +142,8 @@ public record OwnClusterSpec(
                 nodeTimeoutMillis,
                 exposure,
                 requireTotp,
-                timeZone);
+                timeZone,
+                failover);
     }
 
     /** Returns a copy that shows other things, or to others. */
@@ -156,7 +162,8 @@ public record OwnClusterSpec(
                 nodeTimeoutMillis,
                 Optional.of(other).filter(settings -> !settings.equals(ExposureSettings.DEFAULT)),
                 requireTotp,
-                timeZone);
+                timeZone,
+                failover);
     }
 
     /** Returns a copy with another time zone. */
@@ -175,7 +182,33 @@ public record OwnClusterSpec(
                 nodeTimeoutMillis,
                 exposure,
                 requireTotp,
-                name);
+                name,
+                failover);
+    }
+
+    /** Returns a copy with other settings for leases and planned absences. */
+    public OwnClusterSpec withFailover(FailoverSettings other) {
+        return new OwnClusterSpec(
+                profileTitle,
+                supportUrl,
+                firewallPorts,
+                guestAllowedNetworks,
+                backups,
+                mail,
+                webhook,
+                address,
+                acme,
+                electionTimeoutMillis,
+                nodeTimeoutMillis,
+                exposure,
+                requireTotp,
+                timeZone,
+                Optional.of(other).filter(settings -> !settings.equals(FailoverSettings.DEFAULT)));
+    }
+
+    /** Returns the settings for leases and planned absences. */
+    public FailoverSettings failoverSettings() {
+        return failover.orElse(FailoverSettings.DEFAULT);
     }
 
     /** Returns the time zone of users' dates and resets. */
@@ -248,7 +281,8 @@ public record OwnClusterSpec(
                 nodeTimeoutMillis,
                 exposure,
                 requireTotp,
-                timeZone);
+                timeZone,
+                failover);
     }
 
     /** Returns the address that follows the active master. */

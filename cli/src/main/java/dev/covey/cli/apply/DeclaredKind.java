@@ -150,7 +150,10 @@ enum DeclaredKind {
                         "trustedProxies",
                         "guestAllowedNetworks",
                         "electionTimeoutMillis",
-                        "nodeTimeoutMillis");
+                        "nodeTimeoutMillis",
+                        "singletonLeaseMillis",
+                        "restartTimeoutMillis",
+                        "shutdownPolicy");
             default -> Set.of();
         };
     }
@@ -167,6 +170,7 @@ enum DeclaredKind {
             case "volume.node" -> List.of("/status/nodeName");
             case "volume.replicateTo" -> List.of("/replication/nodeName");
             case "volume.replicateEveryMinutes" -> List.of("/replication/everyMinutes");
+            case "volume.maxDataLossMinutes" -> List.of("/replication/maxDataLossMinutes");
             case "secret.generate" -> List.of("/generated");
             case "balancer.address" -> List.of("/balancer");
             case "repository.node" -> List.of("/nodeName");

@@ -296,6 +296,7 @@ public final class ClusterCommands {
             @Mixin GlobalOptions options,
             @Mixin ElasticOptions elastic,
             @Mixin ExposureOptions exposure,
+            @Mixin FailoverOptions failover,
             @Parameters(
                             paramLabel = "CLUSTER",
                             arity = "0..1",
@@ -341,6 +342,7 @@ public final class ClusterCommands {
         ObjectNode body = elastic.body(
                 "name", name, "profileTitle", profileTitle, "supportUrl", supportUrl, "timeZone", timeZone);
         exposure.addTo(body);
+        failover.addTo(body);
         if (guestNetworks != null) {
             guestNetworks.stream().filter(each -> !each.isEmpty()).forEach(body.putArray("guestAllowedNetworks")::add);
         }

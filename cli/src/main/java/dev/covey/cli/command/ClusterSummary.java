@@ -44,7 +44,10 @@ final class ClusterSummary {
                 Column.of("Trusted proxies", "trustedProxies"),
                 Column.of("Time zone", "timeZone"),
                 Column.of("Guests reach", "guestAllowedNetworks"),
-                Column.text("Timeouts", "election {electionTimeoutMillis} ms, node {nodeTimeoutMillis} ms"));
+                Column.text(
+                        "Timeouts",
+                        "election {electionTimeoutMillis} ms, node {nodeTimeoutMillis} ms, singleton lease {singletonLeaseMillis} ms, restart {restartTimeoutMillis} ms"),
+                Column.of("Shutdown policy", "shutdownPolicy"));
     }
 
     private static List<Column> elastic() {

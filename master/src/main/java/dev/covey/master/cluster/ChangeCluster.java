@@ -9,6 +9,7 @@ import dev.covey.master.platform.command.LabelPatch;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.ElasticClusterSpec;
+import dev.covey.model.FailoverSettings;
 import dev.covey.model.Kind;
 import dev.covey.model.LinkedClusterSpec;
 import dev.covey.model.OwnClusterSpec;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -40,30 +42,24 @@ public record ChangeCluster(
         Optional<Long> electionTimeoutMillis,
         Optional<Long> nodeTimeoutMillis,
         LabelPatch labels,
-        ExposureChange exposure)
+        ExposureChange exposure,
+        UnaryOperator<FailoverSettings> failover)
         implements Command {
 
-    private static final Map<String, Function<OwnClusterSpec, Object>> SETTINGS = Map.of(
-            "profileTitle",
-            OwnClusterSpec::profileTitle,
-            "supportUrl",
-            OwnClusterSpec::supportUrl,
-            "timeZone",
-            OwnClusterSpec::zone,
-            "guestAllowedNetworks",
-            OwnClusterSpec::guestAllowedNetworks,
-            "electionTimeoutMillis",
-            OwnClusterSpec::electionTimeoutMillis,
-            "nodeTimeoutMillis",
-            OwnClusterSpec::nodeTimeoutMillis,
-            "subscriptionUrls",
-            own -> own.exposureSettings().subscriptionUrls(),
-            "subscriptionPort",
-            own -> own.exposureSettings().subscriptionPort(),
-            "consoleNetworks",
-            own -> own.exposureSettings().consoleNetworks(),
-            "trustedProxies",
-            own -> own.exposureSettings().trustedProxies());
+    private static final Map<String, Function<OwnClusterSpec, Object>> SETTINGS = Map.ofEntries(
+            Map.entry("profileTitle", OwnClusterSpec::profileTitle),
+            Map.entry("supportUrl", OwnClusterSpec::supportUrl),
+            Map.entry("timeZone", OwnClusterSpec::zone),
+            Map.entry("guestAllowedNetworks", OwnClusterSpec::guestAllowedNetworks),
+            Map.entry("electionTimeoutMillis", OwnClusterSpec::electionTimeoutMillis),
+            Map.entry("nodeTimeoutMillis", OwnClusterSpec::nodeTimeoutMillis),
+            Map.entry("subscriptionUrls", own -> own.exposureSettings().subscriptionUrls()),
+            Map.entry("subscriptionPort", own -> own.exposureSettings().subscriptionPort()),
+            Map.entry("consoleNetworks", own -> own.exposureSettings().consoleNetworks()),
+            Map.entry("trustedProxies", own -> own.exposureSettings().trustedProxies()),
+            Map.entry("singletonLeaseMillis", own -> own.failoverSettings().singletonLeaseMillis()),
+            Map.entry("restartTimeoutMillis", own -> own.failoverSettings().restartTimeoutMillis()),
+            Map.entry("shutdownPolicy", own -> own.failoverSettings().shutdownPolicy()));
 
     @Override
     public Kind kind() {
@@ -89,6 +85,7 @@ public record ChangeCluster(
                                 electionTimeoutMillis.or(own::electionTimeoutMillis),
                                 nodeTimeoutMillis.or(own::nodeTimeoutMillis))
                         .withTimeZone(timeZone.or(own::timeZone))
+                        .withFailover(failover.apply(own.failoverSettings()))
                         .withExposure(exposure.applyTo(own.exposureSettings(), context.resources()));
             case LinkedClusterSpec _, ElasticClusterSpec _ -> was;
         };

@@ -17,6 +17,7 @@ import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.IntRange;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.kinds.KindEndpoints;
+import dev.covey.model.FailoverSettings;
 import dev.covey.model.Kind;
 import dev.covey.model.TokenScope;
 import java.util.Arrays;
@@ -103,7 +104,8 @@ public final class ClusterEndpoints {
                         body.subscriptionPort(),
                         body.consoleNetworks(),
                         body.trustedProxies(),
-                        ExposureChange.addressesOf(call, executor.reader().local())));
+                        ExposureChange.addressesOf(call, executor.reader().local())),
+                body::applyTo);
         return executor.change(call, change);
     }
 
@@ -133,6 +135,11 @@ public final class ClusterEndpoints {
      *     30000.
      * @param nodeTimeoutMillis How long a node may be silent before it is lost: 12000 to 300000. A slow node gets five
      *     times as long.
+     * @param singletonLeaseMillis How long a singleton keeps running while its worker reaches no master: 8000 to
+     *     300000. It starts elsewhere a few seconds later.
+     * @param restartTimeoutMillis How long a node may stay away after it has announced a restart or a shutdown: 30000
+     *     to 3600000.
+     * @param shutdownPolicy Whether singletons migrate before their worker reboots or powers off, or wait for it.
      * @param subscriptionUrls The only addresses that users are given, such as https://example.org/path. New links name
      *     the first. Empty for the masters' own address.
      * @param subscriptionPort A port that serves nothing but subscriptions, on masters and on the nodes that a
@@ -149,9 +156,20 @@ public final class ClusterEndpoints {
             Optional<List<String>> guestAllowedNetworks,
             Optional<Long> electionTimeoutMillis,
             Optional<Long> nodeTimeoutMillis,
+            Optional<Long> singletonLeaseMillis,
+            Optional<Long> restartTimeoutMillis,
+            Optional<FailoverSettings.ShutdownPolicy> shutdownPolicy,
             Optional<List<String>> subscriptionUrls,
             @IntRange(min = 0, max = 65_535) Optional<Integer> subscriptionPort,
             Optional<List<String>> consoleNetworks,
             Optional<List<String>> trustedProxies,
-            Map<String, Optional<String>> labels) {}
+            Map<String, Optional<String>> labels) {
+
+        FailoverSettings applyTo(FailoverSettings old) {
+            return new FailoverSettings(
+                    singletonLeaseMillis.orElse(old.singletonLeaseMillis()),
+                    restartTimeoutMillis.orElse(old.restartTimeoutMillis()),
+                    shutdownPolicy.orElse(old.shutdownPolicy()));
+        }
+    }
 }

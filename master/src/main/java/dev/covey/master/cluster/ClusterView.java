@@ -21,6 +21,7 @@ import dev.covey.model.ClusterStatus;
 import dev.covey.model.ClusterTombstone;
 import dev.covey.model.ElasticClusterSpec;
 import dev.covey.model.ExposureSettings;
+import dev.covey.model.FailoverSettings;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.LinkedClusterSpec;
@@ -44,6 +45,11 @@ import java.util.Optional;
  *     30000.
  * @param nodeTimeoutMillis How long a node may be silent before it is lost: 12000 to 300000. A slow node gets five
  *     times as long.
+ * @param singletonLeaseMillis How long a singleton keeps running while its worker reaches no master: 8000 to 300000. It
+ *     starts elsewhere a few seconds later.
+ * @param restartTimeoutMillis How long a node may stay away after it has announced a restart or a shutdown: 30000 to
+ *     3600000.
+ * @param shutdownPolicy Whether singletons migrate before their worker reboots or powers off, or wait for it.
  * @param subscriptionUrls The only addresses that users are given, such as https://example.org/path. New links name the
  *     first. Empty for the masters' own address.
  * @param subscriptionPort A port that serves nothing but subscriptions, on masters and on the nodes that a subscription
@@ -60,6 +66,9 @@ public record ClusterView(
         @OmittedIfEmpty Optional<List<String>> guestAllowedNetworks,
         @OmittedIfEmpty Optional<Long> electionTimeoutMillis,
         @OmittedIfEmpty Optional<Long> nodeTimeoutMillis,
+        @OmittedIfEmpty Optional<Long> singletonLeaseMillis,
+        @OmittedIfEmpty Optional<Long> restartTimeoutMillis,
+        @OmittedIfEmpty Optional<FailoverSettings.ShutdownPolicy> shutdownPolicy,
         @OmittedIfEmpty Optional<List<String>> subscriptionUrls,
         @OmittedIfEmpty Optional<Integer> subscriptionPort,
         @OmittedIfEmpty Optional<List<String>> consoleNetworks,
@@ -131,6 +140,9 @@ public record ClusterView(
                 Optional.of(settings.guestAllowedNetworks().orElse(List.of())).filter(_ -> self),
                 Optional.of(settings.electionTimeout().toMillis()).filter(_ -> self),
                 Optional.of(settings.nodeTimeout().toMillis()).filter(_ -> self),
+                Optional.of(settings.failoverSettings().singletonLeaseMillis()).filter(_ -> self),
+                Optional.of(settings.failoverSettings().restartTimeoutMillis()).filter(_ -> self),
+                Optional.of(settings.failoverSettings().shutdownPolicy()).filter(_ -> self),
                 exposure.map(ExposureSettings::subscriptionUrls),
                 exposure.map(ExposureSettings::subscriptionPort),
                 exposure.map(ExposureSettings::consoleNetworks),

@@ -32,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import tools.jackson.databind.node.ObjectNode;
 
 /** REST endpoints for creating, updating and deleting linked and elastic clusters. */
@@ -167,7 +168,8 @@ public final class FleetEndpoints {
                 Optional.empty(),
                 Optional.empty(),
                 new LabelPatch(body.labels()),
-                ExposureChange.NONE);
+                ExposureChange.NONE,
+                UnaryOperator.identity());
         return executor.change(call, change);
     }
 

@@ -3,6 +3,7 @@ package dev.covey.runtime.resource;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.ExposureSettings;
+import dev.covey.model.FailoverSettings;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.OwnClusterSpec;
@@ -134,5 +135,10 @@ public final class Resources {
         String why = "The cluster is still being created. Try again.";
         return ownCluster()
                 .orElseThrow(() -> new ProblemException(new Problem.Unavailable(why, Duration.ofSeconds(1))));
+    }
+
+    /** Returns the cluster's settings for leases and planned absences. */
+    public FailoverSettings failoverSettings() {
+        return ownCluster().map(cluster -> cluster.spec().failoverSettings()).orElse(FailoverSettings.DEFAULT);
     }
 }

@@ -192,7 +192,8 @@ public final class ScriptCommandParser {
                 Optional.empty(),
                 Optional.empty(),
                 LabelPatch.UNCHANGED,
-                ExposureChange.NONE);
+                ExposureChange.NONE,
+                settings -> settings);
     }
 
     private static ObjectNode user(ScriptLine line) {
