@@ -7,6 +7,7 @@ import dev.covey.agent.guests.instances.InstanceReconciler;
 import dev.covey.agent.guests.instances.UnassignedGrace;
 import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.report.StatusReporter;
+import dev.covey.model.ProblemException;
 import dev.covey.runtime.task.StepLoop;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.ItemStatus;
@@ -26,6 +27,8 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Creates, grows and deletes the copies of volumes that this worker's assignments name. The work runs in the
@@ -39,9 +42,13 @@ public final class VolumeReconciler implements StepLoop.Step {
     /** The key prefix of the replicas that this worker keeps. */
     public static final String REPLICA_PREFIX = "replica/";
 
+    private static final Logger LOG = LoggerFactory.getLogger(VolumeReconciler.class);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
     private static final Duration IDLE = Duration.ofSeconds(30);
+
+    /** How often the record of a volume that is in use gets the present time. */
+    private static final Duration DATE_INTERVAL = Duration.ofMinutes(1);
 
     private final DesiredState desired;
     private final VolumeStore store;
@@ -55,6 +62,7 @@ public final class VolumeReconciler implements StepLoop.Step {
     private final Set<String> deleted = ConcurrentHashMap.newKeySet();
     private final Map<String, String> deletionFailures = new ConcurrentHashMap<>();
     private final Map<String, Long> lastAttempt = new HashMap<>();
+    private final Map<String, Long> lastDated = new HashMap<>();
     private volatile Runnable listener = () -> {};
 
     /** Creates a reconciler that deletes only what {@code history} and {@code grace} allow. */
@@ -95,9 +103,16 @@ public final class VolumeReconciler implements StepLoop.Step {
         List<String> warnings = new ArrayList<>(deletionFailures.values());
         try {
             history.recordAssigned(wanted.keySet(), section.incarnation());
+            CopyIdentities.assigned(section)
+                    .forEach((copy, identity) ->
+                            store.records(copy).updateIdentity(old -> CopyIdentities.updated(old, identity)));
             wanted.values().forEach(volume -> reconcile(volume, now));
             deleteUnassigned(wanted.keySet(), section.incarnation(), now, warnings);
-        } catch (IOException e) {
+            dateOpenVolumes(now);
+            report.copies(history.known().stream()
+                    .flatMap(copy -> store.records(copy).identity().getCopiesList().stream())
+                    .toList());
+        } catch (IOException | ProblemException e) {
             warnings.add("Disk error on this worker: " + e.getMessage());
         }
         if (!history.known().isEmpty()) {
@@ -118,9 +133,7 @@ public final class VolumeReconciler implements StepLoop.Step {
 
     private void reconcile(VolumeItem volume, long now) {
         String copy = volume.getCopy();
-        if (volume.getPrimaryNode().isEmpty()) {
-            store.records(copy).promote();
-        }
+
         boolean done = volume.getDelete()
                 ? deleted.contains(copy)
                 : store.isReady(volume) && store.failure(volume).isEmpty();
@@ -143,6 +156,28 @@ public final class VolumeReconciler implements StepLoop.Step {
                     }
                 },
                 () -> store.isReady(volume) || store.failure(volume).isPresent() || deleted.contains(copy));
+    }
+
+    private void dateOpenVolumes(long now) {
+        for (Item item : desired.withPrefix(PREFIX).items().values()) {
+            VolumeItem volume = item.getVolume();
+            if (store.isReady(volume)
+                    && now - lastDated.getOrDefault(volume.getCopy(), now - DATE_INTERVAL.toNanos())
+                            >= DATE_INTERVAL.toNanos()) {
+                lastDated.put(volume.getCopy(), now);
+                inBackground(volume.getCopy(), () -> dateIfOpen(volume), () -> false);
+            }
+        }
+    }
+
+    private void dateIfOpen(VolumeItem volume) {
+        try {
+            if (store.isOpen(volume)) {
+                store.records(volume.getCopy()).dated(replicator.clusterMillis());
+            }
+        } catch (IOException | ProblemException e) {
+            LOG.debug("cannot date volume {}: {}", volume.getName(), e.toString());
+        }
     }
 
     private void inBackground(String copy, Runnable work, BooleanSupplier changed) {
@@ -193,6 +228,7 @@ public final class VolumeReconciler implements StepLoop.Step {
         history.keepOnly(remaining);
         deleted.retainAll(wanted);
         lastAttempt.keySet().retainAll(wanted);
+        lastDated.keySet().retainAll(wanted);
         remaining.removeAll(wanted);
         List<String> forgotten = remaining.stream()
                 .filter(copy -> !history.wasDeleted(copy, incarnation))
@@ -200,10 +236,17 @@ public final class VolumeReconciler implements StepLoop.Step {
         if (!forgotten.isEmpty() && incarnation > 0) {
             warnings.add(
                     "The cluster was restored and has no record of these disks on this worker: %s. See docs/guests.md#after-a-restore-of-the-cluster."
-                            .formatted(String.join(", ", forgotten)));
+                            .formatted(forgotten.stream().map(this::describe).collect(Collectors.joining(", "))));
         }
         forgotten.forEach(remaining::remove);
         grace.expired(remaining, now).forEach(copy -> inBackground(copy, () -> delete(copy, false), () -> false));
+    }
+
+    private String describe(String copy) {
+        return store.records(copy).identity().getCopiesList().stream()
+                .findFirst()
+                .map(CopyIdentities::describe)
+                .orElse(copy);
     }
 
     private ItemStatus status(Item item) {
@@ -225,7 +268,7 @@ public final class VolumeReconciler implements StepLoop.Step {
                     .build();
         }
         if (!volume.getPrimaryNode().isEmpty()) {
-            status.setReplicatedMillis(store.records(volume.getCopy()).replicatedMillis());
+            status.setReplicatedMillis(store.records(volume.getCopy()).dataMillis());
         }
         return status.setState(ItemStatus.State.ACTIVE)
                 .setWhy(replicator.failure(volume))

@@ -1,8 +1,11 @@
 package dev.covey.agent.guests.volumes;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import dev.covey.model.disk.DurableFiles;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.wire.v1.PoolItem;
+import dev.covey.wire.v1.VolumeCopies;
+import dev.covey.wire.v1.VolumeCopy;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -11,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * The small files that a worker keeps about one copy of a volume, outside its pool. They make rollbacks and replica
@@ -35,26 +39,45 @@ record VolumeRecords(Path directory) {
         return bytes.isEmpty() ? Optional.empty() : Optional.of(PoolItem.parseFrom(bytes.get()));
     }
 
-    /** Returns the cluster time of a replica's data in milliseconds; 0 while it has none. */
-    long replicatedMillis() {
-        return SecretFile.readText(directory.resolve("replicated"), MAX_RECORD_BYTES)
-                .map(Long::parseLong)
-                .orElse(0L);
-    }
-
-    void replicated(long millis) {
-        SecretFile.write(directory.resolve("replicated"), String.valueOf(millis));
-    }
-
-    /** Records that a replica has become the volume. It then never takes an update again. */
-    void promote() {
-        if (Files.exists(directory.resolve("replicated")) && !isPromoted()) {
-            SecretFile.write(directory.resolve("promoted"), "");
+    /**
+     * Returns which volume the copy is and how new it is; see {@link CopyIdentities}. A damaged record says nothing.
+     */
+    VolumeCopies identity() {
+        try {
+            return VolumeCopies.parseFrom(SecretFile.read(directory.resolve("identity"), MAX_RECORD_BYTES)
+                    .orElse(new byte[0]));
+        } catch (InvalidProtocolBufferException _) {
+            return VolumeCopies.getDefaultInstance();
         }
     }
 
+    /** Changes the copy's identity durably. Any thread may call it. */
+    void updateIdentity(UnaryOperator<VolumeCopies> change) {
+        synchronized (VolumeRecords.class) {
+            VolumeCopies old = identity();
+            VolumeCopies next = change.apply(old);
+            if (!next.equals(old)) {
+                SecretFile.ensurePrivateDirectory(directory);
+                SecretFile.write(directory.resolve("identity"), next.toByteArray());
+            }
+        }
+    }
+
+    /** Returns the cluster time at which the data was last known to be current, in milliseconds; 0 if it never was. */
+    long dataMillis() {
+        return identity().getCopiesList().stream()
+                .mapToLong(VolumeCopy::getDataMillis)
+                .findFirst()
+                .orElse(0);
+    }
+
+    void dated(long millis) {
+        updateIdentity(old -> CopyIdentities.dated(old, millis));
+    }
+
+    /** Returns whether the copy is or was the volume itself. It then never takes a replica's update again. */
     boolean isPromoted() {
-        return Files.exists(directory.resolve("promoted"));
+        return identity().getCopiesList().stream().anyMatch(entry -> entry.getRole() != VolumeCopy.Role.REPLICA);
     }
 
     Path firmwareVariables() {

@@ -71,10 +71,7 @@ public final class VolumeReplicator {
 
     /** Starts the replications that are due. */
     void sendDue(long now) {
-        List<VolumeItem> replicated = desired.withPrefix(VolumeReconciler.PREFIX).items().values().stream()
-                .map(Item::getVolume)
-                .filter(volume -> volume.hasReplication() && store.isReady(volume))
-                .toList();
+        List<VolumeItem> replicated = replicated();
         Set<Schedule> schedules = replicated.stream().map(Schedule::of).collect(Collectors.toSet());
         due.keySet().retainAll(schedules);
         failures.keySet().retainAll(schedules);
@@ -89,6 +86,42 @@ public final class VolumeReplicator {
                     }
                 });
             }
+        }
+    }
+
+    /** Returns the cluster time in milliseconds, by which copies are dated. */
+    long clusterMillis() {
+        return clusterMillis.getAsLong();
+    }
+
+    private List<VolumeItem> replicated() {
+        return desired.withPrefix(VolumeReconciler.PREFIX).items().values().stream()
+                .map(Item::getVolume)
+                .filter(volume -> volume.hasReplication() && store.isReady(volume))
+                .toList();
+    }
+
+    /**
+     * Updates all replicas side by side, and blocks for at most {@code timeout}. A worker does this after it has shut
+     * its instances down, so that a failover loses nothing if the worker never returns.
+     */
+    public void sendAll(Duration timeout) {
+        long start = client.clock().nanos();
+        Set<VolumeItem> left = ConcurrentHashMap.newKeySet();
+        for (VolumeItem volume : replicated()) {
+            left.add(volume);
+            tasks.executeHeavy(() -> {
+                try {
+                    send(volume);
+                } catch (IOException e) {
+                    LOG.warn("cannot replicate volume {}: {}", volume.getName(), e.toString());
+                } finally {
+                    left.remove(volume);
+                }
+            });
+        }
+        while (!left.isEmpty() && client.clock().since(start).compareTo(timeout) < 0) {
+            TaskRunner.pause(Duration.ofMillis(100));
         }
     }
 
@@ -153,13 +186,13 @@ public final class VolumeReplicator {
             long bytes = BlockSync.acceptSize(channel, replica.getSize(), replica.getSize());
             channel.readTimeout(STALL_TIMEOUT);
             VolumeRecords records = store.records(replica.getCopy());
-            if (records.replicatedMillis() == 0) {
+            if (records.dataMillis() == 0) {
                 BlockSync.receive(store.path(replica), bytes, channel);
             } else {
                 receiveUpdate(node, replica, channel);
             }
             store.saveFirmwareVariables(replica, request.getFirmwareVariables().toByteArray());
-            records.replicated(Math.max(1, dataFrom));
+            records.dated(Math.max(1, dataFrom));
             channel.reply("");
         } finally {
             receiving.remove(replica.getCopy());

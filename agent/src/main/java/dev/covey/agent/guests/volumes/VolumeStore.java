@@ -231,6 +231,9 @@ public final class VolumeStore {
             if (failure.isPresent()) {
                 throw new InstanceException("Volume '%s': %s".formatted(volume.getName(), failure.get()));
             }
+            if (!volume.getHold().isEmpty()) {
+                return Optional.of(volume.getHold());
+            }
             // Once it has data, the masters must know that it exists, or they could create it anew.
             boolean known = !volume.getCreate() || volume.getEphemeral();
             if (!known || !isReady(volume) || isBusy(volume)) {
@@ -289,7 +292,7 @@ public final class VolumeStore {
             throw new IOException(
                     "Its data is missing from %s. Covey never replaces it with an empty disk.".formatted(path(volume)));
         }
-        SecretFile.delete(records(volume.getCopy()).directory().resolve("replicated"));
+        records(volume.getCopy()).dated(0);
         if (volume.getImage().isEmpty()) {
             backend(volume).create(volume.getCopy(), volume.getSize(), _ -> {});
             return true;

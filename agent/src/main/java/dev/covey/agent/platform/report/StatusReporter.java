@@ -1,10 +1,13 @@
 package dev.covey.agent.platform.report;
 
 import dev.covey.model.HostAlert;
+import dev.covey.wire.v1.AbsenceKind;
 import dev.covey.wire.v1.Alert;
 import dev.covey.wire.v1.Capacity;
 import dev.covey.wire.v1.ItemStatus;
 import dev.covey.wire.v1.StatusReport;
+import dev.covey.wire.v1.VolumeCopies;
+import dev.covey.wire.v1.VolumeCopy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +23,9 @@ public final class StatusReporter {
     private final Map<String, List<String>> warnings = new TreeMap<>();
     private final Map<String, List<HostAlert>> alerts = new TreeMap<>();
     private @Nullable Capacity capacity;
+    private @Nullable List<VolumeCopy> copies;
+    private AbsenceKind absence = AbsenceKind.NO_ABSENCE;
+    private Optional<String> whyNotLeave = Optional.empty();
     private long seq;
     private long acknowledged;
     private Runnable listener = () -> {};
@@ -53,6 +59,18 @@ public final class StatusReporter {
         listener.run();
     }
 
+    /** Sets the copies of volumes that the node has. */
+    public void copies(List<VolumeCopy> now) {
+        synchronized (this) {
+            if (now.equals(copies)) {
+                return;
+            }
+            copies = List.copyOf(now);
+            seq++;
+        }
+        listener.run();
+    }
+
     /** Replaces the warnings of one source. */
     public void warnings(String source, List<String> now) {
         synchronized (this) {
@@ -80,6 +98,33 @@ public final class StatusReporter {
         listener.run();
     }
 
+    /** Announces a planned absence. It holds for the rest of this agent's life, unless another one replaces it. */
+    public void announce(AbsenceKind kind) {
+        synchronized (this) {
+            absence = kind;
+            whyNotLeave = Optional.of("the masters to record its absence");
+            seq++;
+        }
+        listener.run();
+    }
+
+    /** Takes a master's answer to a heartbeat: the absence that it knows of, and what the node should wait for. */
+    public synchronized void absenceAnswered(AbsenceKind recorded, List<String> leaveAfter) {
+        if (absence != AbsenceKind.NO_ABSENCE && recorded == absence) {
+            whyNotLeave = leaveAfter.stream().findFirst();
+        }
+    }
+
+    /** Returns what a node that has announced its absence still waits for; empty if it may leave. */
+    public synchronized Optional<String> whyNotLeave() {
+        return whyNotLeave;
+    }
+
+    /** Returns whether this node has announced that its machine reboots or powers off. */
+    public synchronized boolean isMachineStopping() {
+        return absence == AbsenceKind.EVACUATION || absence == AbsenceKind.SHUTDOWN;
+    }
+
     /** Returns whether any source has an alert with this cause. */
     public synchronized boolean hasAlert(HostAlert.Cause cause) {
         return !alerts.isEmpty()
@@ -88,7 +133,7 @@ public final class StatusReporter {
 
     /** Returns the current report. */
     public synchronized StatusReport current() {
-        StatusReport.Builder report = StatusReport.newBuilder().setSeq(seq);
+        StatusReport.Builder report = StatusReport.newBuilder().setSeq(seq).setAbsence(absence);
         items.values().forEach(statuses -> report.addAllItems(statuses.values()));
         warnings.values().forEach(report::addAllWarnings);
         alerts.values().stream()
@@ -97,6 +142,9 @@ public final class StatusReporter {
                         Alert.newBuilder().setKind(alert.cause().code()).setText(alert.text())));
         if (capacity != null) {
             report.setCapacity(capacity);
+        }
+        if (copies != null) {
+            report.setCopies(VolumeCopies.newBuilder().addAllCopies(copies));
         }
         return report.build();
     }

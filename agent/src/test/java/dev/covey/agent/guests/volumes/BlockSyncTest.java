@@ -16,6 +16,7 @@ import dev.covey.runtime.time.Clock;
 import dev.covey.wire.SetHash;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.TransferRequest;
+import dev.covey.wire.v1.VolumeCopy;
 import dev.covey.wire.v1.VolumeItem;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -193,6 +194,7 @@ final class BlockSyncTest {
         Path first = disk("first", 1, 68);
         Path second = disk("second", 2, 69);
         Path replica = store.path(item.getVolume());
+        identify(store, VolumeCopy.Role.REPLICA);
         send(first, (_, _) -> {}, primary);
         assertThat(store.firmwareVariables(item.getVolume()))
                 .asString(StandardCharsets.UTF_8)
@@ -216,11 +218,20 @@ final class BlockSyncTest {
         send(second, (_, _) -> {}, primary);
         assertThat(Files.mismatch(second, replica)).isEqualTo(-1);
 
-        assertThatThrownBy(() -> send(first, (_, _) -> store.records("v-0").promote(), primary))
+        assertThatThrownBy(() -> send(first, (_, _) -> identify(store, VolumeCopy.Role.PRIMARY), primary))
                 .hasMessageContaining("from a failover");
         assertThat(Files.mismatch(second, replica))
                 .as("after a failover during an update")
                 .isEqualTo(-1);
+    }
+
+    private static void identify(VolumeStore store, VolumeCopy.Role role) {
+        VolumeCopy identity = VolumeCopy.newBuilder()
+                .setCopy("v-0")
+                .setVolume("v")
+                .setRole(role)
+                .build();
+        store.records("v-0").updateIdentity(old -> CopyIdentities.updated(old, identity));
     }
 
     @Test
