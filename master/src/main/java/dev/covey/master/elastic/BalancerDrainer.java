@@ -8,6 +8,7 @@ import dev.covey.model.NoStatus;
 import dev.covey.model.NodePurpose;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
+import dev.covey.model.PlannedAbsence;
 import dev.covey.model.ReportedState;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
@@ -34,7 +35,11 @@ record BalancerDrainer(Resources resources, Instant time) {
     /** Whether a load balancer is in service and has a healthy instance to send requests to. */
     boolean takesRequests(Resource<LoadBalancerSpec, NoStatus> balancer) {
         return balancer.spec().drain().isEmpty()
-                && isReady(resources, balancer.spec().node())
+                && resources
+                        .get(Type.NODE, balancer.spec().node())
+                        .flatMap(Resource::status)
+                        .filter(NodeStatus::takesTraffic)
+                        .isPresent()
                 && observed(balancer).filter(ObservedBalancer::hasHealthyMember).isPresent();
     }
 
@@ -92,12 +97,12 @@ record BalancerDrainer(Resources resources, Instant time) {
 
     /** Whether one that is not chosen can be deleted, because it is not waiting for its worker. */
     boolean isObsolete(LoadBalancerSpec balancer) {
-        Optional<NodeSpec> node = resources.get(Type.NODE, balancer.node()).map(Resource::spec);
+        Optional<Resource<NodeSpec, NodeStatus>> node = resources.get(Type.NODE, balancer.node());
         if (node.isEmpty()) {
             return true;
         }
-        boolean mayReturn = node.get().serves(NodePurpose.BALANCER)
-                && (node.get().availability() != NodeSpec.Availability.ACTIVE || !isReady(resources, balancer.node()));
+        boolean mayReturn = node.get().spec().serves(NodePurpose.BALANCER)
+                && (!LoadBalancerPlacer.isInService(node.get()) || !isReady(resources, balancer.node()));
         return balancer.isIn(Phase.STOPPED) && !mayReturn;
     }
 
@@ -126,11 +131,13 @@ record BalancerDrainer(Resources resources, Instant time) {
         return finished;
     }
 
+    /** Whether a worker's agent carries out orders, as it still does while it waits to shut down. */
     static boolean isReady(Resources resources, String node) {
         return resources
                 .get(Type.NODE, node)
                 .flatMap(Resource::status)
-                .filter(status -> status.state() == NodeStatus.State.READY)
+                .filter(status -> status.state() == NodeStatus.State.READY
+                        || status.absence().equals(Optional.of(PlannedAbsence.EVACUATION)))
                 .isPresent();
     }
 

@@ -15,7 +15,7 @@ public enum ElasticWorkload implements WorkloadKind {
             "Elastic instance",
             new WorkloadOutcomes(
                     "Keeps serving.",
-                    "Is shut down. It starts again with the node, or is replaced if the node stays away.",
+                    "Is replaced on another worker first, if that takes less than 45 s. If no worker fits, it starts again with the node.",
                     "Is replaced on another worker first, and then finishes its requests.",
                     "Prevents the removal until a drain has replaced it. On a compromised node, it is replaced.",
                     "Is replaced on another worker.",
@@ -24,7 +24,7 @@ public enum ElasticWorkload implements WorkloadKind {
             "Load balancer",
             new WorkloadOutcomes(
                     "Keeps serving.",
-                    "Stops until the node is back. Its floating address moves to another load balancer.",
+                    "Leaves DNS and hands its floating address over first. Another worker takes its place until the node is back.",
                     "Is replaced on another worker first, and then finishes its requests.",
                     "Is replaced on another worker, without waiting for its requests. Drain the node first.",
                     "Is replaced on another worker. Its floating address moves at once.",

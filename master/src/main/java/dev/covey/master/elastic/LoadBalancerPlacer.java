@@ -76,12 +76,14 @@ final class LoadBalancerPlacer {
         return Stream.concat(usable.stream(), required).distinct().toList();
     }
 
-    private static boolean isInService(Resource<NodeSpec, NodeStatus> node) {
-        return node.spec().serves(NodePurpose.BALANCER) && node.spec().availability() == NodeSpec.Availability.ACTIVE;
+    static boolean isInService(Resource<NodeSpec, NodeStatus> node) {
+        return node.spec().serves(NodePurpose.BALANCER)
+                && node.spec().availability() == NodeSpec.Availability.ACTIVE
+                && node.status().filter(NodeStatus::stopsMachine).isEmpty();
     }
 
     private boolean serves(Resource<NodeSpec, NodeStatus> node) {
-        return node.status().filter(s -> s.state() == NodeStatus.State.READY).isPresent()
+        return node.status().filter(NodeStatus::takesTraffic).isPresent()
                 && ObservedNode.of(resources.view(), node.id())
                         .capacity()
                         .filter(ObservedNode.Capacity::balancer)

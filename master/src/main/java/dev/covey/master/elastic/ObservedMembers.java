@@ -165,7 +165,8 @@ record ObservedMembers(String cluster, Resources resources, OwnedResources all, 
     private boolean isDisplaced(Resource<InstanceSpec, InstanceStatus> instance) {
         return instance.status()
                 .flatMap(status -> resources.get(Type.NODE, status.node()))
-                .filter(node -> node.spec().availability() != NodeSpec.Availability.ACTIVE)
+                .filter(node -> node.spec().availability() != NodeSpec.Availability.ACTIVE
+                        || node.status().filter(NodeStatus::stopsMachine).isPresent())
                 .isPresent();
     }
 

@@ -120,7 +120,8 @@ public final class InboundStatusController implements Controller {
                     seen));
         }
         String name = "Hop %d ('%s'): ".formatted(hop.number(), node.get().name());
-        if (node.get().spec().availability() != NodeSpec.Availability.ACTIVE) {
+        if (node.get().spec().availability() != NodeSpec.Availability.ACTIVE
+                || node.get().status().filter(NodeStatus::stopsMachine).isPresent()) {
             return Optional.of(unavailable(Reason.HOP_DRAINED, name + "Its worker is out of service.", seen));
         }
         InboundStatus own = evaluate(
@@ -185,6 +186,10 @@ public final class InboundStatusController implements Controller {
                     ? unavailable(
                             Reason.NO_DATA, "No data from server: its agent is silent, but probes get through.", seen)
                     : unavailable(Reason.SERVER_UNAVAILABLE, "Server unavailable.", seen);
+        }
+        if (worker == NodeStatus.State.RESTARTING
+                && !node.get().status().orElseThrow().takesTraffic()) {
+            return unavailable(Reason.SERVER_UNAVAILABLE, "Its worker is restarting.", seen);
         }
         if (observed.isEmpty()) {
             return new InboundStatus(State.PENDING, "Its worker has not applied it yet.", 0);

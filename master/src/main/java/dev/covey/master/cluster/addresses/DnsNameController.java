@@ -155,7 +155,7 @@ public final class DnsNameController implements Controller {
     }
 
     private static boolean isReady(NodeStatus status) {
-        return status.state() == NodeStatus.State.READY;
+        return status.takesTraffic();
     }
 
     /** Returns the node's public IP address, or else its link's. Host names cannot be published. */

@@ -91,7 +91,7 @@ record ZoneRecords(Resources resources, Optional<String> active) {
     }
 
     private static boolean isReady(Resource<NodeSpec, NodeStatus> node) {
-        return node.status().filter(s -> s.state() == NodeStatus.State.READY).isPresent();
+        return node.status().filter(NodeStatus::takesTraffic).isPresent();
     }
 
     /** Returns the node's public IP address, or else a link's. Host names cannot be served. */

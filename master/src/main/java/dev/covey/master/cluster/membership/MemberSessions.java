@@ -6,17 +6,24 @@ import dev.covey.master.platform.dispatch.DispatchFeature;
 import dev.covey.master.platform.dispatch.ReportAlarms;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.PlannedAbsence;
+import dev.covey.model.Resource;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreRow;
+import dev.covey.wire.v1.AbsenceKind;
 import dev.covey.wire.v1.Capacity;
 import dev.covey.wire.v1.FromAgent;
+import dev.covey.wire.v1.Heartbeat;
+import dev.covey.wire.v1.HeartbeatSeen;
 import dev.covey.wire.v1.Register;
 import dev.covey.wire.v1.StatusReport;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Tells each node its role, and stores what it reports about itself. For the dispatcher's thread. */
 public final class MemberSessions implements DispatchFeature {
@@ -70,7 +77,12 @@ public final class MemberSessions implements DispatchFeature {
         session.setAlerts(before.alerts());
         registration(session).version = register.getVersion();
         context.reports()
-                .write(new ObservedNode(register.getVersion(), before.warnings(), before.capacity(), before.alerts())
+                .write(new ObservedNode(
+                                register.getVersion(),
+                                before.warnings(),
+                                before.capacity(),
+                                before.alerts(),
+                                before.absence())
                         .put(session.node()));
     }
 
@@ -89,8 +101,27 @@ public final class MemberSessions implements DispatchFeature {
         }
         context.reports()
                 .write(new ObservedNode(
-                                registration(session).version, report.getWarningsList(), capacity, session.alerts())
+                                registration(session).version,
+                                report.getWarningsList(),
+                                capacity,
+                                session.alerts(),
+                                absence(report))
                         .put(session.node()));
+    }
+
+    private static Optional<PlannedAbsence> absence(StatusReport report) {
+        return Stream.of(PlannedAbsence.values())
+                .filter(each -> each.name().equals(report.getAbsence().name()))
+                .findFirst();
+    }
+
+    /** Confirms an announcement once the node's status shows it, because that is what controllers act on. */
+    @Override
+    public void answer(AgentSession session, Heartbeat heartbeat, HeartbeatSeen.Builder answer) {
+        context.member(session.node())
+                .flatMap(Resource::status)
+                .flatMap(NodeStatus::absence)
+                .ifPresent(absence -> answer.setAbsence(AbsenceKind.valueOf(absence.name())));
     }
 
     @Override

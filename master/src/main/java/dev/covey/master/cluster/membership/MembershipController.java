@@ -10,6 +10,7 @@ import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.NodeStatus.State;
 import dev.covey.model.OwnClusterSpec;
+import dev.covey.model.PlannedAbsence;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.json.EnumNames;
@@ -119,12 +120,16 @@ public final class MembershipController implements Controller {
     private NodeCondition condition(String node, ReconcileContext context) {
         QuorumView group = quorum.get();
         Optional<Long> heard = liveness.lastHeard(node);
+        ObservedNode observed = ObservedNode.of(context.view(), node);
         return new NodeCondition(
                 node,
                 heard.isPresent(),
                 Duration.ofNanos(context.nanos() - heard.orElse(liveness.since())),
                 liveness.isLate(node),
-                ObservedNode.of(context.view(), node).alerts(),
+                observed.alerts(),
+                observed.absence()
+                        .map(_ ->
+                                context.untrackedResources().failoverSettings().restartTimeout()),
                 group,
                 ObservedNode.of(context.untrackedView(), group.self()).alerts().stream()
                         .anyMatch(alert -> alert.cause() == HostAlert.Cause.CPU_STARVED));
@@ -170,14 +175,34 @@ public final class MembershipController implements Controller {
             case JOINING -> waiting(condition);
             case READY ->
                 condition.slowness(before.flatMap(NodeStatus::slowness).orElse(""), nodeTimeout);
-            case LOST ->
-                same
-                        ? before.get().why()
-                        : "Its agent has not been heard from for %d seconds."
-                                .formatted(condition.silence().toSeconds());
+            case RESTARTING -> describe(observed.absence().orElseThrow());
+            case LOST -> same ? before.get().why() : whyLost(condition);
             case REMOVED -> "";
         };
-        return new NodeStatus(now, since, why, observed.version(), warnings);
+        return new NodeStatus(
+                now,
+                since,
+                why,
+                observed.version(),
+                warnings,
+                observed.absence().filter(_ -> now == State.RESTARTING));
+    }
+
+    private static String describe(PlannedAbsence absence) {
+        return switch (absence) {
+            case AGENT_RESTART -> "Its agent was stopped or restarted. Its workloads keep running.";
+            case AGENT_STOP ->
+                "Its agent was stopped with its inbounds and load balancers. Its instances keep running.";
+            case EVACUATION -> "Its machine is about to reboot or power off.";
+            case SHUTDOWN -> "Its machine reboots or powers off.";
+        };
+    }
+
+    private static String whyLost(NodeCondition condition) {
+        return (condition.restartTimeout().isPresent()
+                        ? "It announced a restart, but has not returned within %d seconds."
+                        : "Its agent has not been heard from for %d seconds.")
+                .formatted(condition.silence().toSeconds());
     }
 
     private static String waiting(NodeCondition condition) {
@@ -229,6 +254,9 @@ public final class MembershipController implements Controller {
         if (changed && now.state() == State.LOST) {
             String text = "Node '%s' is lost. %s".formatted(node.name(), now.why());
             context.event(builder, new EventSpec(Severity.ALARM, "node_lost", subject, text));
+        } else if (changed && now.state() == State.RESTARTING) {
+            String text = "Node '%s' is restarting. %s".formatted(node.name(), now.why());
+            context.event(builder, new EventSpec(Severity.NOTICE, "node_restarting", subject, text));
         } else if (now.slowness().isPresent() && slownessChanged) {
             String text = "Node '%s' is slow. %s".formatted(node.name(), now.why());
             context.event(builder, new EventSpec(Severity.WARNING, "node_slow", subject, text));

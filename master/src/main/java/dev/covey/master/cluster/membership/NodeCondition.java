@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
  * @param silence time since its last heartbeat, or since the term began
  * @param late whether its heartbeats have recently been late
  * @param alerts what it reported last
+ * @param restartTimeout how long it may be silent after announcing an absence; empty if it has announced none
  * @param masterIsSlow whether the active master is short of processor time
  */
 record NodeCondition(
@@ -26,6 +27,7 @@ record NodeCondition(
         Duration silence,
         boolean late,
         List<HostAlert> alerts,
+        Optional<Duration> restartTimeout,
         QuorumView quorum,
         boolean masterIsSlow) {
 
@@ -38,7 +40,7 @@ record NodeCondition(
                 && (quorum.members().isEmpty() || quorum.tolerance(_ -> "").quorate());
     }
 
-    /** Returns how long the node may be silent, which is longer if it is known to be slow. */
+    /** Returns how long the node may be silent, which is longer if it is known to be slow or to restart. */
     Duration timeout(Duration nodeTimeout) {
         boolean slow = late
                 || !measured().isEmpty()
@@ -46,22 +48,23 @@ record NodeCondition(
                 || quorum.member(node)
                         .filter(member -> member.health() != MemberHealth.UNREACHABLE)
                         .isPresent();
-        return nodeTimeout.multipliedBy(slow ? OwnClusterSpec.SLOW_NODE_FACTOR : 1);
+        return restartTimeout.orElse(nodeTimeout.multipliedBy(slow ? OwnClusterSpec.SLOW_NODE_FACTOR : 1));
     }
 
     State state(State before, Duration nodeTimeout) {
+        State present = restartTimeout.isPresent() ? State.RESTARTING : State.READY;
         // The active master runs this code, so it is not lost, whatever its agent does.
         if (node.equals(quorum.self()) && before != State.JOINING) {
-            return State.READY;
+            return present;
         }
         boolean overdue = silence.compareTo(timeout(nodeTimeout)) >= 0;
         if (before == State.LOST) {
-            return heard && silence.compareTo(nodeTimeout) < 0 ? State.READY : State.LOST;
+            return heard && silence.compareTo(nodeTimeout) < 0 ? present : State.LOST;
         }
         if (!heard && before == State.JOINING) {
             return State.JOINING;
         }
-        return overdue ? State.LOST : State.READY;
+        return overdue ? State.LOST : present;
     }
 
     /** Says why a ready node is slow; empty if it is not. {@code before} is the last answer. */

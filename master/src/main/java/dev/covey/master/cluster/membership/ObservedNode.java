@@ -5,6 +5,7 @@ import dev.covey.master.platform.capacity.StoreCapacity;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.HostAlert;
 import dev.covey.model.MachineSettings;
+import dev.covey.model.PlannedAbsence;
 import dev.covey.model.Problem;
 import dev.covey.model.Resource;
 import dev.covey.model.json.Json;
@@ -21,8 +22,14 @@ import java.util.Optional;
  * @param warnings for people, at most 16
  * @param capacity what it can give to instances; empty until it has said
  * @param alerts what it has measured on its machine, at most one for each cause
+ * @param absence what its agent has announced; the next agent's first report removes it
  */
-public record ObservedNode(String version, List<String> warnings, Optional<Capacity> capacity, List<HostAlert> alerts) {
+public record ObservedNode(
+        String version,
+        List<String> warnings,
+        Optional<Capacity> capacity,
+        List<HostAlert> alerts,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<PlannedAbsence> absence) {
     /** The prefix of all these rows. */
     public static final String PREFIX = "o/node/";
 
@@ -110,6 +117,11 @@ public record ObservedNode(String version, List<String> warnings, Optional<Capac
         version = cut(version);
         warnings = warnings.stream().limit(MAX_WARNINGS).map(ObservedNode::cut).toList();
         alerts = List.copyOf(alerts);
+    }
+
+    /** A report that announces no absence. */
+    public ObservedNode(String version, List<String> warnings, Optional<Capacity> capacity, List<HostAlert> alerts) {
+        this(version, warnings, capacity, alerts, Optional.empty());
     }
 
     /** A report without alerts. */

@@ -19,6 +19,7 @@ import dev.covey.master.platform.http.ProblemResponses;
 import dev.covey.master.platform.http.ResourceList;
 import dev.covey.master.platform.metrics.NodeMetrics;
 import dev.covey.model.ClusterSpec;
+import dev.covey.model.OmitsAbsentFields;
 import dev.covey.model.Setting;
 import dev.covey.model.json.Json;
 import java.io.IOException;
@@ -181,6 +182,8 @@ public final class RecordSchemas {
 
     private static boolean isOmittedIfEmpty(FieldScope field) {
         return field.getAnnotation(OmittedIfEmpty.class) != null
+                || (isA(field, Optional.class)
+                        && field.getDeclaringType().getErasedType().isAnnotationPresent(OmitsAbsentFields.class))
                 || (field.getAnnotation(Setting.class) != null && isA(field, Optional.class));
     }
 

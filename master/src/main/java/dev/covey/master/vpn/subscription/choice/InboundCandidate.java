@@ -71,8 +71,6 @@ public record InboundCandidate(
     private static boolean acceptsTraffic(Resource<NodeSpec, NodeStatus> node) {
         return node.spec().worker()
                 && node.spec().availability() == NodeSpec.Availability.ACTIVE
-                && node.status()
-                        .filter(s -> s.state() == NodeStatus.State.READY)
-                        .isPresent();
+                && node.status().filter(NodeStatus::takesTraffic).isPresent();
     }
 }

@@ -61,7 +61,7 @@ public record LinkOrigins(String primary, boolean stable, List<String> alternati
 
     private static boolean isLost(Resource<NodeSpec, NodeStatus> node) {
         return node.status()
-                .filter(status -> status.state() == NodeStatus.State.LOST)
+                .filter(status -> status.state() == NodeStatus.State.LOST || status.stopsMachine())
                 .isPresent();
     }
 
