@@ -1,5 +1,6 @@
 package dev.covey.model;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -52,14 +53,30 @@ public record VolumeSpec(
      * Periodic copying of a volume to a second worker.
      *
      * @param node id of that worker
+     * @param maxLossMinutes the most that a failover may lose, if that was set; see {@link #maxLoss}
      */
-    public record Replication(String node, int everyMinutes) {
+    @OmitsAbsentFields
+    public record Replication(String node, int everyMinutes, Optional<Integer> maxLossMinutes) {
 
         /** The longest interval: one week. */
         public static final int MAX_MINUTES = 7 * 24 * 60;
 
+        /** The highest limit on data loss: one year. */
+        public static final int MAX_LOSS_MINUTES = 365 * 24 * 60;
+
         public Replication {
             FieldChecks.range("replicateEveryMinutes", everyMinutes, 1, MAX_MINUTES);
+            maxLossMinutes.ifPresent(minutes -> FieldChecks.range("maxDataLossMinutes", minutes, 0, MAX_LOSS_MINUTES));
+        }
+
+        /** Creates a replication with the default limit on data loss. */
+        public Replication(String node, int everyMinutes) {
+            this(node, everyMinutes, Optional.empty());
+        }
+
+        /** Returns the longest span of writes that a failover may lose; by default twice the interval. */
+        public Duration maxLoss() {
+            return Duration.ofMinutes(maxLossMinutes.orElse(2 * everyMinutes));
         }
     }
 

@@ -10,6 +10,8 @@ import java.util.Optional;
  * @param generation of the specification that its worker has applied
  * @param replica present while replication is configured
  * @param failover the latest one, if there was any
+ * @param writesEnded since when its singleton has been stopped or without a lease; a failover loses the writes up to
+ *     then
  */
 public record VolumeStatus(
         State state,
@@ -17,7 +19,8 @@ public record VolumeStatus(
         long generation,
         Location location,
         Optional<Replica> replica,
-        Optional<Failover> failover)
+        Optional<Failover> failover,
+        Optional<Instant> writesEnded)
         implements ResourceStatus {
 
     /** The lifecycle states of a volume. */
@@ -30,6 +33,8 @@ public record VolumeStatus(
         FAILED,
         /** Its worker is not responding. */
         UNREACHABLE,
+        /** Using it could lose writes, so its instance waits for a worker or for an administrator's decision. */
+        BLOCKED,
         DELETING;
 
         /** Returns whether the volume's own copy is in order, whatever the state of its replica. */
@@ -47,13 +52,27 @@ public record VolumeStatus(
      * @param released whether another worker may take over this volume of a shared pool
      * @param previousNode id of the worker that had it before; empty if it never moved
      * @param failovers how often a replica has taken the place of the volume
+     * @param moves how often it has changed workers; of two copies, the one with more moves is the newer
+     * @param incarnation the last incarnation of the cluster that has known this to be the newest copy
      */
     public record Location(
-            String node, String copy, boolean provisioned, boolean released, String previousNode, int failovers) {
+            String node,
+            String copy,
+            boolean provisioned,
+            boolean released,
+            String previousNode,
+            int failovers,
+            int moves,
+            long incarnation) {
 
         /** Returns the location after a move to another worker. */
         public Location movedTo(String otherNode, String otherCopy) {
-            return new Location(otherNode, otherCopy, provisioned, false, node, failovers);
+            return new Location(otherNode, otherCopy, provisioned, false, node, failovers, moves + 1, incarnation);
+        }
+
+        /** Returns the location after a failover to the replica. */
+        public Location failedOverTo(String otherNode, String replica) {
+            return new Location(otherNode, replica, true, false, node, failovers + 1, moves + 1, incarnation);
         }
     }
 

@@ -207,6 +207,27 @@ public final class InstanceCommands {
                         "Instance '" + name + "' is restarting. See 'covey instance list'.");
     }
 
+    @Command(
+            name = "failover",
+            description = {
+                "Starts a singleton from replicas that are older than their limit.",
+                "The newer writes stay on the lost worker, in volumes of their own."
+            })
+    void failover(
+            @Mixin GlobalOptions globalOptions,
+            @Mixin ConfirmOption confirm,
+            @Parameters(paramLabel = "INSTANCE", description = "The instance's name or id.") String name) {
+        confirm.ask("Start instance '%s' without the writes that its replicas lack".formatted(name));
+        globalOptions
+                .output()
+                .done(
+                        globalOptions
+                                .client()
+                                .post(ApiRequests.of(ALL, name) + ":failover", Json.object())
+                                .json(),
+                        "Instance '%s' may start from its replicas. See 'covey instance list'.".formatted(name));
+    }
+
     @Command(name = "snapshot", description = "Creates an image from an instance's disk.")
     void snapshot(
             @Mixin GlobalOptions globalOptions,

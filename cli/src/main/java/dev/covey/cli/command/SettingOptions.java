@@ -6,6 +6,7 @@ import dev.covey.cli.client.TextFile;
 import dev.covey.model.KindDescription.Option;
 import dev.covey.model.json.Json;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -120,8 +121,9 @@ final class SettingOptions {
                 nodes.numberNode(
                         text.equals("0") ? 0 : ApiRequests.parseDuration(text).toSeconds());
             case MINUTES -> {
-                long minutes = ApiRequests.parseDuration(text).toMinutes();
-                if (minutes == 0) {
+                Duration time = text.equals("0") ? Duration.ZERO : ApiRequests.parseDuration(text);
+                long minutes = time.toMinutes();
+                if (minutes == 0 && !time.isZero()) {
                     throw new CliException(ExitCode.USAGE, option.name() + " must be at least 1m.");
                 }
                 yield nodes.numberNode(minutes);

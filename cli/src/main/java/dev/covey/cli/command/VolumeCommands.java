@@ -97,6 +97,30 @@ public final class VolumeCommands {
                         "Volume '%s' is detached.".formatted(name));
     }
 
+    @Command(
+            name = "recover",
+            description = {
+                "Chooses a volume's copy after a restore of the cluster.",
+                "Other copies with writes of their own become volumes."
+            })
+    void recover(
+            @Mixin GlobalOptions options,
+            @Parameters(paramLabel = "VOLUME", description = VOLUME) String name,
+            @Option(
+                            names = "--from",
+                            required = true,
+                            paramLabel = "NODE",
+                            description = "The worker whose copy to use.")
+                    String from) {
+        options.output()
+                .done(
+                        options.client()
+                                .post(ApiRequests.of(ALL, name) + ":recover", ApiRequests.body("from", from))
+                                .json(),
+                        "Volume '%s' will continue from its copy on '%s'. See 'covey volume list'."
+                                .formatted(name, from));
+    }
+
     @Command(name = "replicate", description = "Updates a volume's replica now.")
     void replicate(
             @Mixin GlobalOptions options,

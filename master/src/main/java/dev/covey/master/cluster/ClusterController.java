@@ -25,6 +25,8 @@ import dev.covey.runtime.control.Controller;
 import dev.covey.runtime.control.ControllerOutput;
 import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.control.ReconcilePlan;
+import dev.covey.runtime.quorum.FaultTolerance;
+import dev.covey.runtime.quorum.QuorumView;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.RowChange;
@@ -33,6 +35,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -113,14 +116,18 @@ public final class ClusterController implements Controller {
                 .ifPresent(warnings::add);
         ClusterStatus now = fullDisk(nodes, context.untrackedView())
                 .map(why -> new ClusterStatus(State.DEGRADED, why, warnings))
-                .orElseGet(() ->
-                        computeStatus(nodes, inbounds.degradation().or(() -> degradedVolumes(untracked)), warnings));
+                .orElseGet(() -> computeStatus(
+                        nodes,
+                        inbounds.degradation()
+                                .or(() -> volumesIn(VolumeStatus.State.BLOCKED, untracked))
+                                .or(() -> volumesIn(VolumeStatus.State.DEGRADED, untracked)),
+                        warnings));
         TransactionBuilder builder = context.newTransaction();
         builder.status(cluster.key(), now);
         if (capacity.isPresent() && !capacity.equals(StoreCapacity.of(context.view()))) {
             builder.put(capacity.get().row());
         }
-        emitEvents(context, builder, cluster, now);
+        emitEvents(context, builder, cluster, now, onlyRestartingVotersAreAway(nodes));
         linkEvents(cluster.key().toString(), known, warnings).forEach(event -> context.event(builder, event));
         String why = now.why().isEmpty() ? "" : ": " + now.why();
         return ReconcilePlan.of(builder, "the cluster is " + EnumNames.of(now.state()) + why);
@@ -154,23 +161,36 @@ public final class ClusterController implements Controller {
                 .map(node -> "The disk of '%s' is full.".formatted(node.name()));
     }
 
+    /** The status then still warns of the missing votes, but nobody is notified. */
+    private boolean onlyRestartingVotersAreAway(List<Resource<NodeSpec, NodeStatus>> nodes) {
+        QuorumView quorum = health.quorum();
+        return nodes.stream()
+                .filter(node -> quorum.member(node.id())
+                        .filter(member -> member.votes() && !quorum.isReachable(member))
+                        .isPresent())
+                .allMatch(node -> is(node, NodeStatus.State.RESTARTING));
+    }
+
     private static boolean hasFullDisk(ObservedNode node) {
         return node.alerts().stream().anyMatch(alert -> alert.cause() == HostAlert.Cause.DISK_FULL);
     }
 
-    /** Names a volume that has lost its replica. */
-    private static Optional<String> degradedVolumes(Resources resources) {
+    /** Names a volume in a state that needs an administrator. */
+    private static Optional<String> volumesIn(VolumeStatus.State state, Resources resources) {
         List<Resource<VolumeSpec, VolumeStatus>> degraded = resources.list(Type.VOLUME).stream()
                 .filter(volume -> volume.status()
-                        .filter(status -> status.state() == VolumeStatus.State.DEGRADED)
+                        .filter(status -> status.state() == state)
                         .isPresent())
                 .toList();
         String verb = degraded.size() == 1 ? "is" : "and %d more are".formatted(degraded.size() - 1);
         return degraded.stream()
                 .findFirst()
-                .map(first -> "Volume '%s' %s degraded. %s"
+                .map(first -> "Volume '%s' %s %s. %s"
                         .formatted(
-                                first.name(), verb, first.status().orElseThrow().why()));
+                                first.name(),
+                                verb,
+                                state.name().toLowerCase(Locale.ROOT),
+                                first.status().orElseThrow().why()));
     }
 
     private static ClusterStatus computeStatus(
@@ -187,7 +207,7 @@ public final class ClusterController implements Controller {
             String why = lost.size() == 1 ? "Node '%s' is lost." : "%2$d nodes are lost.";
             return new ClusterStatus(State.DEGRADED, why.formatted(lost.getFirst(), lost.size()), warnings);
         }
-        if (nodes.stream().noneMatch(n -> is(n, NodeStatus.State.READY))) {
+        if (nodes.stream().flatMap(n -> n.status().stream()).noneMatch(NodeStatus::isAccountedFor)) {
             return new ClusterStatus(State.PROVISIONING, "No node is ready yet.", warnings);
         }
         if (degradedWorkload.isPresent()) {
@@ -207,7 +227,8 @@ public final class ClusterController implements Controller {
             ReconcileContext context,
             TransactionBuilder builder,
             Resource<OwnClusterSpec, ClusterStatus> cluster,
-            ClusterStatus now) {
+            ClusterStatus now,
+            boolean plannedAbsence) {
         Optional<ClusterStatus> before = cluster.status();
         String subject = cluster.key().toString();
         if (before.filter(s -> s.state() == now.state()).isEmpty()) {
@@ -221,6 +242,7 @@ public final class ClusterController implements Controller {
         List<String> known = before.map(ClusterStatus::warnings).orElse(List.of());
         now.warnings().stream()
                 .filter(w -> !known.contains(w) && !ClusterWarnings.hasOwnEvent(w))
+                .filter(w -> !(plannedAbsence && FaultTolerance.isWarning(w)))
                 .forEach(w -> context.event(builder, new EventSpec(severity(w), "cluster_warning", subject, w)));
     }
 

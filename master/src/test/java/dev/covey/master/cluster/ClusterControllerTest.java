@@ -352,14 +352,20 @@ class ClusterControllerTest {
 
     @Test
     void aDegradedVolumeDegradesTheCluster() {
-        var location = new VolumeStatus.Location("m1", "data-0", true, false, "", 0);
+        var location = new VolumeStatus.Location("m1", "data-0", true, false, "", 0, 0, 1);
         bench.seed
                 .create("data", VolumeSpec.of(1, "", new VolumeSpec.Origin("m1", "", "")))
                 .status(
                         Kind.VOLUME,
                         "data",
                         new VolumeStatus(
-                                VolumeStatus.State.DEGRADED, "Why.", 1, location, Optional.empty(), Optional.empty()))
+                                VolumeStatus.State.DEGRADED,
+                                "Why.",
+                                1,
+                                location,
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty()))
                 .status(
                         Kind.NODE,
                         "m1",

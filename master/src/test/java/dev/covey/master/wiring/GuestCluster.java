@@ -76,7 +76,7 @@ final class GuestCluster implements AutoCloseable {
     /** Creates a volume with data and the snapshot "old"; {@code replica} is empty for none. */
     void volume(String name, String node, String replica, VolumeStatus.State state) {
         var replication = Optional.of(new VolumeSpec.Replication(replica, 5)).filter(_ -> !replica.isEmpty());
-        var location = new VolumeStatus.Location(node, name + "-0", true, false, "", 0);
+        var location = new VolumeStatus.Location(node, name + "-0", true, false, "", 0, 0, 1);
         seed.create(
                         name,
                         VolumeSpec.of(1L << 30, "", new VolumeSpec.Origin(node, "", name + "-0"))
@@ -85,7 +85,7 @@ final class GuestCluster implements AutoCloseable {
                 .status(
                         Kind.VOLUME,
                         name,
-                        new VolumeStatus(state, "", 1, location, Optional.empty(), Optional.empty()));
+                        new VolumeStatus(state, "", 1, location, Optional.empty(), Optional.empty(), Optional.empty()));
         put(
                 ObservedVolume.REPLICA_PREFIX + name,
                 new ObservedVolume(replica, name + "-r0", 1, ReportedState.ACTIVE, "", false, Optional.of(now())));

@@ -60,6 +60,10 @@ public final class InstanceKind {
                                 "",
                                 false),
                         write -> new DeleteInstance(write.target()))
+                .write(
+                        "failover",
+                        "Starts a singleton whose worker is lost from replicas that are older than their limit.",
+                        write -> new AcceptFailover(write.target()))
                 .columns(
                         "Manages containers and virtual machines.",
                         Column.of("Type", "guest", "{vm:vm/container}"),

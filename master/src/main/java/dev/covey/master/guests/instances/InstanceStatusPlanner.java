@@ -54,7 +54,7 @@ record InstanceStatusPlanner(
         if (!decision.migration().equals(migration)) {
             decision.migration().write(view(), instance.id(), builder);
         }
-        volumes.follow(instance.spec(), decision.status().node(), decision.copies());
+        volumes.follow(instance.spec(), decision.status(), decision.copies());
         movePin(instance, decision.status().node());
         return decision.status();
     }
@@ -80,7 +80,7 @@ record InstanceStatusPlanner(
             InstanceMigration.expectUnchanged(view(), instance.id(), builder); // none begins meanwhile
         }
         if (!next.node().isEmpty()) {
-            volumes.follow(instance.spec(), next.node(), Map.of());
+            volumes.follow(instance.spec(), next, Map.of());
         }
         return next;
     }

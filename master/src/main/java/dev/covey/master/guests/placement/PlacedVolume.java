@@ -2,6 +2,7 @@ package dev.covey.master.guests.placement;
 
 import dev.covey.model.PoolSpec;
 import dev.covey.model.Resource;
+import dev.covey.model.ShellWords;
 import dev.covey.model.Type;
 import dev.covey.model.VolumeSpec;
 import dev.covey.model.VolumeStatus;
@@ -9,6 +10,8 @@ import dev.covey.model.WorkerInstanceSpec;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.StoreView;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,7 +31,15 @@ public record PlacedVolume(
                         : resources.get(Type.POOL, volume.spec().pool()).map(Resource::spec),
                 volume.status()
                         .map(VolumeStatus::location)
-                        .orElse(new VolumeStatus.Location(origin.node(), copy, exists, false, "", 0)));
+                        .orElse(new VolumeStatus.Location(
+                                origin.node(),
+                                copy,
+                                exists,
+                                false,
+                                "",
+                                0,
+                                0,
+                                resources.view().incarnation())));
     }
 
     /** Finds a volume by id or name, or throws a not-found problem. */
@@ -67,6 +78,43 @@ public record PlacedVolume(
     /** Returns whether a worker has the volume's pool. */
     public boolean hasPoolOn(String node) {
         return pool.map(spec -> spec.nodes().contains(node)).orElse(true);
+    }
+
+    /**
+     * Returns whether the cluster was restored and has not found out yet which copy is the newest; see
+     * {@link NewestCopy}.
+     */
+    public boolean isUnverified(StoreView view) {
+        return location.incarnation() != view.incarnation() && location.provisioned() && !isShared();
+    }
+
+    /**
+     * Returns why the volume may not fail over by itself: its replica lacks more writes than the limit allows, and no
+     * administrator has accepted that.
+     *
+     * @param writesEnded since when its instance cannot have written to it
+     */
+    public Optional<String> whyNoFailover(Resources resources, Instant writesEnded) {
+        Optional<Duration> loss = replica(resources.view())
+                .flatMap(VolumeStatus.Replica::dataFrom)
+                .map(dataFrom -> Duration.between(dataFrom, writesEnded));
+        if (loss.isEmpty() || VolumeDecision.of(resources.view(), id()).isPresent()) {
+            return Optional.empty();
+        }
+        Duration limit = spec().replication().orElseThrow().maxLoss();
+        String instance = resources
+                .get(Type.INSTANCE, spec().instance())
+                .map(Resource::name)
+                .orElse("");
+        return loss.filter(span -> span.compareTo(limit) > 0)
+                .map(span ->
+                        "The replica of volume '%s' lacks up to %d min of writes, and its limit is %d min. Instance '%s' waits for its worker. To start it without these writes, run 'covey instance failover %s --yes'."
+                                .formatted(
+                                        name(),
+                                        Math.ceilDiv(span.toMillis(), 60_000),
+                                        limit.toMinutes(),
+                                        instance,
+                                        ShellWords.quote(instance)));
     }
 
     /** Returns whether an instance on this worker can use the volume without a migration. */

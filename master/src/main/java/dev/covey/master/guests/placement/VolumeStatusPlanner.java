@@ -3,6 +3,7 @@ package dev.covey.master.guests.placement;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.EventSpec;
 import dev.covey.model.InstanceClass;
+import dev.covey.model.InstanceStatus;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.ReportedState;
 import dev.covey.model.Resource;
@@ -16,7 +17,9 @@ import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -32,6 +35,9 @@ public final class VolumeStatusPlanner {
     private final ReconcileContext context;
     private final TransactionBuilder builder;
     private final Set<String> planned = new HashSet<>();
+    private final Map<String, Instant> writesEnded = new HashMap<>();
+    private final Map<String, String> obstacles = new HashMap<>();
+    private final Set<String> blocked = new HashSet<>();
 
     /** Creates a planner that adds its changes to {@code builder}. */
     public VolumeStatusPlanner(Resources resources, ReconcileContext context, TransactionBuilder builder) {
@@ -45,8 +51,13 @@ public final class VolumeStatusPlanner {
      *
      * @param migrated the copies that a migration has just handed over, by volume id
      */
-    public void follow(WorkerInstanceSpec instance, String node, Map<String, String> migrated) {
+    public void follow(WorkerInstanceSpec instance, InstanceStatus status, Map<String, String> migrated) {
+        String node = status.node();
         for (PlacedVolume volume : PlacedVolume.attachedTo(resources, instance)) {
+            if (planned.contains(volume.id())) {
+                continue;
+            }
+            noteWrites(instance, status, volume);
             VolumeStatus.Location location = volume.location();
             String copy = migrated.get(volume.id());
             if (copy != null) {
@@ -61,6 +72,60 @@ public final class VolumeStatusPlanner {
         }
     }
 
+    /** Records since when a singleton cannot have written, and whether a failover would lose too much. */
+    private void noteWrites(WorkerInstanceSpec instance, InstanceStatus status, PlacedVolume volume) {
+        boolean unreachable = status.state() == InstanceStatus.State.UNREACHABLE;
+        if (instance.kind() != InstanceClass.SINGLETON
+                || !(unreachable || status.state() == InstanceStatus.State.STOPPED)) {
+            return;
+        }
+        Instant ended =
+                volume.resource().status().flatMap(VolumeStatus::writesEnded).orElse(context.time());
+        writesEnded.put(volume.id(), ended);
+        if (unreachable && instance.running() && !volume.isUnverified(resources.view())) {
+            volume.whyNoFailover(resources, ended).ifPresent(why -> await(volume, new NewestCopy.AwaitCopy(why, true)));
+        }
+    }
+
+    /** Shows in the volume's next status why no instance may start on it. */
+    public void await(PlacedVolume volume, NewestCopy.AwaitCopy obstacle) {
+        obstacles.put(volume.id(), obstacle.why());
+        if (obstacle.blocked()) {
+            blocked.add(volume.id());
+        }
+    }
+
+    /** Continues a volume of a restored cluster from a copy. Other copies with writes of their own become volumes. */
+    public void use(PlacedVolume volume, NewestCopy.UseCopy verdict) {
+        VolumeStatus.Location old = volume.location();
+        VolumeStatus.Location next = verdict.location();
+        boolean same = next.node().equals(old.node()) && next.copy().equals(old.copy());
+        VolumeSpec spec = volume.spec().withBytes(Math.max(volume.spec().bytes(), verdict.bytes()));
+        if (same && next.failovers() != old.failovers()) {
+            spec = spec.withSnapshots(snapshots(volume, next.failovers()));
+        }
+        if (!spec.equals(volume.spec())) {
+            builder.update(volume.resource(), spec);
+        }
+        List<String> kept = verdict.kept().stream()
+                .map(origin -> "'" + keep(volume, origin, "before-restore") + "'")
+                .toList();
+        write(volume.at(next));
+        if (!same || !kept.isEmpty()) {
+            String text = "After the restore, volume '%s' continues from its copy on worker '%s'.%s"
+                    .formatted(
+                            volume.name(),
+                            resources
+                                    .get(Type.NODE, next.node())
+                                    .map(Resource::name)
+                                    .orElse(""),
+                            kept.isEmpty()
+                                    ? ""
+                                    : " Its other data is kept as volume %s.".formatted(String.join(" and ", kept)));
+            event(volume, EventSpec.Severity.WARNING, "volume_restored", text);
+        }
+    }
+
     /** Plans the volumes that follow no instance, while there is room in the transaction. */
     public void planOthers(BooleanSupplier hasRoom) {
         for (Resource<VolumeSpec, VolumeStatus> resource : resources.list(Type.VOLUME)) {
@@ -71,8 +136,26 @@ public final class VolumeStatusPlanner {
                 } else if (isAbandoned(volume.spec())) {
                     volume.delete(builder);
                 } else {
-                    write(volume);
+                    verifyAndWrite(volume);
                 }
+            }
+        }
+        resources.view().list(VolumeDecision.PREFIX).stream()
+                .filter(row -> resources.get(Type.VOLUME, row.id()).isEmpty())
+                .limit(1)
+                .forEach(row -> builder.delete(row.key()));
+    }
+
+    private void verifyAndWrite(PlacedVolume volume) {
+        if (!volume.isUnverified(resources.view())) {
+            write(volume);
+            return;
+        }
+        switch (new NewestCopy(resources, volume).verdict()) {
+            case NewestCopy.UseCopy verdict -> use(volume, verdict);
+            case NewestCopy.AwaitCopy obstacle -> {
+                await(volume, obstacle);
+                write(volume);
             }
         }
     }
@@ -110,29 +193,36 @@ public final class VolumeStatusPlanner {
             return;
         }
         VolumeStatus.Location old = volume.location();
-        String id = context.id("before failover " + volume.id());
-        String name = "%s-before-failover-%s"
-                .formatted(DisplayNames.prefix(volume.name(), 36), id.substring(id.length() - 8));
-        VolumeSpec kept = VolumeSpec.of(
-                        volume.spec().bytes(), volume.spec().pool(), new VolumeSpec.Origin(old.node(), "", old.copy()))
-                .withSnapshots(volume.snapshots().stream()
-                        .map(each -> new VolumeSpec.VolumeSnapshot(each.id(), each.name(), each.at(), each.bytes(), 0))
-                        .toList());
-        builder.create(ResourceMeta.first(id, name, context.time()), kept);
+        String name = keep(volume, new VolumeSpec.Origin(old.node(), "", old.copy()), "before-failover");
         write(
-                volume.at(new VolumeStatus.Location(
-                        node, volume.replicaCopy(), true, false, old.node(), old.failovers() + 1)),
+                volume.at(old.failedOverTo(node, volume.replicaCopy())),
                 Optional.of(new VolumeStatus.Failover(context.time(), dataFrom.get())));
         String text =
                 "Volume '%s' continues from its replica of %s. Later writes are in volume '%s', on the lost worker."
                         .formatted(volume.name(), dataFrom.get().truncatedTo(ChronoUnit.SECONDS), name);
+        event(volume, EventSpec.Severity.WARNING, "volume_failover", text);
+    }
+
+    /** Makes a volume of a copy that another one has superseded, and returns its name. */
+    private String keep(PlacedVolume volume, VolumeSpec.Origin copy, String suffix) {
+        String id = context.id("%s %s %s %s".formatted(suffix, volume.id(), copy.node(), copy.copy()));
+        String name =
+                "%s-%s-%s".formatted(DisplayNames.prefix(volume.name(), 36), suffix, id.substring(id.length() - 8));
+        VolumeSpec kept = VolumeSpec.of(volume.spec().bytes(), volume.spec().pool(), copy)
+                .withSnapshots(copy.copy().equals(volume.location().copy()) ? snapshots(volume, 0) : List.of());
+        builder.create(ResourceMeta.first(id, name, context.time()), kept);
+        return name;
+    }
+
+    private static List<VolumeSpec.VolumeSnapshot> snapshots(PlacedVolume volume, int failovers) {
+        return volume.snapshots().stream()
+                .map(each -> new VolumeSpec.VolumeSnapshot(each.id(), each.name(), each.at(), each.bytes(), failovers))
+                .toList();
+    }
+
+    private void event(PlacedVolume volume, EventSpec.Severity severity, String reason, String text) {
         context.event(
-                builder,
-                new EventSpec(
-                        EventSpec.Severity.WARNING,
-                        "volume_failover",
-                        volume.resource().key().toString(),
-                        text));
+                builder, new EventSpec(severity, reason, volume.resource().key().toString(), text));
     }
 
     private void write(PlacedVolume volume) {
@@ -145,16 +235,30 @@ public final class VolumeStatusPlanner {
         VolumeStatus.Location old = before.location();
         boolean provisioned = old.provisioned()
                 || report.filter(each -> each.state() == ReportedState.ACTIVE).isPresent();
+        boolean unverified = before.isUnverified(resources.view());
         PlacedVolume volume = before.at(new VolumeStatus.Location(
-                old.node(), old.copy(), provisioned, isReleased(before), old.previousNode(), old.failovers()));
+                old.node(),
+                old.copy(),
+                provisioned,
+                isReleased(before),
+                old.previousNode(),
+                old.failovers(),
+                old.moves(),
+                unverified ? old.incarnation() : resources.view().incarnation()));
         VolumeStatus.State state = state(volume, report);
         VolumeStatus status = new VolumeStatus(
                 state,
-                why(volume, state, report),
+                obstacles.getOrDefault(volume.id(), why(volume, state, report)),
                 report.map(ObservedVolume::generation).orElse(0L),
                 volume.location(),
                 volume.replica(resources.view()),
-                failover);
+                failover,
+                Optional.ofNullable(writesEnded.get(volume.id())));
+        if (!unverified
+                && !writesEnded.containsKey(volume.id())
+                && resources.view().get(VolumeDecision.PREFIX + volume.id()).isPresent()) {
+            builder.delete(VolumeDecision.PREFIX + volume.id());
+        }
         if (!volume.resource().status().equals(Optional.of(status))) {
             builder.status(volume.resource().key(), status);
             warnOfNewProblem(volume, status, report);
@@ -173,14 +277,14 @@ public final class VolumeStatusPlanner {
                         && !old.why().isEmpty()
                         && !old.why().equals(ReplicaHealth.OUT_OF_SERVICE))
                 .isPresent();
-        if (failing && !known) {
-            context.event(
-                    builder,
-                    new EventSpec(
-                            EventSpec.Severity.WARNING,
-                            "volume_failed",
-                            volume.resource().key().toString(),
-                            "Volume '%s': %s".formatted(volume.name(), now.why())));
+        if (now.state() == VolumeStatus.State.BLOCKED && !known) {
+            event(volume, EventSpec.Severity.ALARM, "volume_blocked", now.why());
+        } else if (failing && !known) {
+            event(
+                    volume,
+                    EventSpec.Severity.WARNING,
+                    "volume_failed",
+                    "Volume '%s': %s".formatted(volume.name(), now.why()));
         }
     }
 
@@ -218,13 +322,16 @@ public final class VolumeStatusPlanner {
         if (volume.spec().deleting()) {
             return VolumeStatus.State.DELETING;
         }
-        if (node.isEmpty()) {
+        if (blocked.contains(volume.id())) {
+            return VolumeStatus.State.BLOCKED;
+        }
+        if (node.isEmpty() || volume.isUnverified(resources.view())) {
             return VolumeStatus.State.PENDING;
         }
         if (resources
                 .get(Type.NODE, node)
                 .flatMap(Resource::status)
-                .filter(status -> status.state() == NodeStatus.State.READY)
+                .filter(NodeStatus::isAccountedFor)
                 .isEmpty()) {
             return VolumeStatus.State.UNREACHABLE;
         }
@@ -261,6 +368,7 @@ public final class VolumeStatusPlanner {
                 && resources.get(Type.WORKER_INSTANCE, volume.spec().instance()).stream()
                         .filter(instance -> instance.spec().kind() == InstanceClass.SINGLETON)
                         .flatMap(instance -> PlacedVolume.attachedTo(resources, instance.spec()).stream())
+                        .filter(other -> !other.id().equals(volume.id()))
                         .anyMatch(other -> other.replicaNode().isPresent()
                                 && !other.replicaNode().equals(volume.replicaNode()));
     }

@@ -30,6 +30,8 @@ public record ChangeVolume(String volume, UpdateVolumeRequest request) implement
      * @param bytes Its size, which can only grow.
      * @param replicateTo The worker that keeps a replica; empty to end the replication.
      * @param replicateEveryMinutes Default: 15.
+     * @param maxDataLossMinutes The longest span of writes that a failover may lose without a confirmation. Default:
+     *     twice the interval.
      */
     public record UpdateVolumeRequest(
             @RequestOption(name = "--size", format = ValueFormat.CAPACITY)
@@ -42,7 +44,14 @@ public record ChangeVolume(String volume, UpdateVolumeRequest request) implement
                     format = ValueFormat.MINUTES,
                     description = "Time between replications, from 1m. Defaults to 15m.")
             @IntRange(min = 1, max = VolumeSpec.Replication.MAX_MINUTES)
-            Optional<Integer> replicateEveryMinutes) {}
+            Optional<Integer> replicateEveryMinutes,
+
+            @RequestOption(
+                    name = "--max-data-loss",
+                    format = ValueFormat.MINUTES,
+                    description = "The most that an automatic failover may lose. Defaults to twice the interval.")
+            @IntRange(min = 0, max = VolumeSpec.Replication.MAX_LOSS_MINUTES)
+            Optional<Integer> maxDataLossMinutes) {}
 
     @Override
     public Kind kind() {
@@ -79,13 +88,18 @@ public record ChangeVolume(String volume, UpdateVolumeRequest request) implement
                 .map(name -> replicaNode(resources, old, name))
                 .or(() -> before.map(VolumeSpec.Replication::node));
         FieldChecks.require(
-                node.isPresent() || request.replicateEveryMinutes().isEmpty(),
+                node.isPresent()
+                        || (request.replicateEveryMinutes().isEmpty()
+                                && request.maxDataLossMinutes().isEmpty()),
                 "replicateTo",
-                "is required with an interval.");
+                "is required with an interval or a limit on data loss.");
         int minutes = request.replicateEveryMinutes()
                 .or(() -> before.map(VolumeSpec.Replication::everyMinutes))
                 .orElse(DEFAULT_MINUTES);
-        return node.map(id -> new VolumeSpec.Replication(id, minutes));
+
+        Optional<Integer> maxLoss =
+                request.maxDataLossMinutes().or(() -> before.flatMap(VolumeSpec.Replication::maxLossMinutes));
+        return node.map(id -> new VolumeSpec.Replication(id, minutes, maxLoss));
     }
 
     private static String replicaNode(Resources resources, PlacedVolume volume, String name) {

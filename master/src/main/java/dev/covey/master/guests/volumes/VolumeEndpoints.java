@@ -79,6 +79,12 @@ public record VolumeEndpoints(CommandExecutor executor, KindEndpoints kinds, IdG
                         AttachVolumeRequest.class,
                         write -> new AttachVolume(write.target(), write.body(AttachVolumeRequest.class)))
                 .write("detach", "Detaches a volume from its instance.", write -> new DetachVolume(write.target()))
+                .write(
+                        "recover",
+                        "Chooses the copy from which a volume continues after a restore of the cluster.",
+                        RecoverVolume.RecoverVolumeRequest.class,
+                        write ->
+                                new RecoverVolume(write.target(), write.body(RecoverVolume.RecoverVolumeRequest.class)))
                 .columns(
                         "Manages volumes: disks that outlive instances.",
                         Column.of("State", "status.state"),
@@ -90,7 +96,7 @@ public record VolumeEndpoints(CommandExecutor executor, KindEndpoints kinds, IdG
                         Column.of(
                                         "Replica",
                                         "replication",
-                                        "on {nodeName}, every {everyMinutes} min[, with data from {dataFrom:date}]")
+                                        "on {nodeName}, every {everyMinutes} min, losing at most {maxDataLossMinutes} min[, with data from {dataFrom:date}]")
                                 .detail(),
                         Column.of("Last failover", "status.failover", "{at:date}[, to data from {dataFrom:date}]")
                                 .detail(),

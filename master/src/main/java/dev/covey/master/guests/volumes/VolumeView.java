@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
+import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.model.Kind;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
@@ -41,9 +42,11 @@ public record VolumeView(
      * The standby copy of a volume.
      *
      * @param nodeName Its worker, or "(removed)".
+     * @param maxDataLossMinutes The longest span of writes that a failover may lose without a confirmation.
      * @param dataFrom When its data was current; absent until the first replication is complete.
      */
-    public record ReplicationView(String nodeName, int everyMinutes, Optional<Instant> dataFrom) {}
+    public record ReplicationView(
+            String nodeName, int everyMinutes, long maxDataLossMinutes, Optional<Instant> dataFrom) {}
 
     /** A snapshot of a volume. */
     public record SnapshotView(String name, Instant at, long bytes) {}
@@ -53,6 +56,8 @@ public record VolumeView(
      *
      * @param generation Of the specification that its worker has applied.
      * @param failover The latest switch to its replica.
+     * @param blockedBy Why a blocked volume needs a decision: oldReplica (:failover of its instance) or restore
+     *     (:recover).
      */
     public record VolumeStateView(
             VolumeStatus.State state,
@@ -60,7 +65,14 @@ public record VolumeView(
             String node,
             String nodeName,
             long generation,
-            Optional<VolumeStatus.Failover> failover) {}
+            Optional<VolumeStatus.Failover> failover,
+            @OmittedIfEmpty Optional<VolumeObstacle> blockedBy) {}
+
+    /** What blocks a volume. */
+    public enum VolumeObstacle {
+        OLD_REPLICA,
+        RESTORE
+    }
 
     /** Builds the view of a stored resource. */
     public static VolumeView of(Resource<?, ?> resource, VolumeSpec spec, ViewContext context) {
@@ -93,17 +105,27 @@ public record VolumeView(
                         node,
                         context.name(Type.NODE, node),
                         status.map(VolumeStatus::generation).orElse(0L),
-                        status.flatMap(VolumeStatus::failover)));
+                        status.flatMap(VolumeStatus::failover),
+                        status.filter(each -> each.state() == VolumeStatus.State.BLOCKED)
+                                .map(_ ->
+                                        volume.isUnverified(context.resources().view())
+                                                ? VolumeObstacle.RESTORE
+                                                : VolumeObstacle.OLD_REPLICA)));
     }
 
     private static ReplicationView replication(
             PlacedVolume volume, VolumeSpec.Replication replication, ViewContext context) {
         String worker = context.name(Type.NODE, volume.replicaNode().orElse(replication.node()));
         return worker.isEmpty()
-                ? new ReplicationView("(removed)", replication.everyMinutes(), Optional.empty())
+                ? new ReplicationView(
+                        "(removed)",
+                        replication.everyMinutes(),
+                        replication.maxLoss().toMinutes(),
+                        Optional.empty())
                 : new ReplicationView(
                         worker,
                         replication.everyMinutes(),
+                        replication.maxLoss().toMinutes(),
                         volume.resource()
                                 .status()
                                 .flatMap(VolumeStatus::replica)

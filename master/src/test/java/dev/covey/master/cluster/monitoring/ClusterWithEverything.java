@@ -102,7 +102,7 @@ final class ClusterWithEverything {
         seed.status(Kind.INSTANCE, instance, new InstanceStatus(InstanceStatus.State.FAILED, NODE, ""));
         String volume = create(SELF + "/volumes", "{'name': 'data', 'bytes': 8388608}");
         var replication = Optional.of(new VolumeSpec.Replication("edge", 15));
-        var location = new VolumeStatus.Location(NODE, "copy", true, false, "", 0);
+        var location = new VolumeStatus.Location(NODE, "copy", true, false, "", 0, 0, 1);
         var replica = Optional.of(new VolumeStatus.Replica("edge", Optional.of(now)));
         seed.change(
                         Type.VOLUME,
@@ -112,7 +112,14 @@ final class ClusterWithEverything {
                 .status(
                         Kind.VOLUME,
                         volume,
-                        new VolumeStatus(VolumeStatus.State.READY, "", 1, location, replica, Optional.empty()));
+                        new VolumeStatus(
+                                VolumeStatus.State.READY,
+                                "",
+                                1,
+                                location,
+                                replica,
+                                Optional.empty(),
+                                Optional.empty()));
         var schedule = new RepositorySchedule(0, 0, List.of(), 1, 0, 0, 0, 0);
         var passphrase = ResourceSeeder.sealed("passphrase");
         seed.create("near", new RepositorySpec("/srv/near", "", passphrase, Optional.empty(), schedule, Map.of(), now));

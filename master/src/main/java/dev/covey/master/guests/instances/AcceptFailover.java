@@ -1,0 +1,59 @@
+package dev.covey.master.guests.instances;
+
+import dev.covey.master.guests.placement.PlacedVolume;
+import dev.covey.master.guests.placement.VolumeDecision;
+import dev.covey.master.platform.command.Command;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.command.CommandPlan;
+import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.model.InstanceStatus;
+import dev.covey.model.Kind;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.model.VolumeStatus;
+import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
+import java.util.List;
+
+/**
+ * Lets a singleton start from replicas that lack more writes than its volumes' limits allow. The consent holds for this
+ * loss of its worker only. The missing writes stay on that worker, in volumes of their own.
+ *
+ * @param instance id or name
+ */
+public record AcceptFailover(String instance) implements Command {
+
+    @Override
+    public Kind kind() {
+        return Kind.INSTANCE;
+    }
+
+    @Override
+    public String verb() {
+        return "failover";
+    }
+
+    @Override
+    public CommandPlan plan(CommandContext context) {
+        Resources resources = context.resources();
+        Resource<WorkerInstanceSpec, InstanceStatus> found = resources.find(Type.WORKER_INSTANCE, instance);
+        List<PlacedVolume> blocked = PlacedVolume.attachedTo(resources, found.spec()).stream()
+                .filter(volume -> !volume.isUnverified(resources.view()))
+                .filter(volume -> volume.resource()
+                        .status()
+                        .filter(status -> status.state() == VolumeStatus.State.BLOCKED)
+                        .isPresent())
+                .toList();
+        if (blocked.isEmpty()) {
+            throw CommandPreconditions.conflict(
+                    "not_blocked",
+                    "Instance '%s' does not wait because of an old replica. See its state with 'covey instance show'."
+                            .formatted(found.name()));
+        }
+        TransactionBuilder builder = context.newTransaction();
+        blocked.forEach(volume ->
+                new VolumeDecision("", resources.view().incarnation()).write(resources.view(), volume, builder));
+        return CommandPlan.of(builder, found.key(), "name " + found.name());
+    }
+}

@@ -1,0 +1,233 @@
+package dev.covey.master.guests.placement;
+
+import dev.covey.master.guests.placement.ObservedCopies.CopyRole;
+import dev.covey.master.guests.placement.ObservedCopies.ObservedCopy;
+import dev.covey.model.NodePurpose;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.Resource;
+import dev.covey.model.ShellWords;
+import dev.covey.model.Type;
+import dev.covey.model.VolumeSpec;
+import dev.covey.model.VolumeStatus;
+import dev.covey.runtime.resource.Resources;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds the newest copy of a volume after the cluster was restored. The volume may have failed over or migrated since
+ * the backup, so its stored location counts only once the workers' own records confirm it.
+ *
+ * <p>Data leaves a primary copy only through its replica or through a migration, and that copy's record names the
+ * workers on the other end. If each of them still has no more than a replica, the primary copy is the newest. Otherwise
+ * all workers must have reported.
+ */
+public final class NewestCopy {
+
+    /** A hostile worker must not make the cluster create any number of volumes. */
+    private static final int MAX_KEPT = 4;
+
+    private final Resources resources;
+    private final PlacedVolume volume;
+    private final Map<String, List<ObservedCopy>> reports;
+
+    /** The result of the search. */
+    public sealed interface CopyVerdict {}
+
+    /**
+     * The volume continues from a copy.
+     *
+     * @param bytes the size of that copy, which may have grown since the backup
+     * @param kept other copies that have writes of their own, and therefore become volumes
+     */
+    public record UseCopy(VolumeStatus.Location location, long bytes, List<VolumeSpec.Origin> kept)
+            implements CopyVerdict {}
+
+    /**
+     * No instance may start on the volume yet.
+     *
+     * @param blocked whether an administrator must act; otherwise workers are about to report
+     */
+    public record AwaitCopy(String why, boolean blocked) implements CopyVerdict {}
+
+    /** Reads what the workers have reported about a volume that {@link PlacedVolume#isUnverified is unverified}. */
+    public NewestCopy(Resources resources, PlacedVolume volume) {
+        this.resources = resources;
+        this.volume = volume;
+        this.reports = ObservedCopies.of(resources.view(), volume.id());
+    }
+
+    /** Returns whether a worker has reported a copy that an instance could start on. */
+    public boolean isOn(String node) {
+        return newestOn(node).isPresent();
+    }
+
+    /** Lists the reported copies for people, newest first. */
+    public String describeCopies() {
+        String all = copies().sorted(ObservedCopy.BY_AGE.reversed())
+                .limit(MAX_KEPT)
+                .map(this::describe)
+                .collect(Collectors.joining("; "));
+        return all.isEmpty() ? "No worker has reported a copy." : "Its copies, newest first: %s.".formatted(all);
+    }
+
+    /** Decides which copy to use, or what to wait for. */
+    public CopyVerdict verdict() {
+        Optional<ObservedCopy> chosen =
+                VolumeDecision.of(resources.view(), volume.id()).flatMap(decision -> newestOn(decision.node()));
+        if (chosen.isPresent()) {
+            return use(chosen.get());
+        }
+        Optional<ObservedCopy> newest = newest().filter(this::isCurrent);
+        List<String> missing = witnesses(newest)
+                .filter(node -> !reports.containsKey(node))
+                .distinct()
+                .toList();
+        if (missing.stream().anyMatch(node -> !isGone(node))) {
+            return new AwaitCopy(
+                    "The cluster was restored, and waits for its workers to report their copies of volume '%s'."
+                            .formatted(volume.name()),
+                    false);
+        }
+        if (!missing.isEmpty()) {
+            return blocked(
+                    "worker '%s' may have a newer copy and does not respond".formatted(name(missing.getFirst())));
+        }
+        if (newest().isEmpty()) {
+            // The worker has no record, so it says itself whether the data is there.
+            return new UseCopy(
+                    at(
+                            volume.location().node(),
+                            volume.location().copy(),
+                            volume.location().failovers(),
+                            volume.location().moves()),
+                    0,
+                    List.of());
+        }
+        if (newest.isEmpty()) {
+            return blocked("no worker has its newest copy");
+        }
+        // Any other worker could claim a copy in order to be given the instance and its secrets.
+        boolean expected = volume.involves(newest.get().node());
+        return expected ? use(newest.get()) : blocked("it has moved since the backup");
+    }
+
+    private boolean isCurrent(ObservedCopy copy) {
+        return copy.role() == CopyRole.PRIMARY
+                && copy.moves() >= volume.location().moves();
+    }
+
+    /** Returns the workers that must have reported before anything can be decided. */
+    private Stream<String> witnesses(Optional<ObservedCopy> newest) {
+        List<String> successors = newest.map(ObservedCopy::successors).orElse(List.of());
+        boolean contained = newest.isPresent()
+                && successors.stream()
+                        .allMatch(node -> !reports.containsKey(node)
+                                || reports.get(node).stream().anyMatch(copy -> copy.role() == CopyRole.REPLICA));
+        Stream<String> others = resources.list(Type.NODE).stream()
+                .filter(node -> !contained && node.spec().serves(NodePurpose.INSTANCES))
+                .map(Resource::id);
+        return Stream.concat(successors.stream(), others);
+    }
+
+    private boolean isGone(String node) {
+        return resources
+                .get(Type.NODE, node)
+                .flatMap(Resource::status)
+                .filter(NodeStatus::isAccountedFor)
+                .isEmpty();
+    }
+
+    private AwaitCopy blocked(String reason) {
+        String worker = newest().map(copy -> name(copy.node())).orElse("WORKER");
+        return new AwaitCopy(
+                "The cluster was restored, and cannot use volume '%s' because %s. %s To choose one, run 'covey volume recover %s --from %s'."
+                        .formatted(
+                                volume.name(),
+                                reason,
+                                describeCopies(),
+                                ShellWords.quote(volume.name()),
+                                ShellWords.quote(worker)),
+                true);
+    }
+
+    private UseCopy use(ObservedCopy chosen) {
+        boolean continues = isCurrent(chosen) && newest().equals(Optional.of(chosen));
+        // An older copy takes over as in a failover, so that it counts as the newest from now on.
+        int failovers = continues
+                ? chosen.failovers()
+                : 1 + highest(ObservedCopy::failovers, volume.location().failovers());
+        int moves = continues
+                ? chosen.moves()
+                : 1 + highest(ObservedCopy::moves, volume.location().moves());
+        VolumeSpec.Origin stored = new VolumeSpec.Origin(
+                volume.location().node(), "", volume.location().copy());
+        boolean storedExists = !reports.containsKey(stored.node())
+                || copies().map(NewestCopy::origin).anyMatch(stored::equals);
+        List<VolumeSpec.Origin> kept = Stream.concat(
+                        Stream.of(stored).filter(_ -> storedExists),
+                        copies().filter(copy -> copy.role() == CopyRole.PRIMARY).map(NewestCopy::origin))
+                .filter(other -> !other.equals(origin(chosen)))
+                .distinct()
+                .limit(MAX_KEPT)
+                .toList();
+        return new UseCopy(at(chosen.node(), chosen.name(), failovers, moves), chosen.bytes(), kept);
+    }
+
+    private VolumeStatus.Location at(String node, String copy, int failovers, int moves) {
+        VolumeStatus.Location old = volume.location();
+        String previous = node.equals(old.node()) ? old.previousNode() : old.node();
+        return new VolumeStatus.Location(
+                node,
+                copy,
+                true,
+                false,
+                previous,
+                failovers,
+                moves,
+                resources.view().incarnation());
+    }
+
+    private static VolumeSpec.Origin origin(ObservedCopy copy) {
+        return new VolumeSpec.Origin(copy.node(), "", copy.name());
+    }
+
+    private int highest(ToIntFunction<ObservedCopy> count, int stored) {
+        return reports.values().stream().flatMap(List::stream).mapToInt(count).reduce(stored, Math::max);
+    }
+
+    private Stream<ObservedCopy> copies() {
+        return reports.values().stream().flatMap(List::stream).filter(ObservedCopy::hasData);
+    }
+
+    private Optional<ObservedCopy> newest() {
+        return copies().max(ObservedCopy.BY_AGE);
+    }
+
+    private Optional<ObservedCopy> newestOn(String node) {
+        return copies().filter(copy -> copy.node().equals(node)).max(ObservedCopy.BY_AGE);
+    }
+
+    private String describe(ObservedCopy copy) {
+        String role = switch (copy.role()) {
+            case PRIMARY -> "a primary copy";
+            case SUPERSEDED -> "the copy from before a failover";
+            case REPLICA -> "a replica";
+        };
+        return "%s on '%s'%s"
+                .formatted(
+                        role,
+                        name(copy.node()),
+                        copy.dataFrom()
+                                .map(time -> " with data of " + time.truncatedTo(ChronoUnit.SECONDS))
+                                .orElse(""));
+    }
+
+    private String name(String node) {
+        return resources.get(Type.NODE, node).map(Resource::name).orElse(node);
+    }
+}
