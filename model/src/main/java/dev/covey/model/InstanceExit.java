@@ -26,11 +26,15 @@ public record InstanceExit(Instant at, ExitReason reason, Optional<Integer> code
         /** The kernel of a virtual machine reported a panic. */
         GUEST_PANIC,
         /** QEMU failed, or ended without a known exit code. */
-        QEMU_FAILED
+        QEMU_FAILED,
+        /** A singleton's worker stopped it, because no master had renewed its lease. */
+        LEASE_EXPIRED,
+        /** It was shut down because its worker rebooted or powered off. */
+        WORKER_SHUTDOWN
     }
 
-    /** Returns whether the instance ended of its own accord, without an error. */
+    /** Returns whether the instance ended without an error, of its own accord or with its worker. */
     public boolean endedCleanly() {
-        return reason == ExitReason.POWERED_OFF || code.equals(Optional.of(0));
+        return reason == ExitReason.POWERED_OFF || reason == ExitReason.WORKER_SHUTDOWN || code.equals(Optional.of(0));
     }
 }

@@ -15,8 +15,11 @@ import dev.covey.master.elastic.MemberPortAssigner;
 import dev.covey.master.guests.instances.GuestEgressAssigner;
 import dev.covey.master.guests.instances.InstanceAssignments;
 import dev.covey.master.guests.instances.SegmentAssignments;
+import dev.covey.master.guests.instances.SingletonLeaseGranter;
+import dev.covey.master.guests.migration.EvacuationBarrier;
 import dev.covey.master.guests.migration.MigrationWatcher;
 import dev.covey.master.guests.volumes.VolumeAssignments;
+import dev.covey.master.guests.volumes.VolumeCopyReports;
 import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.master.platform.dispatch.DispatchFeatures;
 import dev.covey.master.vpn.ChainRefresher;
@@ -55,14 +58,17 @@ public final class DispatchWiring {
                     new InboundAssignments(unsealer, addresses::current),
                     new ChainRefresher(context),
                     new InstanceAssignments(context),
+                    new SingletonLeaseGranter(context),
                     new GuestEgressAssigner(context, addresses::current),
                     new LoadBalancerAssignments(context),
                     new MemberPortAssigner(context),
                     new SegmentAssignments(),
                     new VolumeAssignments(unsealer),
+                    new VolumeCopyReports(context),
                     new MemberSessions(context, group),
                     new NodeCertificateSessions(context, issuer),
                     new MigrationWatcher(context),
+                    new EvacuationBarrier(context),
                     new ProbeCoordinator(context),
                     new AddressArbiter(
                             context.now(),

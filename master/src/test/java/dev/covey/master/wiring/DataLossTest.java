@@ -52,9 +52,9 @@ final class DataLossTest {
             DELETE nodes/w1?compromised=true | node remove w1 --compromised --no-wait | 'blog' is lost with its worker
             DELETE nodes/w1?compromised=true | node remove w1 --compromised --no-wait | has its only copy
             DELETE nodes/w2?compromised=true | node remove w2 --compromised --no-wait | all writes since its replica
-            POST nodes/w1:drain | node drain w1 | instance 'lock' is deleted, because
+            POST nodes/w1:drain | node drain w1 | instance 'cache' is deleted, because
             POST nodes/w1:maintenance | node maintenance w1 | instance 'cache' is deleted, because
-            PATCH nodes/w1 {'availability': 'drained'} | node drain w1 | 'lock' is deleted
+            PATCH nodes/w1 {'availability': 'drained'} | node drain w1 | 'cache' is deleted
             POST nodes/w2:resume | node resume w2 | instance 'guest' is deleted, because
             PATCH instances/idle {'running': true} | instance start idle --no-wait | 'idle' is deleted, because
             PATCH instances/pinned {'node': ''} | instance update pinned --node= --no-wait | 'pinned' is deleted
@@ -77,8 +77,8 @@ final class DataLossTest {
         cluster.instance("lock", "w1", "'image': 'web', 'class': 'singleton'");
         cluster.instance("cache", "w1", "'image': 'web', 'class': 'replica'");
         cluster.instance("guest", "w1", "'image': 'web', 'class': 'replica', 'prefer': 'w2'");
-        cluster.instance("idle", "w2", "'image': 'web', 'class': 'singleton', 'running': false");
-        cluster.instance("pinned", "w2", "'image': 'web', 'class': 'singleton', 'node': 'w2'");
+        cluster.instance("idle", "w2", "'image': 'web', 'class': 'replica', 'running': false");
+        cluster.instance("pinned", "w2", "'image': 'web', 'class': 'replica', 'node': 'w2'");
         cluster.write("POST nodes/w2:drain");
         cluster.volume("data", "w1", "", VolumeStatus.State.READY);
         cluster.volume("copied", "w1", "w3", VolumeStatus.State.READY);

@@ -78,9 +78,10 @@ final class NodeRunner {
                 node.stopCoreOnClose();
             }
             node.serve(whenReady, exit.requested());
-            if (HostShutdown.isInProgress()) {
-                exit.extend(HostShutdown.TIMEOUT);
-                node.shutDownMachines();
+            if (exit.requested().getCount() == 0 && directory.retirementReason().isEmpty()) {
+                boolean withMachine = HostShutdown.isInProgress();
+                exit.extend(withMachine ? RunningNode.DEPARTURE_TIMEOUT : MAX_END);
+                node.depart(withMachine);
             }
         } catch (ProblemException e) {
             if (NodeRetirement.isDismissal(e.problem())) {

@@ -26,6 +26,7 @@ import dev.covey.agent.platform.session.MasterAddressBook;
 import dev.covey.agent.platform.session.MasterConnector;
 import dev.covey.agent.platform.session.MasterSessionHandler;
 import dev.covey.agent.platform.session.NodeRequestListener;
+import dev.covey.agent.platform.session.PlannedDeparture;
 import dev.covey.agent.platform.session.SessionStorage;
 import dev.covey.agent.platform.time.ClusterTimeEstimate;
 import dev.covey.agent.vpn.VpnReconciler;
@@ -44,6 +45,7 @@ import dev.covey.node.health.NodeHealth;
 import dev.covey.node.program.BuildVersion;
 import dev.covey.node.upgrade.UpgradeOrderHandler;
 import dev.covey.runtime.task.StepLoop;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.store.EtcdStore;
 import dev.covey.wire.v1.Capacity;
 import dev.covey.wire.v1.Item;
@@ -273,8 +275,15 @@ final class AgentComponent implements AutoCloseable {
         return connector.status().live() || (serves() && connector.duplicate().isEmpty());
     }
 
-    void shutDownMachines() {
-        guests.shutDownMachines();
+    /** Announces that this node is about to stop, with or without its machine. Blocks. */
+    void depart(boolean withMachine) {
+        var departure = new PlannedDeparture(report, () -> connector.status().live(), leases::isNeeded);
+        PlannedDeparture planned = withMachine
+                ? departure.ofMachine(guests::shutDown)
+                : departure.ofAgent(coreOnClose == VpnDriver.StopMode.ENDS);
+        while (!planned.advance(context.clock()::nanos)) {
+            TaskRunner.pause(Duration.ofMillis(20));
+        }
     }
 
     void stopCoreOnClose() {

@@ -47,13 +47,16 @@ import dev.covey.pki.tls.ReloadingKeyManager;
 import dev.covey.pki.tls.TlsContexts;
 import dev.covey.pki.tls.TrustEvents;
 import dev.covey.runtime.task.StepLoop;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.v1.Capacity;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.InstanceLoad;
+import dev.covey.wire.v1.ItemStatus;
 import dev.covey.wire.v1.NodeRequest;
 import dev.covey.wire.v1.TransferRequest;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -67,6 +70,11 @@ import javax.net.ssl.SSLContext;
  * it stops none of the instances.
  */
 final class GuestComponent implements AutoCloseable {
+
+    /** How long the volumes' last replication may delay a shutdown. */
+    static final Duration LAST_REPLICATION = Duration.ofMinutes(2);
+
+    private static final Duration LAST_REPORT = Duration.ofSeconds(3);
 
     private final NodeContext context;
     private final DesiredState desired;
@@ -202,11 +210,29 @@ final class GuestComponent implements AutoCloseable {
                 .forEach(StepLoop::start);
     }
 
-    /** Stops reconciling and shuts the virtual machines down, because this machine does. */
-    void shutDownMachines() {
-        reconcilers.forEach(StepLoop::stop);
-        reconcilers.forEach(StepLoop::close);
-        new HostShutdown(desired, engines.qemu(), marks, context.tasks(), context.clock()).run();
+    /** Shuts the instances down because this machine does, and sends their last writes to the replicas. Blocks. */
+    void shutDown() {
+        new HostShutdown(
+                        desired,
+                        one -> one.hasMachine() ? engines.qemu() : engines.docker(),
+                        marks,
+                        context.tasks(),
+                        context.clock())
+                .run();
+        wake();
+        // The masters take the report of the stop for the end of the writes, so the replicas must be later than that.
+        long start = context.clock().nanos();
+        while (mastersSeeRunningInstances() && context.clock().since(start).compareTo(LAST_REPORT) < 0) {
+            TaskRunner.pause(Duration.ofMillis(20));
+        }
+        replicator.sendAll(LAST_REPLICATION.minus(LAST_REPORT));
+    }
+
+    private boolean mastersSeeRunningInstances() {
+        return report.unacknowledged().isPresent()
+                || report.current().getItemsList().stream()
+                        .anyMatch(item -> item.getKey().startsWith(InstanceReconciler.PREFIX)
+                                && item.getState() == ItemStatus.State.ACTIVE);
     }
 
     /** Has all reconcilers take a step soon. */

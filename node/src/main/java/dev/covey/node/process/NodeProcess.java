@@ -80,8 +80,8 @@ final class NodeProcess implements RunningNode {
     }
 
     @Override
-    public void shutDownMachines() {
-        agent.shutDownMachines();
+    public void depart(boolean withMachine) {
+        agent.depart(withMachine);
     }
 
     /** Stops the node with a fatal error. */

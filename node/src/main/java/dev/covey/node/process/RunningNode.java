@@ -1,12 +1,19 @@
 package dev.covey.node.process;
 
+import dev.covey.agent.guests.instances.HostShutdown;
+import dev.covey.agent.platform.session.PlannedDeparture;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.NodeFile;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 
 /** A node that runs in this process. */
 public interface RunningNode extends AutoCloseable {
+
+    /** The longest that {@link #depart} takes. The node's systemd unit must allow more. */
+    Duration DEPARTURE_TIMEOUT =
+            PlannedDeparture.LONGEST_WAIT.plus(HostShutdown.TIMEOUT).plus(GuestComponent.LAST_REPLICATION);
 
     /** Starts the components that the node's roles require. */
     static RunningNode start(DataDirectory directory, NodeFile node, Path home) {
@@ -24,8 +31,12 @@ public interface RunningNode extends AutoCloseable {
     /** Makes {@link #close} stop the VPN core after a last reading, instead of leaving it running. */
     void stopCoreOnClose();
 
-    /** Shuts its virtual machines down, while it still renews the leases of singletons. Blocks. */
-    void shutDownMachines();
+    /**
+     * Announces a planned absence to the masters before {@link #close}. Blocks for at most {@link #DEPARTURE_TIMEOUT}.
+     *
+     * @param withMachine whether the machine reboots or powers off, so that its instances must move or shut down
+     */
+    void depart(boolean withMachine);
 
     @Override
     void close();

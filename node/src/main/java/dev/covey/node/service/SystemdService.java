@@ -7,6 +7,8 @@ import dev.covey.pki.Sha256Digests;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Runs a node as a systemd unit. */
@@ -14,6 +16,9 @@ final class SystemdService implements SystemService {
 
     private static final Path UNITS = Path.of("/etc/systemd/system");
     private static final Path USUAL = Path.of("/var/lib/covey");
+
+    /** The drop-in directories of all scope units that Podman and Docker create for containers (systemd.unit(5)). */
+    private static final List<String> CONTAINER_SCOPES = List.of("libpod-.scope.d", "docker-.scope.d");
 
     private final Path home;
     private final Path dataDirectory;
@@ -36,6 +41,10 @@ final class SystemdService implements SystemService {
     public void install() {
         try {
             DurableFiles.write(UNITS.resolve(unit), text(home, dataDirectory), "rw-r--r--");
+            for (Path dropIn : containerDropIns()) {
+                DurableFiles.createDirectories(dropIn.resolveSibling(""));
+                DurableFiles.write(dropIn, "[Unit]\nBefore=%s\n".formatted(unit), "rw-r--r--");
+            }
         } catch (IOException e) {
             throw new ProblemException(new Problem.Failed(
                     "service_failed", "Cannot write %s: %s".formatted(UNITS.resolve(unit), e.getMessage())));
@@ -44,6 +53,13 @@ final class SystemdService implements SystemService {
         SystemCommands.runChecked("systemctl", "enable", "--quiet", unit);
         syncLinks();
         SystemCommands.runChecked("systemctl", "restart", unit);
+    }
+
+    /** These files make a shutdown stop containers after the node, which moves singletons away while they still run. */
+    private List<Path> containerDropIns() {
+        return CONTAINER_SCOPES.stream()
+                .map(scopes -> UNITS.resolve(scopes).resolve(name(dataDirectory) + ".conf"))
+                .toList();
     }
 
     /** systemctl does not sync the link that starts the unit at boot. */
@@ -84,6 +100,13 @@ final class SystemdService implements SystemService {
         }
         SystemCommands.run("systemctl", "disable", "--now", "--quiet", unit);
         try {
+            for (Path dropIn : containerDropIns()) {
+                DurableFiles.delete(dropIn);
+                Path directory = dropIn.resolveSibling("");
+                if (Arrays.equals(directory.toFile().list(), new String[0])) {
+                    DurableFiles.delete(directory);
+                }
+            }
             DurableFiles.delete(UNITS.resolve(unit));
         } catch (IOException e) {
             throw SystemCommands.failed(new String[] {"rm", unit}, String.valueOf(e.getMessage()));

@@ -16,6 +16,12 @@ import java.util.stream.Stream;
  * {@link ProcessBuilder#start} returns. Thread-safe; blocks.
  */
 public final class DetachedCommand {
+    /**
+     * The setting of a unit that the node needs while its machine shuts down. systemd then neither stops the unit early
+     * nor refuses to start it.
+     */
+    public static final String OUTLASTS_SHUTDOWN = "DefaultDependencies=no";
+
     private static final long PROBE_TIMEOUT_SECONDS = 10;
 
     /** The shell adds its process id, which makes the unit's name unique. */

@@ -3,34 +3,35 @@ package dev.covey.runtime.time;
 import java.time.Duration;
 
 /**
- * The lease timeouts that keep a singleton instance from running twice when its worker is partitioned. The worker
- * counts from when it <em>sent</em> the last acknowledged heartbeat. Masters count from when they <em>received</em> the
- * last one, which is later; a new active master counts from its claim, which is later still. Both use monotonic clocks,
- * whose rates may differ: {@link #DEAD} × (1 + {@link #RATE_ERROR}) / (1 - {@link #RATE_ERROR}) must be less than
- * {@link #RESCHEDULED}.
+ * The timeouts that keep a singleton instance from running twice when its worker is partitioned. The worker counts from
+ * when it <em>sent</em> the last acknowledged heartbeat. Masters count from when they <em>received</em> the last one,
+ * which is later; a new active master counts from its claim, which is later still. Both use monotonic clocks, whose
+ * rates may differ by {@link #RATE_ERROR} each.
+ *
+ * @param lease when the worker asks the singleton to stop
  */
-public final class SingletonTimeouts {
+public record SingletonTimeouts(Duration lease) {
 
-    /** When the worker asks the singleton to stop. */
-    public static final Duration STOPPED = Duration.ofSeconds(8);
+    /** How long after its lease the worker kills a singleton that is still running. */
+    public static final Duration KILL_DELAY = Duration.ofSeconds(2);
 
-    /** When the worker kills the singleton if it is still running. */
-    public static final Duration KILLED = Duration.ofSeconds(10);
-
-    /** When the singleton has stopped on any worker that gets CPU time at all. */
-    public static final Duration DEAD = Duration.ofSeconds(11);
-
-    /**
-     * When masters stop renewing the already expired lease and record that in the database, which must precede
-     * rescheduling.
-     */
-    public static final Duration WITHDRAWN = Duration.ofSeconds(9);
-
-    /** When masters may start the singleton on another worker. */
-    public static final Duration RESCHEDULED = Duration.ofSeconds(12);
+    /** How long after its lease a singleton has stopped on any worker that gets CPU time at all. */
+    public static final Duration STOP_MARGIN = Duration.ofSeconds(3);
 
     /** How much faster or slower than true time a machine's clock may run; real ones: 0.0005. */
     public static final double RATE_ERROR = 0.04;
 
-    private SingletonTimeouts() {}
+    /**
+     * Returns when masters stop renewing the already expired lease and record that in the database, which must precede
+     * rescheduling.
+     */
+    public Duration withdrawn() {
+        return lease.plusSeconds(1);
+    }
+
+    /** Returns when masters may start the singleton on another worker, in whole seconds. */
+    public Duration rescheduled() {
+        double millis = lease.plus(STOP_MARGIN).toMillis() * (1 + RATE_ERROR) / (1 - RATE_ERROR);
+        return Duration.ofSeconds((long) (millis / 1000) + 1);
+    }
 }

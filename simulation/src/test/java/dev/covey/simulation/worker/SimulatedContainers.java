@@ -46,7 +46,7 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
 
     /** Just before it must have happened. */
     private static final Duration GRACE =
-            SingletonTimeouts.DEAD.minus(SingletonTimeouts.STOPPED).minusMillis(1);
+            SingletonTimeouts.STOP_MARGIN.minusMillis(1);
 
     private final String machine;
     private final VirtualTimeScheduler scheduler;

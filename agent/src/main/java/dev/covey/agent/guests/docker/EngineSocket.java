@@ -44,6 +44,7 @@ final class EngineSocket {
             "--collect",
             "--no-ask-password",
             "--description=covey-podman",
+            "--property=" + DetachedCommand.OUTLASTS_SHUTDOWN,
             "--property=Delegate=yes",
             "--property=KillMode=process");
 

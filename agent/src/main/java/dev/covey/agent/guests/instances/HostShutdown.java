@@ -15,20 +15,26 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Shuts virtual machines down before their worker does. Otherwise systemd would end their processes, which is a power
- * cut for a guest. Containers need no help: systemd's signal asks them to stop.
+ * Shuts instances down before their worker does, in reverse boot order and each with its own timeout. Otherwise systemd
+ * would end their processes, which is a power cut for a virtual machine. The reconcilers keep running, and report the
+ * instances as stopped: after the node has announced its shutdown, they start nothing again.
  *
- * @param engine the engine of the virtual machines, whose reconciler must not run any more
+ * @param engines returns the engine of an instance
  */
 public record HostShutdown(
-        DesiredState desired, InstanceEngine engine, InstanceMarks marks, TaskRunner tasks, Clock clock) {
+        DesiredState desired,
+        Function<InstanceItem, InstanceEngine> engines,
+        InstanceMarks marks,
+        TaskRunner tasks,
+        Clock clock) {
 
-    /** For all virtual machines together. The node's systemd unit must allow more. */
+    /** For all instances together. The node's systemd unit must allow more. */
     public static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private static final Logger LOG = LoggerFactory.getLogger(HostShutdown.class);
@@ -53,7 +59,6 @@ public record HostShutdown(
         NavigableMap<Integer, List<InstanceItem>> groups =
                 desired.withPrefix(InstanceReconciler.PREFIX).items().values().stream()
                         .map(Item::getInstance)
-                        .filter(InstanceItem::hasMachine)
                         .collect(Collectors.groupingBy(
                                 one -> one.getBootOrder() == 0 ? Integer.MAX_VALUE : one.getBootOrder(),
                                 TreeMap::new,
@@ -79,7 +84,7 @@ public record HostShutdown(
         return clock.since(start).compareTo(TIMEOUT) < 0;
     }
 
-    /** A migration holds the lock until it has ended. The lock is kept, so that none begins. */
+    /** A migration holds the lock until the masters have aborted it. */
     private void stop(InstanceItem instance, long start) {
         while (!marks.tryLock(instance.getId())) {
             if (!hasTime(start)) {
@@ -88,6 +93,7 @@ public record HostShutdown(
             TaskRunner.pause(POLL_INTERVAL);
         }
         try {
+            InstanceEngine engine = engines.apply(instance);
             if (Optional.ofNullable(engine.containers().get(instance.getId()))
                     .filter(InstanceEngine.Container::running)
                     .isPresent()) {
@@ -96,6 +102,8 @@ public record HostShutdown(
             }
         } catch (InstanceException e) {
             LOG.warn("cannot shut down instance {}: {}", instance.getName(), e.getMessage());
+        } finally {
+            marks.unlock(instance.getId());
         }
     }
 }

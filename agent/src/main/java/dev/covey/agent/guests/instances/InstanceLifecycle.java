@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +28,7 @@ final class InstanceLifecycle {
     private final InstanceReconciler.Dependencies dependencies;
     private final InstanceEngine engine;
     private final InstanceMarks marks;
+    private final BooleanSupplier machineIsStopping;
 
     private Optional<RetryState> retry = Optional.empty();
     private Optional<BackgroundWork> work = Optional.empty();
@@ -38,6 +40,9 @@ final class InstanceLifecycle {
 
     /** Whether it was running at the last step, and nobody has stopped it since. */
     private boolean started;
+
+    /** Whether it was seen running without a lease, so that the watchdog is stopping it. */
+    private boolean fenced;
 
     /** Whether it is known never to have run here. It has no data, so masters may move it. */
     private boolean neverStarted;
@@ -60,7 +65,8 @@ final class InstanceLifecycle {
         void run() throws InstanceException;
     }
 
-    InstanceLifecycle(InstanceReconciler.Dependencies dependencies) {
+    InstanceLifecycle(InstanceReconciler.Dependencies dependencies, BooleanSupplier machineIsStopping) {
+        this.machineIsStopping = machineIsStopping;
         this.dependencies = dependencies;
         this.engine = dependencies.engine();
         this.marks = dependencies.marks();
@@ -97,6 +103,7 @@ final class InstanceLifecycle {
                 return migrating(one);
             }
             if (restart.isEmpty()
+                    && !machineIsStopping.getAsBoolean()
                     && retry.filter(last -> now - last.retryAt() < 0 && last.generation() == one.getGeneration())
                             .isPresent()) {
                 return failed(one, retry.get().why());
@@ -156,7 +163,9 @@ final class InstanceLifecycle {
         neverStarted &= !running;
         if (firstStep && !running && one.getRunning() && !marks.hasExited(one.getId())) {
             // It may have ended while no agent ran, or never have started.
+            fenced = container.isPresent() && hasLapsed(one);
             lastExit = container
+                    .filter(_ -> !fenced)
                     .map(_ -> dependencies.exits().inspect(one, listed))
                     .filter(exit -> exit.reason() == InstanceExit.ExitReason.OUT_OF_MEMORY
                             || exit.code().orElse(0) > 0);
@@ -196,7 +205,8 @@ final class InstanceLifecycle {
             InstanceItem one, Optional<InstanceEngine.Container> container, List<InstanceItem> neighbours, long now)
             throws InstanceException {
         started = false; // so that a stop by the watchdog or the quota is not taken for a crash
-        if (!mayRun(one, container)) {
+        fenced = !mayRun(one, container);
+        if (fenced) {
             return waitingForLease(one);
         }
         Optional<String> overQuota = dependencies.disks().enforce(one);
@@ -224,7 +234,19 @@ final class InstanceLifecycle {
             throws InstanceException {
         details = InstanceEngine.Details.NONE;
         awaitsPredecessor = false;
-        if (started && mayRun(one, container)) {
+        if (machineIsStopping.getAsBoolean() && one.getRunning() && !marks.hasExited(one.getId())) {
+            return stoppedWithMachine(one);
+        }
+        if (fenced || (started && hasLapsed(one))) {
+            // This is no crash, and it starts again whatever its restart policy.
+            fenced = false;
+            lastExit = Optional.of(dependencies
+                    .exits()
+                    .exit(
+                            InstanceExit.ExitReason.LEASE_EXPIRED,
+                            -1,
+                            "Its worker stopped it, because no master had renewed its lease in time"));
+        } else if (started) {
             noteExit(one, container);
         }
         started = false;
@@ -259,6 +281,21 @@ final class InstanceLifecycle {
         return one.getRunning() ? start(one, container, neighbours, now) : report(one, ItemStatus.State.STOPPED, "");
     }
 
+    private boolean hasLapsed(InstanceItem one) {
+        return one.getSingleton() && dependencies.leases().hasLapsed(one.getId());
+    }
+
+    /** Nothing starts on a machine that is going down. An instance that has stopped can still migrate. */
+    private ItemStatus stoppedWithMachine(InstanceItem one) {
+        started = false;
+        if (lastState == ItemStatus.State.ACTIVE) {
+            lastExit = Optional.of(dependencies
+                    .exits()
+                    .exit(InstanceExit.ExitReason.WORKER_SHUTDOWN, -1, "It was shut down with its worker"));
+        }
+        return report(one, ItemStatus.State.STOPPED, "Its worker is shutting down. It starts again with the worker.");
+    }
+
     private ItemStatus start(
             InstanceItem one, Optional<InstanceEngine.Container> container, List<InstanceItem> neighbours, long now)
             throws InstanceException {
@@ -275,6 +312,7 @@ final class InstanceLifecycle {
                     "Waiting for instance '%s', which has a lower boot order."
                             .formatted(predecessor.get().getName()));
         }
+        dependencies.leases().started(one.getId());
         startProcess(one);
         started = true;
         neverStarted = false;

@@ -137,8 +137,8 @@ public final class InstanceReconciler implements StepLoop.Step {
             dependencies.sampler().watch(engine.workload(), wanted, containers);
             List<InstanceItem> neighbours = instances(section, PREFIX).toList();
             for (InstanceItem one : wanted.values()) {
-                InstanceLifecycle lifecycle =
-                        lifecycles.computeIfAbsent(one.getId(), _ -> new InstanceLifecycle(dependencies));
+                InstanceLifecycle lifecycle = lifecycles.computeIfAbsent(
+                        one.getId(), _ -> new InstanceLifecycle(dependencies, report::isMachineStopping));
                 statuses.put(
                         PREFIX + one.getId(),
                         lifecycle.step(one, Optional.ofNullable(containers.get(one.getId())), neighbours, now));

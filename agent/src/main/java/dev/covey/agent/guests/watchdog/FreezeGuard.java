@@ -49,7 +49,8 @@ public final class FreezeGuard implements Closeable {
                 String.valueOf(MAX_SILENCE.toSeconds()),
                 join(freeze, " && "),
                 join(thaw, "; "));
-        ProcessBuilder builder = new ProcessBuilder(DetachedCommand.of("freeze-guard", command));
+        ProcessBuilder builder =
+                new ProcessBuilder(DetachedCommand.of("freeze-guard", command, DetachedCommand.OUTLASTS_SHUTDOWN));
         builder.environment().merge("PATH", "/usr/sbin:/usr/bin:/sbin:/bin", (own, usual) -> own + ":" + usual);
         FreezeGuard guard = new FreezeGuard(builder.redirectErrorStream(true).start());
         tasks.executeHeavy(guard::sendHeartbeats);

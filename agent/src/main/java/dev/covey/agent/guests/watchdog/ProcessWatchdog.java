@@ -26,7 +26,6 @@ import org.slf4j.LoggerFactory;
 public final class ProcessWatchdog implements SingletonWatchdog {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProcessWatchdog.class);
-    private static final Duration GRACE = SingletonTimeouts.KILLED.minus(SingletonTimeouts.STOPPED);
 
     /** The script reports five times a second; an older report means that it has exited or hangs. */
     private static final Duration FRESH = Duration.ofSeconds(1);
@@ -113,7 +112,7 @@ public final class ProcessWatchdog implements SingletonWatchdog {
         Map<String, Container> containers = new HashMap<>();
         watched.forEach(
                 (instance, id) -> containers.put(instance, new Container(id, until.getOrDefault(instance, 0L))));
-        new WatchdogFeed(++number, containers).write(directory.resolve("feed"), GRACE);
+        new WatchdogFeed(++number, containers).write(directory.resolve("feed"), SingletonTimeouts.KILL_DELAY);
         return number;
     }
 

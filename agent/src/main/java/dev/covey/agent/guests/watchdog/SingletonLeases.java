@@ -1,13 +1,16 @@
 package dev.covey.agent.guests.watchdog;
 
-import dev.covey.runtime.time.SingletonTimeouts;
+import dev.covey.wire.v1.Heartbeat;
+import dev.covey.wire.v1.HeartbeatSeen;
 import java.io.IOException;
-import java.util.Collection;
+import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * Tracks which singleton instances may run on this worker, and until when. The session renews the leases with each
@@ -15,10 +18,19 @@ import java.util.function.LongSupplier;
  */
 public final class SingletonLeases {
 
+    /** How long after a lease has expired the end of an instance may still be the watchdog's doing. */
+    private static final Duration LAPSE_EFFECT = Duration.ofSeconds(30);
+
     private final LongSupplier clock;
     private final SingletonWatchdog watchdog;
     private final Map<String, Long> until;
+
+    /** When each singleton got a lease again after one had expired. */
+    private final Map<String, Long> renewedAfterLapse = new HashMap<>();
+
     private Set<String> wanted = Set.of();
+    private Duration offered = Duration.ZERO;
+    private Duration asked = Duration.ZERO;
     private boolean begun;
     private boolean urgent;
     private volatile Runnable requestListener = () -> {};
@@ -69,33 +81,59 @@ public final class SingletonLeases {
         return urgent;
     }
 
-    /** Returns the singletons for the next heartbeat and marks them as requested. */
-    public synchronized Set<String> nextRequest() {
+    /**
+     * Adds the singletons to a heartbeat, and asks for the lease that a master has offered last. Longer leases are
+     * shortened first, because the masters will wait only that long for them.
+     *
+     * @return the time on the lease clock, for {@link #confirmed}
+     */
+    public synchronized long request(Heartbeat.Builder heartbeat) {
         urgent = false;
-        return new TreeSet<>(wanted);
+        long now = now();
+        if (wanted.isEmpty()) {
+            return now;
+        }
+        asked = offered;
+        long latest = now + asked.toNanos();
+        if (asked.isPositive() && until.values().stream().anyMatch(end -> end > latest)) {
+            until.replaceAll((_, end) -> Math.min(end, latest));
+            watchdog.updateLeases(Map.copyOf(until));
+        }
+        heartbeat.addAllSingletons(new TreeSet<>(wanted)).setLeaseMillis(asked.toMillis());
+        return now;
     }
 
-    /** Returns the time on the lease clock. Read it before sending a heartbeat. */
-    public long now() {
+    private long now() {
         return clock.getAsLong();
     }
 
     /** Extends the leases that the master confirmed, counting from when the heartbeat was sent. */
-    public void confirmed(Collection<String> singletons, long sentAt) {
+    public void confirmed(HeartbeatSeen answer, long sentAt) {
         boolean news = false;
         synchronized (this) {
             if (!begun) {
                 return; // keep the previous agent's leases for now
             }
             long now = now();
-            long end = sentAt + SingletonTimeouts.STOPPED.toNanos();
-            for (String each : singletons) {
-                if (wanted.contains(each)) {
-                    news |= until.getOrDefault(each, Long.MIN_VALUE) <= now;
-                    until.merge(each, end, Math::max);
+            // The answer may be older than the request for a shorter lease.
+            long millis =
+                    asked.isZero() ? answer.getLeaseMillis() : Math.min(answer.getLeaseMillis(), asked.toMillis());
+            List<String> unconditional = answer.getSingletonsList();
+            List<String> renewals = answer.getRenewalsList();
+            List<String> granted = Stream.concat(
+                            unconditional.stream(), renewals.stream().filter(each -> isValid(each, sentAt)))
+                    .filter(wanted::contains)
+                    .toList();
+            for (String each : granted) {
+                news |= !isValid(each, now);
+                if (until.containsKey(each) && !isValid(each, now)) {
+                    renewedAfterLapse.put(each, now);
                 }
+                until.merge(each, sentAt + Duration.ofMillis(millis).toNanos(), Math::max);
             }
+            offered = Duration.ofMillis(answer.getOfferedLeaseMillis());
             until.keySet().retainAll(wanted);
+            renewedAfterLapse.keySet().retainAll(wanted);
             watchdog.updateLeases(Map.copyOf(until));
         }
         if (news) {
@@ -105,7 +143,28 @@ public final class SingletonLeases {
 
     /** Returns whether a singleton has a valid lease. */
     public synchronized boolean mayRun(String singleton) {
-        return now() < until.getOrDefault(singleton, Long.MIN_VALUE);
+        return isValid(singleton, now());
+    }
+
+    /** Returns whether any singleton has a valid lease, which a long wait for a master could cost it. */
+    public synchronized boolean holdsAny() {
+        return wanted.stream().anyMatch(this::mayRun);
+    }
+
+    private boolean isValid(String singleton, long at) {
+        return at < until.getOrDefault(singleton, Long.MIN_VALUE);
+    }
+
+    /** Returns whether the watchdog has had reason to stop a singleton since it was last {@link #started}. */
+    public synchronized boolean hasLapsed(String singleton) {
+        Long renewed = renewedAfterLapse.get(singleton);
+        return (until.containsKey(singleton) && !mayRun(singleton))
+                || (renewed != null && now() - renewed < LAPSE_EFFECT.toNanos());
+    }
+
+    /** Notes that a singleton has started, so that an earlier lapse cannot explain its end. */
+    public synchronized void started(String singleton) {
+        renewedAfterLapse.remove(singleton);
     }
 
     /** Puts a container under the watchdog and returns whether it has a valid lease. */

@@ -125,6 +125,11 @@ public final class MasterAddressBook {
         return targets;
     }
 
+    /** Returns whether another master could take the place of the active one. */
+    boolean hasSeveralMasters() {
+        return list.getMastersCount() > 1;
+    }
+
     private void addTargets(List<DialTarget> targets, Master master) {
         if (own.isPresent() && own.get().master().equals(master.getId())) {
             targets.add(own.get());

@@ -66,6 +66,9 @@ public final class MasterSessionHandler {
     /** Leases are renewed this often, even if a large cluster asks for fewer heartbeats. */
     private static final Duration LEASE_RENEWAL = Duration.ofSeconds(1);
 
+    /** The answers to heartbeats tell a node when it may leave, so it asks this often. */
+    private static final Duration WHILE_LEAVING = Duration.ofMillis(200);
+
     private static final int MAX_UNANSWERED = 60;
     private static final int MIN_HEARTBEAT_MILLIS = 50;
     private static final int MAX_HEARTBEAT_MILLIS = 10_000;
@@ -173,7 +176,12 @@ public final class MasterSessionHandler {
 
     SessionOutcome step(long now) {
         discountOwnPause(now);
-        Duration limit = live ? idleTimeout(now) : timeouts.welcome(master, now);
+        Duration limit = live
+                ? idleTimeout(now)
+                : timeouts.welcome(
+                        master,
+                        book.hasSeveralMasters() && dependencies.leases().holdsAny(),
+                        now);
         Duration left = limit.minusNanos(now - lastHeard);
         if (!left.isPositive()) {
             return giveUp(limit);
@@ -320,16 +328,14 @@ public final class MasterSessionHandler {
 
     private void sendHeartbeat(long now) {
         heartbeatAt = now + heartbeatInterval().toNanos();
-        sent.put(heartbeatSeq + 1, dependencies.leases().now());
+        Heartbeat.Builder beat = Heartbeat.newBuilder()
+                .setSeq(++heartbeatSeq)
+                .setMetrics(dependencies.self().metrics().get())
+                .setClockMillis(wallMillis());
+        sent.put(heartbeatSeq, dependencies.leases().request(beat));
         if (sent.size() > MAX_UNANSWERED) {
             sent.pollFirstEntry();
         }
-        Heartbeat beat = Heartbeat.newBuilder()
-                .setSeq(++heartbeatSeq)
-                .setMetrics(dependencies.self().metrics().get())
-                .setClockMillis(wallMillis())
-                .addAllSingletons(dependencies.leases().nextRequest())
-                .build();
         stream.send(FromAgent.newBuilder().setHeartbeat(beat).build());
     }
 
@@ -341,7 +347,8 @@ public final class MasterSessionHandler {
         Long sentAt = sent.get(answer.getSeq());
         sent.headMap(answer.getSeq(), true).clear();
         if (sentAt != null) {
-            dependencies.leases().confirmed(answer.getSingletonsList(), sentAt);
+            dependencies.leases().confirmed(answer, sentAt);
+            dependencies.report().absenceAnswered(answer.getAbsence(), answer.getLeaveAfterList());
         }
     }
 
@@ -446,6 +453,9 @@ public final class MasterSessionHandler {
     }
 
     private Duration heartbeatInterval() {
+        if (dependencies.report().whyNotLeave().isPresent()) {
+            return WHILE_LEAVING;
+        }
         boolean tooLong = heartbeatEvery.compareTo(LEASE_RENEWAL) > 0
                 && dependencies.leases().isNeeded();
         return tooLong ? LEASE_RENEWAL : heartbeatEvery;

@@ -2,7 +2,6 @@ package dev.covey.agent.platform.session;
 
 import dev.covey.model.OwnClusterSpec;
 import dev.covey.runtime.time.AdaptiveTimeout;
-import dev.covey.runtime.time.SingletonTimeouts;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -19,8 +18,8 @@ final class SessionTimeouts {
 
     private static final Duration MIN = Duration.ofMillis(2_500);
 
-    /** Leaves time to renew the leases at another master. */
-    private static final Duration MAX_WITH_SINGLETONS = SingletonTimeouts.STOPPED.dividedBy(2);
+    /** Half of the shortest lease, which leaves time to renew it at another master. */
+    private static final Duration MAX_WITH_SINGLETONS = Duration.ofSeconds(4);
 
     private static final Duration MAX_NODE_TIMEOUT = Duration.ofMinutes(5);
     private static final int MAX_DOUBLINGS = 4;
@@ -44,10 +43,17 @@ final class SessionTimeouts {
                 Math.clamp(millis, OwnClusterSpec.DEFAULT_NODE_TIMEOUT.toMillis(), MAX_NODE_TIMEOUT.toMillis()));
     }
 
-    /** Returns the time for connecting and registering; it doubles each time a master misses it. */
-    Duration welcome(String master, long now) {
+    /**
+     * Returns the time for connecting and registering; it doubles each time a master misses it.
+     *
+     * @param hurry whether leases are running out and another master could renew them. The master that has just fallen
+     *     silent has probably lost power, and a busy machine must not spend the leases on waiting for it.
+     */
+    Duration welcome(String master, boolean hurry, long now) {
         Duration usual = delays.between(min(), max(), now);
-        Duration limit = max().multipliedBy(master.equals(vouchedFor) ? 3 : 1);
+        Duration limit = hurry && master.equals(abandoned)
+                ? MAX_WITH_SINGLETONS
+                : max().multipliedBy(master.equals(vouchedFor) ? 3 : 1);
         return shorter(usual.multipliedBy(1L << missedWelcomes.getOrDefault(master, 0)), limit);
     }
 

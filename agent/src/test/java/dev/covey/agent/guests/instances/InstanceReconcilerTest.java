@@ -13,10 +13,12 @@ import dev.covey.agent.platform.session.MasterAddressBook;
 import dev.covey.model.Epoch;
 import dev.covey.runtime.time.Clock;
 import dev.covey.runtime.time.FakeClock;
-import dev.covey.runtime.time.SingletonTimeouts;
 import dev.covey.wire.SetHash;
+import dev.covey.wire.v1.AbsenceKind;
 import dev.covey.wire.v1.Capacity;
 import dev.covey.wire.v1.ExitReport;
+import dev.covey.wire.v1.Heartbeat;
+import dev.covey.wire.v1.HeartbeatSeen;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.ItemStatus;
@@ -25,122 +27,21 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class InstanceReconcilerTest {
 
-    /** What Podman would do, as far as the keeper can tell. */
-    private static final class PlayedEngine implements InstanceEngine, ImageFetcher {
-        final Map<String, Container> containers = new HashMap<>();
-        final Set<String> images = new HashSet<>();
-        boolean delivered;
-        String error = "";
-        boolean portTaken;
-        int stops;
-        long written;
+    private static final Duration LEASE = Duration.ofSeconds(20);
 
-        boolean runs() {
-            return containers.getOrDefault("a", new Container("c", false, 0)).running();
-        }
-
-        @Override
-        public boolean isAvailable() {
-            return true;
-        }
-
-        @Override
-        public Map<String, Container> containers() throws InstanceException {
-            if (!error.isEmpty()) {
-                throw new InstanceException(error);
-            }
-            return Map.copyOf(containers);
-        }
-
-        @Override
-        public Map<String, Long> written() {
-            return Map.of("a", written);
-        }
-
-        @Override
-        public Workload workload() {
-            return Workload.CONTAINERS;
-        }
-
-        @Override
-        public boolean needsImage(InstanceItem instance) {
-            return !images.contains(instance.getImage());
-        }
-
-        @Override
-        public Optional<String> whyNotReady(InstanceItem instance) {
-            return Optional.empty();
-        }
-
-        @Override
-        public boolean isOutdated(InstanceItem instance) {
-            return false;
-        }
-
-        @Override
-        public void rebuild(InstanceItem instance) {}
-
-        @Override
-        public Details update(InstanceItem instance) {
-            return Details.NONE;
-        }
-
-        @Override
-        public void load(String digest, String layout, Path content) {
-            images.add(digest);
-        }
-
-        @Override
-        public void create(InstanceItem instance) {
-            containers.put(instance.getId(), new Container("c", false, 0));
-        }
-
-        @Override
-        public void start(InstanceItem instance) throws InstanceException {
-            if (portTaken) {
-                throw new InstanceException("Address already in use.");
-            }
-            containers.put(instance.getId(), new Container("c", true, 0));
-        }
-
-        @Override
-        public void stop(String instance, int timeoutSeconds) {
-            stops++;
-            containers.put(instance, new Container("c", false, 0));
-        }
-
-        @Override
-        public void remove(String instance) {
-            containers.remove(instance);
-        }
-
-        @Override
-        public void keepImages(Set<String> digests) {
-            images.retainAll(digests);
-        }
-
-        @Override
-        public Optional<Path> get(String digest, long bytes) {
-            return delivered ? Optional.of(Path.of("x")) : Optional.empty();
-        }
-
-        @Override
-        public void keepOnly(Set<String> digests) {}
-    }
-
-    private final PlayedEngine engine = new PlayedEngine();
+    private final FakeInstanceEngine engine = new FakeInstanceEngine();
     private final DesiredState desired = new DesiredState();
     private final StatusReporter report = new StatusReporter();
     private final RestartRequests restarts = new RestartRequests();
@@ -536,14 +437,92 @@ final class InstanceReconcilerTest {
         want(singleton());
         assertThat(step()).isEqualTo("waiting");
         assertThat(engine.runs()).isFalse();
-        assertThat(leases.nextRequest()).containsExactly("a");
-        leases.confirmed(Set.of("a"), now);
+        assertThat(confirm(LEASE).getSingletonsList()).containsExactly("a");
         assertThat(step()).isEqualTo("active");
         assertThat(watchdog.tied).containsEntry("a", "c");
         engine.stop("a", 0); // as the watchdog does
-        assertThat(step(SingletonTimeouts.STOPPED)).isEqualTo("waiting");
-        leases.confirmed(Set.of("a"), now);
+        assertThat(step(LEASE)).isEqualTo("waiting");
+        confirm(LEASE);
         assertThat(step()).isEqualTo("active");
+    }
+
+    /** The application handles the watchdog's signal, and exits with code 0 after the masters are back. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "onFailure", "never"})
+    void aStopByTheWatchdogIsReportedAsSuchAndIsNoExitToTheRestartPolicy(String policy) {
+        engine.delivered = true;
+        want(singleton().toBuilder()
+                .setInstance(singleton().getInstance().toBuilder().setRestartPolicy(policy))
+                .build());
+        step();
+        confirm(LEASE);
+        assertThat(step()).isEqualTo("active");
+
+        now += LEASE.toNanos();
+        confirm(LEASE);
+        engine.stop("a", 0);
+
+        assertThat(step()).isEqualTo("active");
+        assertThat(report.current().getItems(0).getExit().getReason()).isEqualTo("LEASE_EXPIRED");
+        assertThat(report.current().getItems(0).getExit().hasCode()).isFalse();
+    }
+
+    @Test
+    void aWorkerShortensItsLeasesBeforeItAsksForAShorterOne() {
+        engine.delivered = true;
+        want(singleton());
+        step();
+        Duration duringRestart = Duration.ofMinutes(5);
+        confirm(duringRestart);
+        confirm(LEASE);
+
+        assertThat(confirm(duringRestart).getLeaseMillis()).isEqualTo(LEASE.toMillis());
+        assertThat(watchdog.leaseDeadlines())
+                .as("although a late answer grants more")
+                .containsEntry("a", now + LEASE.toNanos());
+    }
+
+    @Test
+    void aRenewalGivesNoLeaseToASingletonThatHasNone() {
+        engine.delivered = true;
+        want(singleton());
+        step();
+        leases.confirmed(
+                HeartbeatSeen.newBuilder()
+                        .addRenewals("a")
+                        .setLeaseMillis(LEASE.toMillis())
+                        .build(),
+                now);
+
+        assertThat(step()).isEqualTo("waiting");
+    }
+
+    @Test
+    void nothingStartsAgainOnAMachineThatShutsDown() {
+        engine.delivered = true;
+        want(item(true));
+        assertThat(step()).isEqualTo("active");
+
+        report.announce(AbsenceKind.EVACUATION);
+        assertThat(step()).isEqualTo("active");
+        engine.stop("a", 0);
+
+        assertThat(step()).isEqualTo("stopped");
+        assertThat(report.current().getItems(0).getExit().getReason()).isEqualTo("WORKER_SHUTDOWN");
+    }
+
+    /** Sends a heartbeat, which it returns, and has a master grant and offer a lease of this length. */
+    private Heartbeat confirm(Duration lease) {
+        Heartbeat.Builder heartbeat = Heartbeat.newBuilder();
+        long sentAt = leases.request(heartbeat);
+        leases.confirmed(
+                HeartbeatSeen.newBuilder()
+                        .addSingletons("a")
+                        .setLeaseMillis(lease.toMillis())
+                        .setOfferedLeaseMillis(lease.toMillis())
+                        .build(),
+                sentAt);
+        return heartbeat.build();
     }
 
     @Test
@@ -551,7 +530,7 @@ final class InstanceReconcilerTest {
         engine.delivered = true;
         want(singleton());
         step();
-        leases.confirmed(Set.of("a"), now);
+        confirm(LEASE);
         assertThat(step()).isEqualTo("active");
         watchdog.broken = true;
         assertThat(step()).isEqualTo("failed");

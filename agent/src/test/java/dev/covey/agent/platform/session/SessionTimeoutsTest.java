@@ -12,11 +12,11 @@ final class SessionTimeoutsTest {
     @Test
     void theWelcomeTimeoutGrowsOnlyForTheMasterThatMissedIt() {
         timeouts.missedWelcome("m1");
-        assertThat(timeouts.welcome("m1", 0)).hasSeconds(5);
-        assertThat(timeouts.welcome("m2", 0)).hasMillis(2_500);
+        assertThat(timeouts.welcome("m1", false, 0)).hasSeconds(5);
+        assertThat(timeouts.welcome("m2", false, 0)).hasMillis(2_500);
 
         timeouts.missedWelcome("m1");
-        assertThat(timeouts.welcome("m1", 0)).hasSeconds(8);
+        assertThat(timeouts.welcome("m1", false, 0)).hasSeconds(8);
     }
 
     @Test
@@ -25,10 +25,12 @@ final class SessionTimeoutsTest {
             timeouts.missedWelcome("m1");
         }
         timeouts.namedActive("m1");
-        assertThat(timeouts.welcome("m1", 0)).hasSeconds(24);
+        assertThat(timeouts.welcome("m1", false, 0)).hasSeconds(24);
 
         timeouts.missedWelcome("m1");
-        assertThat(timeouts.welcome("m1", 0)).as("until it is named again").hasSeconds(8);
+        assertThat(timeouts.welcome("m1", false, 0))
+                .as("until it is named again")
+                .hasSeconds(8);
     }
 
     @Test
@@ -51,5 +53,16 @@ final class SessionTimeoutsTest {
         starved = true;
         assertThat(timeouts.silence(false, 0)).hasSeconds(60);
         assertThat(timeouts.silence(true, 0)).hasSeconds(4);
+    }
+
+    @Test
+    void aStarvedWorkerDoesNotSpendItsLeasesOnTheMasterThatFellSilent() {
+        SessionTimeouts onBusyMachine = new SessionTimeouts(() -> true);
+        onBusyMachine.abandoned("m1", Duration.ofSeconds(4));
+        onBusyMachine.namedActive("m1");
+
+        assertThat(onBusyMachine.welcome("m1", true, 0)).hasSeconds(4);
+        assertThat(onBusyMachine.welcome("m1", false, 0)).hasMillis(12_500);
+        assertThat(onBusyMachine.welcome("m2", true, 0)).hasMillis(12_500);
     }
 }

@@ -82,22 +82,26 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
         }
         List<PlacedItem> all = new ArrayList<>();
         VolumeItem.Builder item = item(volume);
-        volume.replicaNode().flatMap(replica -> endpoint(replica, node)).ifPresent(target -> {
-            item.setReplication(ReplicationItem.newBuilder()
-                    .setTarget(target)
-                    .setIntervalSeconds(
-                            volume.spec().replication().orElseThrow().everyMinutes() * 60));
-            VolumeItem.Builder replica = blank(item(volume), volume.replicaCopy())
-                    .clearSnapshots()
-                    .clearInstance()
-                    .setPrimaryNode(node);
-            all.add(new PlacedItem(
-                    target.getNode(),
-                    Item.newBuilder()
-                            .setKey(REPLICA + volume.id())
-                            .setVolume(replica)
-                            .build()));
-        });
+        // A copy that may be outdated must not overwrite the replica.
+        volume.replicaNode()
+                .filter(_ -> item.getHold().isEmpty())
+                .flatMap(replica -> endpoint(replica, node))
+                .ifPresent(target -> {
+                    item.setReplication(ReplicationItem.newBuilder()
+                            .setTarget(target)
+                            .setIntervalSeconds(
+                                    volume.spec().replication().orElseThrow().everyMinutes() * 60));
+                    VolumeItem.Builder replica = blank(item(volume), volume.replicaCopy())
+                            .clearSnapshots()
+                            .clearInstance()
+                            .setPrimaryNode(node);
+                    all.add(new PlacedItem(
+                            target.getNode(),
+                            Item.newBuilder()
+                                    .setKey(REPLICA + volume.id())
+                                    .setVolume(replica)
+                                    .build()));
+                });
         all.add(new PlacedItem(
                 node,
                 Item.newBuilder()
@@ -117,7 +121,13 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
                 .setSize(spec.bytes())
                 .setCreate(!volume.location().provisioned())
                 .setInstance(spec.instance())
+                .setMoves(volume.location().moves())
+                .setFailovers(volume.location().failovers())
                 .setDelete(spec.deleting());
+        if (volume.isUnverified(resources.view())) {
+            item.setHold("Waiting for the restored cluster to find the newest copy of volume '%s'."
+                    .formatted(volume.name()));
+        }
         volume.pool()
                 .ifPresent(pool -> item.setPool(PoolItem.newBuilder()
                         .setId(spec.pool())

@@ -1,8 +1,6 @@
 package dev.covey.master.guests.instances;
 
 import dev.covey.master.cluster.membership.ObservedNode;
-import dev.covey.master.guests.placement.InstanceMigration;
-import dev.covey.master.platform.dispatch.AgentSession;
 import dev.covey.master.platform.dispatch.AssignmentSource;
 import dev.covey.master.platform.dispatch.DispatchContext;
 import dev.covey.master.platform.dispatch.ObservedStatusRows;
@@ -11,21 +9,18 @@ import dev.covey.model.InstanceExit;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.wire.v1.ExitReport;
-import dev.covey.wire.v1.Heartbeat;
-import dev.covey.wire.v1.HeartbeatSeen;
 import dev.covey.wire.v1.ItemStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Assigns instances to their workers, parses the reports on them and renews singletons' leases. */
+/** Assigns instances to their workers and parses the reports on them. */
 public record InstanceAssignments(DispatchContext context) implements AssignmentSource {
-    private static final int MAX_SINGLETONS = 1_000;
+
     private static final int MAX_DETAILS = 16;
 
     @Override
@@ -57,37 +52,6 @@ public record InstanceAssignments(DispatchContext context) implements Assignment
                 .flatMap(instance -> instance.spec().options().volumes().stream())
                 .map(mount -> new Key(Kind.VOLUME, mount.volume()));
         return Stream.concat(Stream.of(new Key(Kind.INSTANCE, id)), volumes).toList();
-    }
-
-    @Override
-    public void answer(AgentSession session, Heartbeat heartbeat, HeartbeatSeen.Builder answer) {
-        answer.addAllSingletons(renewableLeases(session.node(), heartbeat.getSingletonsList()));
-    }
-
-    /**
-     * Returns the singletons whose leases may be renewed on this node. Reads the store because the catalog may lag, and
-     * a revoked lease must never be renewed.
-     */
-    private List<String> renewableLeases(String node, List<String> singletons) {
-        if (singletons.isEmpty()) {
-            return singletons;
-        }
-        Resources resources = context.resources();
-        return singletons.stream()
-                .limit(MAX_SINGLETONS)
-                .filter(id -> resources
-                        .get(Type.INSTANCE, id)
-                        .flatMap(Resource::status)
-                        .filter(s -> s.node().equals(node) ? !s.state().isWithdrawn() : isStandby(resources, id, node))
-                        .isPresent())
-                .toList();
-    }
-
-    /** A migration's other worker holds a lease so as not to lengthen the pause. It runs nothing. */
-    private static boolean isStandby(Resources resources, String instance, String node) {
-        return InstanceMigration.active(resources.view(), instance)
-                .filter(migration -> migration.standby().equals(node))
-                .isPresent();
     }
 
     @Override

@@ -66,7 +66,7 @@ public final class InstanceDataLoss {
     /** Returns whether {@link InstanceRescheduler} moves it off a healthy worker as soon as another has room. */
     private static boolean isRecreated(WorkerInstanceSpec instance, String node, Resources resources) {
         String preferred = instance.placement().prefer();
-        return InstanceWorkload.of(instance).movesWithoutDisk()
+        return InstanceWorkload.of(instance) == InstanceWorkload.REPLICA
                 && instance.running()
                 && (!isActive(resources, node) || (!preferred.equals(node) && isActive(resources, preferred)));
     }

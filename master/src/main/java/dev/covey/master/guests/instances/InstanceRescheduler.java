@@ -1,6 +1,7 @@
 package dev.covey.master.guests.instances;
 
 import dev.covey.master.guests.placement.InstanceMigration;
+import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.guests.scheduler.ResourceRequirements;
 import dev.covey.master.guests.scheduler.SpreadPlacer;
 import dev.covey.master.guests.scheduler.WorkerInventory;
@@ -11,8 +12,10 @@ import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
+import dev.covey.model.VolumeStatus;
 import dev.covey.model.WorkerInstanceSpec;
 import dev.covey.runtime.resource.Resources;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -36,42 +39,58 @@ record InstanceRescheduler(
     public InstanceStatus computeStatus(Resource<WorkerInstanceSpec, InstanceStatus> instance, InstanceStatus before) {
         InstanceClass kind = instance.spec().kind();
         String node = before.node();
-        if (silence.isLeaseRevoked(node)) {
+        if (silence.isSilent(node)) {
             failures.forget(instance.id(), node);
         }
         if (!kind.moves()) {
-            return isReady(node)
+            return nodeStatus(node).filter(NodeStatus::isAccountedFor).isPresent()
                     ? afterStartFailure(instance, before).orElseGet(() -> reported(instance.id(), before))
                     : unreachable(before, "Its worker is not responding; it may be running.");
         }
         InstanceStatus reportedStatus = reported(instance.id(), before);
-        Optional<String> serving = silence.isLeaseExpired(node) && reportedStatus.state() == State.RUNNING
-                ? whyItMayServe(instance, node)
-                : Optional.empty();
-        if (serving.isPresent()) {
-            return new InstanceStatus(State.RUNNING, node, serving.get(), before.before());
-        }
-        boolean singleton = kind == InstanceClass.SINGLETON;
-        boolean withdrawn = !singleton || before.state().isWithdrawn();
-        if (outage.shouldReschedule(node) && withdrawn) {
-            return instance.spec().running()
-                    ? failOver(instance.spec(), before)
-                    : unreachable(before, "Its worker is not responding.");
-        }
-        if (singleton && silence.isLeaseRevoked(node)) {
-            return unreachable(before, "Its worker is not responding, and stops it.");
-        }
-        if (silence.isLeaseExpired(node)) {
-            return unreachable(before, "Its whole zone fell silent. It is started elsewhere after a minute.");
-        }
-        if (before.state() == State.UNREACHABLE && !silence.wasHeard(node)) {
-            return before;
+        // A worker that has announced its absence is expected to be silent.
+        Optional<InstanceStatus> afterSilence =
+                isRestarting(node) ? Optional.empty() : afterSilence(instance, before, reportedStatus);
+        if (afterSilence.isPresent()) {
+            return afterSilence.get();
         }
         // Elastic clusters replace their own instances.
         boolean mayMove =
                 instance.spec().owner().isEmpty() && instance.spec().running() && !movesOnlyByMigration(instance);
         return (mayMove ? moved(instance, before, reportedStatus) : afterStartFailure(instance, before))
                 .orElse(reportedStatus);
+    }
+
+    /** Returns the status of a replica or singleton whose worker is silent; empty if its last report still holds. */
+    private Optional<InstanceStatus> afterSilence(
+            Resource<WorkerInstanceSpec, InstanceStatus> instance,
+            InstanceStatus before,
+            InstanceStatus reportedStatus) {
+        String node = before.node();
+        Optional<String> serving = silence.isLost(node) && reportedStatus.state() == State.RUNNING
+                ? whyItMayServe(instance, node)
+                : Optional.empty();
+        if (serving.isPresent()) {
+            return Optional.of(new InstanceStatus(State.RUNNING, node, serving.get(), before.before()));
+        }
+        boolean singleton = instance.spec().kind() == InstanceClass.SINGLETON;
+        if (singleton ? isFenced(instance.spec(), before) : outage.shouldReschedule(node)) {
+            return Optional.of(
+                    instance.spec().running()
+                            ? failOver(instance, before)
+                            : unreachable(before, "Its worker is not responding."));
+        }
+        if (singleton && silence.isLeaseRevoked(node)) {
+            return Optional.of(unreachable(before, "Its worker is not responding, and stops it."));
+        }
+        if (silence.isLost(node)) {
+            return Optional.of(
+                    singleton
+                            ? before.because("Its worker is not responding, but its lease has not run out yet.")
+                            : unreachable(
+                                    before, "Its whole zone fell silent. It is started elsewhere after a minute."));
+        }
+        return Optional.of(before).filter(_ -> before.state() == State.UNREACHABLE && !silence.wasHeard(node));
     }
 
     /** Returns the reason to leave an instance on a silent worker, if there is one. */
@@ -92,7 +111,37 @@ record InstanceRescheduler(
     public boolean isFenced(WorkerInstanceSpec instance, InstanceStatus status) {
         return instance.kind() == InstanceClass.SINGLETON
                 && status.state().isWithdrawn()
+                && silence.isLeaseExpired(status.node())
                 && outage.shouldReschedule(status.node());
+    }
+
+    /** Returns the status of an instance that may keep running, but may neither start nor fail over. */
+    InstanceStatus awaitVolumes(
+            Resource<WorkerInstanceSpec, InstanceStatus> instance, InstanceStatus before, String why) {
+        InstanceStatus reportedStatus = reported(instance.id(), before);
+        boolean known =
+                nodeStatus(before.node()).filter(NodeStatus::isAccountedFor).isPresent();
+        boolean settled = reportedStatus.state() == State.RUNNING || reportedStatus.state() == State.STOPPED;
+        return known && settled
+                ? reportedStatus.because(why)
+                : new InstanceStatus(State.PENDING, before.node(), why, before.before());
+    }
+
+    /**
+     * Returns the next status on the way to the worker of an instance's volumes. A singleton first waits for its lease.
+     */
+    InstanceStatus followVolumes(
+            Resource<WorkerInstanceSpec, InstanceStatus> instance, InstanceStatus before, String node) {
+        if (node.equals(before.node())) {
+            return reported(instance.id(), before);
+        }
+        String why = "Its volumes are on another worker than the restored backup says.";
+        boolean mayStart = instance.spec().kind() != InstanceClass.SINGLETON
+                || (before.state() == State.MOVING
+                        && tracker.isLeaseExpired(instance.id(), silence.timeouts(before.node()), silence.now()));
+        return mayStart
+                ? new InstanceStatus(State.PENDING, node, why, before.node())
+                : new InstanceStatus(State.MOVING, before.node(), why, before.before());
     }
 
     /** Moves an instance that otherwise stays put, if its worker could never start it. */
@@ -136,12 +185,12 @@ record InstanceRescheduler(
         WorkerInstanceSpec spec = instance.spec();
         ResourceRequirements requirements = workers.need(spec).failedOn(failures.of(instance.id()));
         String why = whyNotHere(instance, before.node(), requirements);
+        boolean singleton = spec.kind() == InstanceClass.SINGLETON;
+        boolean moving = before.state() == State.MOVING;
         if (why.isEmpty()) {
             return Optional.empty();
         }
-        boolean singleton = spec.kind() == InstanceClass.SINGLETON;
-        boolean moving = before.state() == State.MOVING;
-        if (moving && !tracker.isLeaseExpired(instance.id(), silence.now())) {
+        if (moving && !tracker.isLeaseExpired(instance.id(), silence.timeouts(before.node()), silence.now())) {
             return Optional.of(before);
         }
         return placer.place(spec, requirements)
@@ -153,6 +202,11 @@ record InstanceRescheduler(
     /** Returns the reason to move the instance; empty if it can stay. */
     private String whyNotHere(
             Resource<WorkerInstanceSpec, InstanceStatus> instance, String node, ResourceRequirements requirements) {
+        boolean keptFailing = failures.shouldMove(instance.id(), node, neverStarted(instance.id(), node));
+        String failure = keptFailing ? "It kept failing on its worker." : "";
+        if (instance.spec().kind() == InstanceClass.SINGLETON) {
+            return failure; // for any other reason it migrates, with its disk
+        }
         boolean emptied = resources
                 .get(Type.NODE, node)
                 .filter(n -> n.spec().availability() != NodeSpec.Availability.ACTIVE)
@@ -160,31 +214,48 @@ record InstanceRescheduler(
         if (emptied) {
             return "Its worker is drained.";
         }
-        if (failures.shouldMove(instance.id(), node, neverStarted(instance.id(), node))) {
-            return "It kept failing on its worker.";
+        if (nodeStatus(node).filter(NodeStatus::stopsMachine).isPresent()) {
+            return "Its worker is shutting down.";
         }
         String preferredNode = requirements.placement().prefer();
-        boolean better = !preferredNode.isEmpty() && !preferredNode.equals(node);
+        boolean better = !keptFailing && !preferredNode.isEmpty() && !preferredNode.equals(node);
         return better && placer.scheduler().hasPreferred(requirements)
                 ? "Its preferred worker is available again."
-                : "";
+                : failure;
     }
 
-    private boolean isReady(String node) {
-        return resources
-                .get(Type.NODE, node)
-                .flatMap(Resource::status)
-                .filter(status -> status.state() == NodeStatus.State.READY)
-                .isPresent();
+    private Optional<NodeStatus> nodeStatus(String node) {
+        return resources.get(Type.NODE, node).flatMap(Resource::status);
     }
 
-    private InstanceStatus failOver(WorkerInstanceSpec instance, InstanceStatus before) {
+    private boolean isRestarting(String node) {
+        return nodeStatus(node).flatMap(NodeStatus::absence).isPresent();
+    }
+
+    private InstanceStatus failOver(Resource<WorkerInstanceSpec, InstanceStatus> resource, InstanceStatus before) {
+        WorkerInstanceSpec instance = resource.spec();
+        Optional<String> obstacle = PlacedVolume.attachedTo(resources, instance).stream()
+                .flatMap(volume -> whyNoFailover(volume).stream())
+                .findFirst();
+        if (obstacle.isPresent()) {
+            return unreachable(before, obstacle.get());
+        }
         ResourceRequirements requirements = workers.needAfterLoss(instance);
         return placer.place(instance, requirements)
                 .map(candidateNode -> new InstanceStatus(State.PENDING, candidateNode.id(), "", before.node()))
                 .orElseGet(() -> unreachable(
                         before,
                         "Its worker is not responding. " + placer.scheduler().why(requirements)));
+    }
+
+    /** The end of the writes is recorded together with the withdrawal of the lease, or else in this pass. */
+    private Optional<String> whyNoFailover(PlacedVolume volume) {
+        Optional<Instant> writesEnded = volume.resource().status().flatMap(VolumeStatus::writesEnded);
+        if (volume.isUnverified(resources.view())
+                || (writesEnded.isEmpty() && volume.replicaNode().isPresent())) {
+            return Optional.of("Its worker is not responding.");
+        }
+        return writesEnded.flatMap(ended -> volume.whyNoFailover(resources, ended));
     }
 
     private static InstanceStatus unreachable(InstanceStatus before, String why) {

@@ -1,6 +1,8 @@
 package dev.covey.master.guests.instances;
 
 import dev.covey.master.guests.placement.InstanceMigration;
+import dev.covey.master.guests.placement.NewestCopy;
+import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.guests.placement.VolumeStatusPlanner;
 import dev.covey.master.guests.scheduler.ResourceRequirements;
 import dev.covey.master.guests.scheduler.SpreadPlacer;
@@ -13,6 +15,9 @@ import dev.covey.model.WorkerInstanceSpec;
 import dev.covey.runtime.resource.TransactionBuilder;
 import dev.covey.runtime.store.StoreView;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -71,7 +76,8 @@ record InstanceStatusPlanner(
     private InstanceStatus schedule(Resource<WorkerInstanceSpec, InstanceStatus> instance) {
         Optional<InstanceStatus> before =
                 instance.status().filter(status -> !status.node().isEmpty());
-        InstanceStatus next = before.map(status -> rescheduler.computeStatus(instance, status))
+        InstanceStatus next = before.map(status ->
+                        afterRestore(instance, status).orElseGet(() -> rescheduler.computeStatus(instance, status)))
                 .orElseGet(() -> place(instance));
         boolean leaves = before.filter(old -> !old.node().equals(next.node())
                         || (next.state() == InstanceStatus.State.MOVING && !old.equals(next.after(old.lastExit()))))
@@ -83,6 +89,51 @@ record InstanceStatusPlanner(
             volumes.follow(instance.spec(), next, Map.of());
         }
         return next;
+    }
+
+    /**
+     * Returns the status of an instance while a restored cluster looks for the newest copies of its volumes, or when it
+     * has just found them. The instance then goes to their worker. Empty if its volumes are not in doubt.
+     */
+    private Optional<InstanceStatus> afterRestore(
+            Resource<WorkerInstanceSpec, InstanceStatus> instance, InstanceStatus before) {
+        Map<PlacedVolume, NewestCopy.UseCopy> found = new LinkedHashMap<>();
+        List<NewestCopy.AwaitCopy> obstacles = new ArrayList<>();
+        for (PlacedVolume volume : PlacedVolume.attachedTo(rescheduler.resources(), instance.spec())) {
+            if (volume.isUnverified(view())) {
+                switch (new NewestCopy(rescheduler.resources(), volume).verdict()) {
+                    case NewestCopy.UseCopy verdict -> found.put(volume, verdict);
+                    case NewestCopy.AwaitCopy obstacle -> {
+                        obstacles.add(obstacle);
+                        volumes.await(volume, obstacle);
+                    }
+                }
+            }
+        }
+        List<String> nodes = found.values().stream()
+                .map(verdict -> verdict.location().node())
+                .distinct()
+                .toList();
+        if (nodes.size() > 1) {
+            var split = new NewestCopy.AwaitCopy(
+                    "The cluster was restored, and the newest copies of the volumes of instance '%s' are on different workers. To choose one worker, run 'covey volume recover VOLUME --from WORKER' for each volume."
+                            .formatted(instance.name()),
+                    true);
+            obstacles.add(split);
+            found.keySet().forEach(volume -> volumes.await(volume, split));
+        }
+        if (!obstacles.isEmpty()) {
+            return Optional.of(rescheduler.awaitVolumes(
+                    instance, before, obstacles.getFirst().why()));
+        }
+        return nodes.stream().findFirst().map(node -> {
+            InstanceStatus next = rescheduler.followVolumes(instance, before, node);
+            if (next.node().equals(node)) {
+                found.forEach(volumes::use);
+                movePin(instance, node);
+            }
+            return next;
+        });
     }
 
     /** Schedules an instance, unless it is still waiting for a join string. */

@@ -28,7 +28,7 @@ public enum InstanceWorkload implements WorkloadKind {
             "Instance of class replica",
             new WorkloadOutcomes(
                     Shared.RUNS,
-                    "Is shut down. It starts again with the node, or is replaced if the node stays away.",
+                    "Starts on another worker with a new disk. If no worker fits, it starts again with the node.",
                     "Starts on another worker with a new disk, if it runs. This needs a confirmation.",
                     Shared.BLOCKS,
                     "Starts on another worker with a new disk.",
@@ -47,7 +47,7 @@ public enum InstanceWorkload implements WorkloadKind {
             new WorkloadOutcomes(
                     Shared.RUNS,
                     Shared.MOVES_FIRST,
-                    "Stops, and starts on another worker with a new disk, if it runs. This needs a confirmation.",
+                    Shared.MIGRATES,
                     Shared.BLOCKS,
                     "Starts on another worker with a new disk once its lease has run out.",
                     Shared.RUNS)),
@@ -115,10 +115,5 @@ public enum InstanceWorkload implements WorkloadKind {
             case SINGLETON ->
                 instance.options().volumes().isEmpty() ? SINGLETON_WITHOUT_VOLUMES : SINGLETON_WITH_VOLUMES;
         };
-    }
-
-    /** Returns whether it leaves a healthy worker by being created anew, without its disk. */
-    boolean movesWithoutDisk() {
-        return this == REPLICA || this == SINGLETON_WITHOUT_VOLUMES;
     }
 }

@@ -6,7 +6,9 @@ import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.guests.groups.ObservedBalancer;
 import dev.covey.master.guests.groups.ObservedStack;
 import dev.covey.master.guests.placement.InstanceMigration;
+import dev.covey.master.guests.placement.ObservedCopies;
 import dev.covey.master.guests.placement.ObservedVolume;
+import dev.covey.master.guests.placement.VolumeDecision;
 import dev.covey.master.guests.placement.VolumeStatusPlanner;
 import dev.covey.master.guests.scheduler.SpreadPlacer;
 import dev.covey.master.guests.scheduler.WorkerInventory;
@@ -84,6 +86,7 @@ public final class InstancesController implements Controller {
                 Key.specPrefix(Kind.NODE),
                 Key.statusPrefix(Kind.NODE),
                 ObservedNode.PREFIX,
+                RecordedLease.PREFIX,
                 ObservedInstance.PREFIX,
                 ObservedBalancer.PREFIX,
                 ObservedStack.PREFIX,
@@ -91,6 +94,8 @@ public final class InstancesController implements Controller {
                 Key.specPrefix(Kind.POOL),
                 ObservedVolume.PREFIX,
                 ObservedVolume.REPLICA_PREFIX,
+                ObservedCopies.PREFIX,
+                VolumeDecision.PREFIX,
                 InstanceMigration.PREFIX);
     }
 
@@ -100,6 +105,7 @@ public final class InstancesController implements Controller {
                 ControllerOutput.status(Kind.INSTANCE),
                 ControllerOutput.update(Kind.INSTANCE),
                 ControllerOutput.rows(Key.specPrefix(Kind.VOLUME)),
+                ControllerOutput.rows(VolumeDecision.PREFIX),
                 ControllerOutput.rows(InstanceMigration.PREFIX));
     }
 
@@ -114,11 +120,13 @@ public final class InstancesController implements Controller {
         // thousands of rows can be read without conditions.
         Resources resources = context.untrackedResources();
         List<Resource<InstanceSpec, InstanceStatus>> all = resources.list(Type.INSTANCE);
-        if (all.isEmpty() && resources.view().ids(Kind.VOLUME).isEmpty()) {
+        if (all.isEmpty()
+                && resources.view().ids(Kind.VOLUME).isEmpty()
+                && resources.view().list(VolumeDecision.PREFIX).isEmpty()) {
             return ReconcilePlan.NOTHING;
         }
-        WorkerSilenceTracker silence = new WorkerSilenceTracker(liveness, context.nanos());
-        WorkerInventory workers = new WorkerInventory(resources, silence::isLeaseRevoked);
+        WorkerSilenceTracker silence = new WorkerSilenceTracker(liveness, resources.view(), context.nanos());
+        WorkerInventory workers = new WorkerInventory(resources, silence::isSilent);
         SpreadPlacer placer = new SpreadPlacer(resources, workers);
 
         InstanceRescheduler rescheduler = new InstanceRescheduler(

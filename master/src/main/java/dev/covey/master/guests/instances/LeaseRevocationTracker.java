@@ -2,7 +2,9 @@ package dev.covey.master.guests.instances;
 
 import dev.covey.runtime.time.SingletonTimeouts;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -12,16 +14,22 @@ import java.util.Set;
  */
 final class LeaseRevocationTracker {
 
-    private final Map<String, Long> since = new HashMap<>();
+    /** When the wait began, and the longest lease that the worker has had since. */
+    private record Wait(long since, Duration length) {}
 
-    /** Returns whether all of the instance's leases have expired. */
-    boolean isLeaseExpired(String instance, long now) {
-        long began = since.computeIfAbsent(instance, _ -> now);
-        return Duration.ofNanos(now - began).compareTo(SingletonTimeouts.RESCHEDULED) >= 0;
+    private final Map<String, Wait> waits = new HashMap<>();
+
+    /** Returns whether all of the instance's leases have expired, given the present timeouts of its worker. */
+    boolean isLeaseExpired(String instance, SingletonTimeouts timeouts, long now) {
+        Wait wait = waits.merge(
+                instance,
+                new Wait(now, timeouts.rescheduled()),
+                (old, latest) -> new Wait(old.since(), Collections.max(List.of(old.length(), latest.length()))));
+        return Duration.ofNanos(now - wait.since()).compareTo(wait.length()) >= 0;
     }
 
     /** Forgets all but those that are still moving. */
     void keepOnly(Set<String> moving) {
-        since.keySet().retainAll(moving);
+        waits.keySet().retainAll(moving);
     }
 }

@@ -50,7 +50,7 @@ record ServingWitnesses(Resources resources, WorkerSilenceTracker silence) {
     private Stream<ObservedBalancer.Health> checks(String cluster, String instance) {
         return balancers(cluster)
                 .flatMap(balancer -> ObservedBalancer.of(resources.view(), balancer).stream())
-                .filter(report -> report.state() == ReportedState.ACTIVE && !silence.isLeaseRevoked(report.node()))
+                .filter(report -> report.state() == ReportedState.ACTIVE && !silence.isSilent(report.node()))
                 .flatMap(report -> Stream.ofNullable(report.members().get(instance)));
     }
 
@@ -62,7 +62,7 @@ record ServingWitnesses(Resources resources, WorkerSilenceTracker silence) {
 
     private boolean isHeard(String instance) {
         return ElasticWorkerSetup.node(resources, instance)
-                .filter(node -> !silence.isLeaseRevoked(node.id()))
+                .filter(node -> !silence.isSilent(node.id()))
                 .isPresent();
     }
 }

@@ -48,6 +48,7 @@ final class ZoneOutageDetector {
         List<Resource<NodeSpec, NodeStatus>> workers = resources.list(Type.NODE).stream()
                 .filter(n -> n.spec().worker())
                 .filter(n -> since(n, NodeStatus.State.REMOVED).isEmpty())
+                .filter(n -> since(n, NodeStatus.State.RESTARTING).isEmpty())
                 .toList();
         examine(workers, cutOff);
         workers.stream()
@@ -61,15 +62,15 @@ final class ZoneOutageDetector {
         held.addAll(cutOff.keySet());
     }
 
-    /** Returns whether this worker's instances should be rescheduled now. */
+    /** Returns whether this worker's instances should be rescheduled now. A singleton also waits for its lease. */
     boolean shouldReschedule(String node) {
-        return silence.isLeaseExpired(node) && !held.contains(node);
+        return silence.isLost(node) && !held.contains(node);
     }
 
     private void examine(List<Resource<NodeSpec, NodeStatus>> group, Map<String, Long> cutOff) {
         if (group.size() > 1
                 && group.stream().allMatch(n -> silence.isSilentFor(n.id(), QUIET))
-                && group.stream().anyMatch(n -> silence.isLeaseRevoked(n.id()))) {
+                && group.stream().anyMatch(n -> silence.isSilent(n.id()))) {
             group.forEach(n -> cutOff.put(n.id(), silence.lastHeard(n.id())));
         }
         group.stream()

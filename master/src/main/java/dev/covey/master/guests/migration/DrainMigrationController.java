@@ -2,15 +2,10 @@ package dev.covey.master.guests.migration;
 
 import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.platform.operations.DueOperation;
-import dev.covey.master.platform.operations.OperationParameters;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
-import dev.covey.model.OperationSpec;
-import dev.covey.model.OperationStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.WorkerInstanceSpec;
@@ -20,22 +15,21 @@ import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.Resources;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Migrates virtual machines, and singletons with volumes, off workers that are drained or in maintenance. A worker
- * sends one at a time, and a failed migration is tried again later.
+ * Starts the migrations that {@link PlannedMoves} calls for: off workers that are drained, in maintenance or shutting
+ * down, and back to a preferred worker. A worker sends one at a time, and a failed migration is tried again later.
  */
 public final class DrainMigrationController implements Controller {
 
     private static final Duration RETRY_AFTER = Duration.ofMinutes(5);
     private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(15);
+    private static final Duration EVACUATION_RECHECK_INTERVAL = Duration.ofSeconds(1);
 
     @Override
     public String name() {
@@ -44,7 +38,11 @@ public final class DrainMigrationController implements Controller {
 
     @Override
     public Set<String> inputs() {
-        return Set.of(Key.specPrefix(Kind.NODE), InstanceMigration.PREFIX, Key.statusPrefix(Kind.OPERATION));
+        return Set.of(
+                Key.specPrefix(Kind.NODE),
+                Key.statusPrefix(Kind.NODE),
+                InstanceMigration.PREFIX,
+                Key.statusPrefix(Kind.OPERATION));
     }
 
     @Override
@@ -52,49 +50,47 @@ public final class DrainMigrationController implements Controller {
         return Set.of(ControllerOutput.creation(Kind.OPERATION));
     }
 
+    /** Returns the workers that are being emptied, and those with a singleton that prefers another one. */
     @Override
     public Collection<String> keys(Resources resources) {
-        return resources.list(Type.NODE).stream()
-                .filter(DrainMigrationController::isDrained)
-                .map(Resource::id)
+        Stream<String> emptied = resources.list(Type.NODE).stream()
+                .filter(node -> PlannedMoves.isDrained(node) || new PlannedMoves(resources, node).isEvacuating())
+                .map(Resource::id);
+        Stream<String> secondChoice = resources.list(Type.WORKER_INSTANCE).stream()
+                .filter(instance -> instance.spec().kind() == InstanceClass.SINGLETON)
+                .flatMap(instance -> instance.status().stream()
+                        .map(InstanceStatus::node)
+                        .filter(node -> !List.of("", node)
+                                .contains(instance.spec().placement().prefer())));
+        return Stream.concat(emptied, secondChoice)
+                .filter(node -> !node.isEmpty())
+                .distinct()
                 .toList();
-    }
-
-    private static boolean isDrained(Resource<NodeSpec, NodeStatus> node) {
-        return node.spec().availability() != NodeSpec.Availability.ACTIVE;
     }
 
     @Override
-    public ReconcilePlan reconcile(String node, ReconcileContext context) {
+    public ReconcilePlan reconcile(String key, ReconcileContext context) {
         Resources resources = context.untrackedResources();
-        List<Resource<WorkerInstanceSpec, InstanceStatus>> leaving = resources.list(Type.WORKER_INSTANCE).stream()
-                .filter(instance -> instance.status()
-                                .filter(status -> status.node().equals(node))
-                                .isPresent()
-                        && leavesByMigration(instance.spec()))
-                .toList();
-        if (leaving.isEmpty()
-                || resources
-                        .get(Type.NODE, node)
-                        .filter(DrainMigrationController::isDrained)
-                        .isEmpty()) {
+        if (!keys(resources).contains(key)) {
             return ReconcilePlan.NOTHING;
         }
-        List<Resource<OperationSpec, OperationStatus>> operations = resources.list(Type.OPERATION).stream()
-                .filter(operation -> operation.spec().type().equals(MigrationJob.TYPE))
-                .toList();
-        if (leaving.stream()
-                .anyMatch(instance -> of(operations, instance)
-                        .anyMatch(operation -> operation
-                                .status()
-                                .filter(status -> status.state().ended())
-                                .isEmpty()))) {
-            return ReconcilePlan.later(RECHECK_INTERVAL);
+        return resources
+                .get(Type.NODE, key)
+                .map(node -> plan(new PlannedMoves(resources, node), context))
+                .orElse(ReconcilePlan.NOTHING);
+    }
+
+    private static ReconcilePlan plan(PlannedMoves moves, ReconcileContext context) {
+        // The states of instances do not wake this controller, and a shutdown is waiting.
+        Duration recheck = moves.isEvacuating() ? EVACUATION_RECHECK_INTERVAL : RECHECK_INTERVAL;
+        List<Resource<WorkerInstanceSpec, InstanceStatus>> leaving = moves.leaving();
+        if (leaving.stream().anyMatch(moves::isMigrating)) {
+            return ReconcilePlan.later(recheck);
         }
-        // One that fits nowhere gets an operation too, whose failure tells the administrator why.
+        // In a drain, one that fits nowhere gets an operation too, whose failure tells the administrator why.
         return leaving.stream()
                 .filter(instance ->
-                        of(operations, instance).noneMatch(operation -> failedRecently(operation, context.time())))
+                        !moves.hasFailedSince(instance, context.time().minus(RETRY_AFTER)))
                 .findFirst()
                 .map(instance -> ReconcilePlan.of(
                         new DueOperation(
@@ -103,40 +99,8 @@ public final class DrainMigrationController implements Controller {
                                         new MigrationJob.Parameters(
                                                 instance.id(), Optional.empty(), Optional.empty(), Optional.empty()))
                                 .begin(context, context.id(instance.id())),
-                        "its worker is drained"))
+                        "it should leave its worker"))
                 .orElse(ReconcilePlan.NOTHING)
-                .withRequeueAfter(RECHECK_INTERVAL);
-    }
-
-    /** A container of class keep stays, because moving it would stop it. So does a pinned instance. */
-    private static boolean leavesByMigration(WorkerInstanceSpec instance) {
-        boolean worthMoving = instance.options().machine().isPresent() || instance.kind() == InstanceClass.SINGLETON;
-        return worthMoving
-                && !instance.options().volumes().isEmpty()
-                && instance.placement().node().isEmpty();
-    }
-
-    private static Stream<Resource<OperationSpec, OperationStatus>> of(
-            List<Resource<OperationSpec, OperationStatus>> operations, Resource<?, ?> instance) {
-        return operations.stream()
-                .filter(operation -> instance.id().equals(parameters(operation).instance()));
-    }
-
-    private static MigrationJob.Parameters parameters(Resource<OperationSpec, OperationStatus> operation) {
-        return OperationParameters.of(operation.spec(), MigrationJob.Parameters.class);
-    }
-
-    /** Only the drain's own operations count; they name no target. */
-    private static boolean failedRecently(Resource<OperationSpec, OperationStatus> operation, Instant now) {
-        return parameters(operation).node().isEmpty()
-                && operation
-                        .status()
-                        .filter(status -> status.state() != OperationStatus.State.SUCCEEDED)
-                        .map(status -> status.stages().stream()
-                                .flatMap(stage -> stage.endedAt().stream())
-                                .max(Comparator.naturalOrder())
-                                .orElse(operation.meta().createdAt()))
-                        .filter(ended -> ended.plus(RETRY_AFTER).isAfter(now))
-                        .isPresent();
+                .withRequeueAfter(recheck);
     }
 }

@@ -4,6 +4,8 @@ import dev.covey.master.guests.instances.MigrationPolicy;
 import dev.covey.master.guests.instances.ObservedInstance;
 import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.model.InstanceStatus;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.PlannedAbsence;
 import dev.covey.model.ReportedState;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
@@ -61,6 +63,13 @@ public final class MigrationArbiter implements MigrationPolicy {
         if (migration.phase() == InstanceMigration.Phase.COPYING && hasEnded(resources, migration.operation())) {
             return new Decision(status, migration.in(InstanceMigration.Phase.ABORTED, now, ""), Map.of());
         }
+        if (migration.phase() == InstanceMigration.Phase.COPYING
+                && (isShuttingDown(resources, migration.source()) || isShuttingDown(resources, migration.target()))) {
+            return new Decision(
+                    status,
+                    migration.in(InstanceMigration.Phase.ABORTED, now, "One of its workers is shutting down."),
+                    Map.of());
+        }
         String name =
                 resources.get(Type.NODE, migration.target()).map(Resource::name).orElse("");
         return new Decision(
@@ -74,6 +83,14 @@ public final class MigrationArbiter implements MigrationPolicy {
                 new InstanceStatus(InstanceStatus.State.PENDING, node, why, before.node()),
                 migration,
                 migration.copiesOn(node));
+    }
+
+    private static boolean isShuttingDown(Resources resources, String node) {
+        return resources
+                .get(Type.NODE, node)
+                .flatMap(Resource::status)
+                .flatMap(NodeStatus::absence)
+                .equals(Optional.of(PlannedAbsence.SHUTDOWN));
     }
 
     private static boolean hasEnded(Resources resources, String operation) {

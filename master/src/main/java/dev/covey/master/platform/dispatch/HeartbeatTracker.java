@@ -1,5 +1,6 @@
 package dev.covey.master.platform.dispatch;
 
+import dev.covey.model.FailoverSettings;
 import dev.covey.runtime.time.SingletonTimeouts;
 import java.time.Duration;
 import java.util.Map;
@@ -128,7 +129,10 @@ public final class HeartbeatTracker {
         beats.remove(node);
         gapAt.remove(node);
         lateAt.remove(node);
-        long expired = now() - SingletonTimeouts.RESCHEDULED.toNanos();
+        long expired = now()
+                - new SingletonTimeouts(FailoverSettings.MAX_RESTART_TIMEOUT)
+                        .rescheduled()
+                        .toNanos();
         lastTwoWayContact
                 .entrySet()
                 .removeIf(each -> !beats.containsKey(each.getKey()) && each.getValue() - expired < 0);

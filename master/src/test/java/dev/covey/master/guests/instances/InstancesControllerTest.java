@@ -249,12 +249,14 @@ final class InstancesControllerTest {
         worker("v");
         pass(20, "w", "v");
         assertThat(status("a")).isEqualTo(new InstanceStatus(State.RUNNING, "w", ""));
-        pass(8, "v");
+        pass(20, "v");
         assertThat(status("a").state()).isEqualTo(State.RUNNING);
         pass(2, "v");
         assertThat(status("a").state()).isEqualTo(State.UNREACHABLE);
         assertThat(status("a").node()).isEqualTo("w");
         pass(2, "v");
+        assertThat(status("a").node()).isEqualTo("w");
+        pass(1, "v");
         assertThat(status("a")).isEqualTo(new InstanceStatus(State.PENDING, "v", "", "w"));
         put(new ObservedInstance("w", ReportedState.ACTIVE, "").put("a"));
         assertThat(status("a").state()).as("what the old one says").isEqualTo(State.PENDING);
@@ -266,24 +268,36 @@ final class InstancesControllerTest {
     }
 
     @Test
-    void drainingAWorkerMovesReplicasAndSingletonsOnly() {
+    void drainingAWorkerReschedulesOnlyReplicas() {
         worker("w");
         instance("one", InstanceClass.SINGLETON);
         instance("many", InstanceClass.REPLICA);
         instance("stays", InstanceClass.KEEP);
         List.of("one", "many", "stays").forEach(id -> put(new ObservedInstance("w", ReportedState.ACTIVE, "").put(id)));
         availability("w", NodeSpec.Availability.DRAINED);
-        assertThat(status("one").state()).as("nobody else can take it").isEqualTo(State.RUNNING);
+        assertThat(status("many").state()).as("nobody else can take it").isEqualTo(State.RUNNING);
         worker("v");
         pass(1, "w", "v");
         assertThat(status("many").node()).isEqualTo("v");
         assertThat(status("stays").node()).isEqualTo("w");
+        assertThat(status("one").state()).as("it is left to a migration").isEqualTo(State.RUNNING);
+    }
+
+    @Test
+    void aFailingSingletonMovesOnlyAfterTheLongestLeaseThatItsWorkerHasHad() {
+        worker("w");
+        instance("one", InstanceClass.SINGLETON);
+        worker("v");
+        put(new RecordedLease(60_000).write("w"));
+        put(new ObservedInstance("w", ReportedState.FAILED, "It ended.").put("one"));
+        pass(75, "w", "v");
         assertThat(status("one").state()).isEqualTo(State.MOVING);
-        pass(10, "w", "v");
+
+        put(new RecordedLease(8_000).write("w"));
+        pass(45, "w", "v");
         assertThat(status("one").node()).as("it may still have time there").isEqualTo("w");
-        pass(3, "w", "v");
+        pass(25, "w", "v");
         assertThat(status("one").node()).isEqualTo("v");
-        assertThat(status("one").state()).isEqualTo(State.PENDING);
     }
 
     @Test
@@ -332,7 +346,7 @@ final class InstancesControllerTest {
             while (tried.size() < workers.length) {
                 tried.add(status(id).node());
                 put(new ObservedInstance(tried.getLast(), ReportedState.UNSTARTABLE, "Port in use.").put(id));
-                pass(50, workers);
+                pass(60, workers);
             }
             assertThat(tried).as("%s", kind).containsExactlyInAnyOrder(workers);
             assertThat(status(id).node()).isEqualTo(tried.getLast());
@@ -406,7 +420,7 @@ final class InstancesControllerTest {
         put(new ObservedInstance("w", ReportedState.ACTIVE, "").put("a"));
         worker("v");
         pass(20, "w", "v");
-        pass(10, "v");
+        pass(22, "v");
         assertThat(status("a").state()).isEqualTo(State.UNREACHABLE);
         pass(20, "w", "v");
         assertThat(status("a")).isEqualTo(new InstanceStatus(State.RUNNING, "w", ""));

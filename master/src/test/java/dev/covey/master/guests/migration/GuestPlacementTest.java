@@ -180,7 +180,7 @@ final class GuestPlacementTest {
 
     private void lose(String node) {
         lost.put(node, engine.clock.nanos());
-        engine.pass(Duration.ofSeconds(20));
+        engine.pass(Duration.ofSeconds(30));
     }
 
     private void assertOwner(String node, String copy) {

@@ -66,7 +66,14 @@ final class HeartbeatTrackerTest {
         tracker.forget("w1");
         assertThat(tracker.lastTwoWayContact("w1")).contains(now);
 
-        listen(100);
+        long contact = now;
+        listen(3600);
+        tracker.forget("w2");
+        assertThat(tracker.lastTwoWayContact("w1"))
+                .as("while the longest lease may last")
+                .contains(contact);
+
+        listen(400);
         tracker.forget("w2");
         assertThat(tracker.lastTwoWayContact("w1")).isEmpty();
     }

@@ -1,0 +1,112 @@
+package dev.covey.agent.guests.instances;
+
+import dev.covey.wire.v1.InstanceItem;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Behaves as Podman would, as far as the reconciler can tell. For one thread. */
+final class FakeInstanceEngine implements InstanceEngine, ImageFetcher {
+    final Map<String, Container> containers = new HashMap<>();
+    final Set<String> images = new HashSet<>();
+    boolean delivered;
+    String error = "";
+    boolean portTaken;
+    int stops;
+    long written;
+
+    boolean runs() {
+        return containers.getOrDefault("a", new Container("c", false, 0)).running();
+    }
+
+    @Override
+    public boolean isAvailable() {
+        return true;
+    }
+
+    @Override
+    public Map<String, Container> containers() throws InstanceException {
+        if (!error.isEmpty()) {
+            throw new InstanceException(error);
+        }
+        return Map.copyOf(containers);
+    }
+
+    @Override
+    public Map<String, Long> written() {
+        return Map.of("a", written);
+    }
+
+    @Override
+    public Workload workload() {
+        return Workload.CONTAINERS;
+    }
+
+    @Override
+    public boolean needsImage(InstanceItem instance) {
+        return !images.contains(instance.getImage());
+    }
+
+    @Override
+    public Optional<String> whyNotReady(InstanceItem instance) {
+        return Optional.empty();
+    }
+
+    @Override
+    public boolean isOutdated(InstanceItem instance) {
+        return false;
+    }
+
+    @Override
+    public void rebuild(InstanceItem instance) {}
+
+    @Override
+    public Details update(InstanceItem instance) {
+        return Details.NONE;
+    }
+
+    @Override
+    public void load(String digest, String layout, Path content) {
+        images.add(digest);
+    }
+
+    @Override
+    public void create(InstanceItem instance) {
+        containers.put(instance.getId(), new Container("c", false, 0));
+    }
+
+    @Override
+    public void start(InstanceItem instance) throws InstanceException {
+        if (portTaken) {
+            throw new InstanceException("Address already in use.");
+        }
+        containers.put(instance.getId(), new Container("c", true, 0));
+    }
+
+    @Override
+    public void stop(String instance, int timeoutSeconds) {
+        stops++;
+        containers.put(instance, new Container("c", false, 0));
+    }
+
+    @Override
+    public void remove(String instance) {
+        containers.remove(instance);
+    }
+
+    @Override
+    public void keepImages(Set<String> digests) {
+        images.retainAll(digests);
+    }
+
+    @Override
+    public Optional<Path> get(String digest, long bytes) {
+        return delivered ? Optional.of(Path.of("x")) : Optional.empty();
+    }
+
+    @Override
+    public void keepOnly(Set<String> digests) {}
+}

@@ -1,0 +1,133 @@
+package dev.covey.master.guests.migration;
+
+import dev.covey.master.guests.placement.InstanceMigration;
+import dev.covey.master.guests.scheduler.WorkerInventory;
+import dev.covey.master.platform.operations.OperationParameters;
+import dev.covey.model.FailoverSettings;
+import dev.covey.model.InstanceClass;
+import dev.covey.model.InstanceStatus;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.OperationSpec;
+import dev.covey.model.OperationStatus;
+import dev.covey.model.PlannedAbsence;
+import dev.covey.model.ProblemException;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.runtime.resource.Resources;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Decides from the store which instances should migrate off a worker without being asked to, and whether their
+ * migrations are over. Used for one pass, by one thread.
+ */
+record PlannedMoves(Resources resources, Resource<NodeSpec, NodeStatus> node) {
+
+    /** Returns whether a node is drained or in maintenance. */
+    static boolean isDrained(Resource<NodeSpec, NodeStatus> node) {
+        return node.spec().availability() != NodeSpec.Availability.ACTIVE;
+    }
+
+    /** Returns whether the node waits for its singletons to move away before its machine goes down. */
+    boolean isEvacuating() {
+        return node.status().flatMap(NodeStatus::absence).equals(Optional.of(PlannedAbsence.EVACUATION));
+    }
+
+    /** Returns the instances on the worker that should leave it. A pinned instance never does. */
+    List<Resource<WorkerInstanceSpec, InstanceStatus>> leaving() {
+        return resources.list(Type.WORKER_INSTANCE).stream()
+                .filter(instance -> instance.status()
+                        .filter(status -> status.node().equals(node.id()))
+                        .isPresent())
+                .filter(instance -> instance.spec().placement().node().isEmpty()
+                        && instance.spec().owner().isEmpty())
+                .filter(this::shouldLeave)
+                .toList();
+    }
+
+    /** A container of class keep stays, because moving it would stop it. */
+    private boolean shouldLeave(Resource<WorkerInstanceSpec, InstanceStatus> instance) {
+        WorkerInstanceSpec spec = instance.spec();
+        boolean singleton = spec.kind() == InstanceClass.SINGLETON;
+        boolean hasVolumes = !spec.options().volumes().isEmpty();
+        if (isEvacuating()) {
+            return singleton
+                    && spec.running()
+                    && resources.failoverSettings().shutdownPolicy() == FailoverSettings.ShutdownPolicy.MIGRATE
+                    && canMigrate(instance);
+        }
+        if (node.status()
+                .filter(status -> status.state() == NodeStatus.State.READY)
+                .isEmpty()) {
+            return false;
+        }
+        if (isDrained(node)) {
+            // A failed attempt is repeated only after minutes, so one that is just starting is left for the next pass.
+            boolean starting = instance.status().orElseThrow().state() == InstanceStatus.State.PENDING;
+            return !starting
+                    && (singleton || (hasVolumes && spec.options().machine().isPresent()));
+        }
+        return singleton && !hasVolumes && spec.running() && prefersAnotherWorker(spec) && canMigrate(instance);
+    }
+
+    private boolean prefersAnotherWorker(WorkerInstanceSpec spec) {
+        String preferred = spec.placement().prefer();
+        if (preferred.isEmpty() || preferred.equals(node.id())) {
+            return false;
+        }
+        WorkerInventory workers = new WorkerInventory(resources, _ -> false);
+        return workers.scheduler().hasPreferred(workers.needToMigrate(spec));
+    }
+
+    private boolean canMigrate(Resource<WorkerInstanceSpec, InstanceStatus> instance) {
+        try {
+            return InstanceMigration.active(resources.view(), instance.id()).isPresent()
+                    || !new MigrationChecks(resources, instance).target("").isEmpty();
+        } catch (ProblemException _) {
+            return false;
+        }
+    }
+
+    /** Returns whether an instance has a migration that has not ended. */
+    boolean isMigrating(Resource<?, ?> instance) {
+        return operations(instance)
+                .anyMatch(operation -> operation
+                        .status()
+                        .filter(status -> status.state().ended())
+                        .isEmpty());
+    }
+
+    /**
+     * Returns whether an automatic migration of the instance has failed since a time. During a shutdown only that
+     * shutdown's attempt counts, because there will be no later one.
+     */
+    boolean hasFailedSince(Resource<?, ?> instance, Instant time) {
+        Instant since = isEvacuating() ? node.status().orElseThrow().since() : time;
+        return operations(instance)
+                .filter(operation -> parameters(operation).node().isEmpty()) // it names no target
+                .anyMatch(operation -> operation
+                        .status()
+                        .filter(status -> status.state().ended() && status.state() != OperationStatus.State.SUCCEEDED)
+                        .map(status -> status.stages().stream()
+                                .flatMap(stage -> stage.endedAt().stream())
+                                .max(Comparator.naturalOrder())
+                                .orElse(operation.meta().createdAt()))
+                        .filter(ended -> !ended.isBefore(since))
+                        .isPresent());
+    }
+
+    private Stream<Resource<OperationSpec, OperationStatus>> operations(Resource<?, ?> instance) {
+        return resources.list(Type.OPERATION).stream()
+                .filter(operation -> operation.spec().type().equals(MigrationJob.TYPE))
+                .filter(operation -> instance.id().equals(parameters(operation).instance()));
+    }
+
+    private static MigrationJob.Parameters parameters(Resource<OperationSpec, OperationStatus> operation) {
+        return OperationParameters.of(operation.spec(), MigrationJob.Parameters.class);
+    }
+}
