@@ -8,6 +8,8 @@ import dev.covey.model.InstanceSpec;
 import dev.covey.model.LaunchSettings;
 import dev.covey.model.NodeRole;
 import dev.covey.model.Type;
+import dev.covey.model.VolumeMount;
+import dev.covey.model.VolumeSpec;
 import dev.covey.model.WorkerInstanceSpec;
 import dev.covey.runtime.ids.SeededIdGenerator;
 import dev.covey.runtime.resource.ResourceSeeder;
@@ -27,6 +29,7 @@ import dev.covey.simulation.trace.RowLines;
 import dev.covey.simulation.trace.SimulationTrace;
 import dev.covey.simulation.trace.TraceNames;
 import dev.covey.simulation.worker.AvailabilityTracker;
+import dev.covey.simulation.worker.DataLossDetector;
 import dev.covey.simulation.worker.SimulatedCertificates;
 import dev.covey.simulation.worker.SingletonOverlapDetector;
 import dev.covey.wire.MastersList;
@@ -81,11 +84,13 @@ public final class ClusterSimulation {
                 group,
                 checker,
                 new SingletonOverlapDetector(),
+                new DataLossDetector(scheduler::now),
                 new AvailabilityTracker(),
                 jobs::jobs,
                 machines,
                 new ArrayList<>(),
                 faults::add);
+        jobs.add(List.of(new SimulatedMigrationJob(world)));
         masters.forEach(name -> add(name, NodeRole.MASTER));
         for (String name : workers) {
             Set<NodeRole> roles =
@@ -176,6 +181,24 @@ public final class ClusterSimulation {
                                 InstanceSpec.Placement.NONE,
                                 kind,
                                 LaunchSettings.NONE));
+    }
+
+    /** Gives an instance a volume on a worker before anything runs. It is replicated to another one every minute. */
+    public void volume(String name, String instance, String worker, String replica) {
+        seed().create(
+                        name,
+                        VolumeSpec.of(1L << 30, "", new VolumeSpec.Origin(worker, "", ""))
+                                .withReplication(Optional.of(new VolumeSpec.Replication(replica, 1)))
+                                .attachedTo(instance));
+        seed().change(
+                        Type.WORKER_INSTANCE,
+                        instance,
+                        spec -> spec.with(spec.options().withVolumes(List.of(new VolumeMount(name, "/data")))));
+    }
+
+    /** What became of the writes to volumes. */
+    public DataLossDetector data() {
+        return world.data();
     }
 
     /** A draft of plain rows for {@link ResourceSeeder#commit}. */
@@ -278,6 +301,7 @@ public final class ClusterSimulation {
         List<String> all = new ArrayList<>(history.breaches());
         all.addAll(world.checker().breaches());
         all.addAll(world.detector().breaches());
+        all.addAll(world.data().breaches());
         faults.forEach(fault -> all.add("a step failed: " + fault + because(fault)));
         return all;
     }

@@ -18,6 +18,7 @@ import dev.covey.simulation.worker.SimulatedContainers;
 import dev.covey.simulation.worker.SimulatedCore;
 import dev.covey.simulation.worker.SimulatedDisk;
 import dev.covey.simulation.worker.SimulatedHardware;
+import dev.covey.simulation.worker.SimulatedVolumes;
 import dev.covey.wire.client.MasterStream;
 import dev.covey.wire.client.MasterStreamListener;
 import dev.covey.wire.server.AuthenticatedNode;
@@ -45,6 +46,7 @@ public final class SimulatedMachine {
     private @Nullable SimulatedProcess process;
     private @Nullable SimulatedAgent agent;
     private @Nullable SimulatedMaster master;
+    private boolean departing;
 
     /** A machine that is switched on and runs nothing yet. */
     SimulatedMachine(SimulatedWorld world, String name, Set<NodeRole> roles) {
@@ -54,7 +56,14 @@ public final class SimulatedMachine {
         this.clock = new NodeClock(world.scheduler(), name);
         this.core = new SimulatedCore(name, world.trace(), world.names());
         this.containers = new SimulatedContainers(
-                name, world.scheduler(), clock, world.trace(), world.names(), world.detector(), world.tracker());
+                name,
+                world.scheduler(),
+                clock,
+                world.trace(),
+                world.names(),
+                world.detector(),
+                world.tracker(),
+                new SimulatedVolumes(name, world.data()));
         this.balancers = new SimulatedBalancers(world.tracker());
         this.body = new SimulatedHardware(
                 name, clock, new SeededIdGenerator(world.seed() ^ name.hashCode()), disk, core, containers, balancers);
@@ -129,7 +138,7 @@ public final class SimulatedMachine {
             world.group().restarted(name);
             master = master(now);
         }
-        agent = new SimulatedAgent(body, now, this::dial, world.trace(), roles, this::called, this::stop);
+        agent = new SimulatedAgent(body, now, this::dial, world.trace(), roles, this::called, this::peer, this::stop);
         world.group().review();
     }
 
@@ -210,6 +219,43 @@ public final class SimulatedMachine {
         }
     }
 
+    private Optional<SimulatedAgent> peer(String other) {
+        return world.machine(other)
+                .filter(machine -> runs() && machine.runs() && world.network().joined(name, other))
+                .flatMap(SimulatedMachine::agent);
+    }
+
+    /** Stops the process as {@code systemctl stop covey} does, and then runs {@code afterwards}. */
+    public void stopAgent(Runnable afterwards) {
+        depart(false, () -> {
+            world.trace().say("machine " + name, "its agent stops");
+            kill();
+            afterwards.run();
+        });
+    }
+
+    /** Powers the machine off as {@code systemctl poweroff} does, and then runs {@code afterwards}. */
+    public void shutDown(Runnable afterwards) {
+        depart(true, () -> {
+            world.trace().say("machine " + name, "powers off");
+            stop();
+            powerOff();
+            afterwards.run();
+        });
+    }
+
+    private void depart(boolean withMachine, Runnable leave) {
+        if (agent != null && !departing) {
+            departing = true;
+            agent.depart(withMachine, leave);
+        }
+    }
+
+    /** Whether its process has announced an absence and still runs. */
+    public boolean isDeparting() {
+        return departing;
+    }
+
     /** Ends the process in order, and the core with it. */
     public void stop() {
         agent().ifPresent(SimulatedAgent::finish);
@@ -224,6 +270,7 @@ public final class SimulatedMachine {
         process = null;
         agent = null;
         master = null;
+        departing = false;
         core.onChange(() -> {});
         world.group().review();
     }

@@ -9,6 +9,7 @@ import dev.covey.simulation.time.VirtualTimeScheduler;
 import dev.covey.simulation.trace.SimulationTrace;
 import dev.covey.simulation.trace.TraceNames;
 import dev.covey.simulation.worker.AvailabilityTracker;
+import dev.covey.simulation.worker.DataLossDetector;
 import dev.covey.simulation.worker.SingletonOverlapDetector;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ import java.util.function.Supplier;
  *
  * @param seed of all chance
  * @param detector sees to it that no singleton runs twice
+ * @param data sees to it that no writes are lost
  * @param tracker sees how many instances clients find
  * @param connections all that are not over
  * @param faults is told of what must not have happened
@@ -34,6 +36,7 @@ record SimulatedWorld(
         SimulatedRaftGroup group,
         EpochWriterChecker checker,
         SingletonOverlapDetector detector,
+        DataLossDetector data,
         AvailabilityTracker tracker,
         Supplier<JobRegistry> jobs,
         Map<String, SimulatedMachine> machines,

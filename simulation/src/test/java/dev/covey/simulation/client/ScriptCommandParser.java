@@ -12,8 +12,10 @@ import dev.covey.master.cluster.operations.RetryOperation;
 import dev.covey.master.elastic.ChangeElasticCluster;
 import dev.covey.master.elastic.CreateElasticCluster;
 import dev.covey.master.elastic.ElasticSecrets;
+import dev.covey.master.guests.instances.AcceptFailover;
 import dev.covey.master.guests.instances.InstanceKind;
 import dev.covey.master.guests.secrets.SecretKind;
+import dev.covey.master.guests.volumes.RecoverVolume;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandResult;
 import dev.covey.master.platform.command.LabelPatch;
@@ -24,9 +26,11 @@ import dev.covey.master.platform.operations.StartOperation;
 import dev.covey.master.vpn.InboundKind;
 import dev.covey.master.vpn.RouteKind;
 import dev.covey.master.vpn.UserKind;
+import dev.covey.model.FailoverSettings;
 import dev.covey.model.NodeLink;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.SealedSecret;
+import dev.covey.model.json.EnumNames;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.resource.ResourceSeeder;
@@ -35,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Makes commands of words, such as {@code user create anna limit 1000}. For one thread. */
@@ -105,9 +110,16 @@ public final class ScriptCommandParser {
                         line.at(1),
                         WriteRequest.of(name, Json.object().put("name", name).put("value", line.at(3))));
             case "instance create" -> instance(line);
+            case "instance failover" -> new AcceptFailover(name);
+            case "volume recover" ->
+                new RecoverVolume(
+                        name,
+                        new RecoverVolume.RecoverVolumeRequest(
+                                line.after("from").orElseThrow()));
+            case "cluster set" -> change(name, Optional.empty(), old -> failover(old, line));
             case "cluster create" -> elastic(line);
             case "cluster rollout" -> rollout(line);
-            case "cluster rename" -> rename(name, line.at(3));
+            case "cluster rename" -> change(name, Optional.of(line.at(3)), UnaryOperator.identity());
             case "master add" -> new AddMaster(name, "");
             case "master remove" -> new RemoveMaster(name, "");
             case "node readdress" -> readdress(name, line.after("to").orElseThrow());
@@ -180,11 +192,24 @@ public final class ScriptCommandParser {
                 SEALS);
     }
 
-    private static Command rename(String cluster, String name) {
+    /** {@code cluster set NAME [lease TIME] [shutdown POLICY]}. */
+    private static FailoverSettings failover(FailoverSettings old, ScriptLine line) {
+        return new FailoverSettings(
+                line.after("lease")
+                        .map(ScriptLine::duration)
+                        .orElse(old.singletonLease())
+                        .toMillis(),
+                old.restartTimeoutMillis(),
+                line.after("shutdown")
+                        .map(word -> EnumNames.parse("shutdown", word, FailoverSettings.ShutdownPolicy.class))
+                        .orElse(old.shutdownPolicy()));
+    }
+
+    private static Command change(String cluster, Optional<String> name, UnaryOperator<FailoverSettings> failover) {
         return new ChangeCluster(
                 cluster,
                 OptionalLong.empty(),
-                Optional.of(name),
+                name,
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
@@ -193,7 +218,7 @@ public final class ScriptCommandParser {
                 Optional.empty(),
                 LabelPatch.UNCHANGED,
                 ExposureChange.NONE,
-                settings -> settings);
+                failover);
     }
 
     private static ObjectNode user(ScriptLine line) {

@@ -1,8 +1,10 @@
 package dev.covey.simulation.random;
 
+import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.vpn.limits.UsageCounter;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
+import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
@@ -20,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** What must hold once everything has been mended for a while. For one thread. */
@@ -40,9 +43,24 @@ final class ConvergenceChecks {
         checks.members();
         checks.nodes();
         checks.workers();
-        checks.instances();
+        checks.instances(_ -> true);
         checks.counters();
         return checks.breaches;
+    }
+
+    /** Looks only at the instances that must run once. A restored cluster leaves unknown copies of a replica alone. */
+    static List<String> instanceBreaches(ClusterSimulation simulation) {
+        ConvergenceChecks checks = new ConvergenceChecks(simulation);
+        checks.instances(instance -> !instance.name().equals("web"));
+        return checks.breaches;
+    }
+
+    /** Whether an instance is on its way to another worker. */
+    static boolean isMigrating(ClusterSimulation simulation) {
+        Resources store = SafetyInvariants.newest(simulation);
+        return store.list(Type.INSTANCE).stream()
+                .anyMatch(instance ->
+                        InstanceMigration.active(store.view(), instance.id()).isPresent());
     }
 
     private void members() {
@@ -83,8 +101,8 @@ final class ConvergenceChecks {
     }
 
     /** Each instance runs where the store says, and nowhere else. */
-    private void instances() {
-        store.list(Type.INSTANCE).forEach(instance -> {
+    private void instances(Predicate<Resource<InstanceSpec, InstanceStatus>> which) {
+        store.list(Type.INSTANCE).stream().filter(which).forEach(instance -> {
             Set<String> places = simulation.machines().stream()
                     .filter(m -> m.dock().running().contains(instance.id()))
                     .map(SimulatedMachine::name)

@@ -27,7 +27,7 @@ final class RandomFaults {
     void strike() {
         String name = random.of(all);
         SimulatedMachine machine = simulation.machine(name);
-        switch (random.below(17)) {
+        switch (random.below(20)) {
             case 0 -> say("kill " + name, machine::kill);
             case 1 -> say("off " + name, machine::powerOff);
             case 2 -> say("freeze " + name, machine::freeze);
@@ -41,6 +41,8 @@ final class RandomFaults {
             case 12 -> store("deafen", MasterStore::deafen);
             case 13, 14 -> reelect();
             case 15 -> run(machine);
+            case 16, 17 -> say("restart the agent of " + name, () -> machine.stopAgent(returnLater(machine)));
+            case 18 -> say("reboot " + name, () -> machine.shutDown(returnLater(machine)));
             default -> store("fall-behind", MasterStore::fallBehind);
         }
     }
@@ -48,6 +50,11 @@ final class RandomFaults {
     /** Nobody hears a machine, and it hears nobody. */
     void isolate(String name) {
         say("isolate " + name, () -> links(name, this::cut));
+    }
+
+    /** Ends a machine's isolation. */
+    void reconnect(String name) {
+        say("reconnect " + name, () -> links(name, simulation.network()::heal));
     }
 
     /** Mends one machine, with its links. */
@@ -70,6 +77,11 @@ final class RandomFaults {
             master.store().undeafen();
             master.store().cutOffWatches();
         });
+    }
+
+    private Runnable returnLater(SimulatedMachine machine) {
+        Duration away = random.millis(500, 30_000);
+        return () -> simulation.network().agenda().after(away, machine.name(), machine::powerOn);
     }
 
     private void say(String what, Runnable fault) {

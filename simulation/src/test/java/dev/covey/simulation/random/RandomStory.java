@@ -8,13 +8,15 @@ import dev.covey.model.Type;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.ResourceSeeder;
 import dev.covey.simulation.ClusterSimulation;
+import dev.covey.simulation.SimulatedMachine;
 import dev.covey.simulation.store.InjectedBug;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
- * One story from a seed: three storms, after each a lull in which only one worker is missing, and a calm. For one
- * thread.
+ * One story from a seed: three storms, after each a lull in which only one worker is missing, and a calm.
+ * {@link PlannedWork} follows. For one thread.
  */
 final class RandomStory {
 
@@ -25,7 +27,7 @@ final class RandomStory {
     private static final Duration BEGIN = Duration.ofSeconds(10);
 
     /** Longer than it takes to give a lost worker's singletons to another. */
-    private static final Duration LULL = Duration.ofSeconds(20);
+    private static final Duration LULL = Duration.ofSeconds(35);
 
     private static final Duration CALM = Duration.ofSeconds(60);
 
@@ -53,6 +55,7 @@ final class RandomStory {
             simulation.machines().forEach(machine -> machine.dock().delay(EARLY));
         }
         simulation.instance("db", InstanceClass.SINGLETON);
+        simulation.volume(PlannedWork.VOLUME, "db", "w1", "w2");
         simulation.instance("queue", InstanceClass.SINGLETON);
         simulation.instance("web", InstanceClass.REPLICA);
         simulation.instance("mail", InstanceClass.KEEP);
@@ -99,14 +102,30 @@ final class RandomStory {
                 broken = pass(LULL);
             }
             if (broken.isEmpty()) {
-                faults.mendAll();
-                broken = pass(CALM);
-            }
-            if (broken.isEmpty()) {
-                broken = ConvergenceChecks.breaches(simulation);
+                broken = calm();
             }
         }
+        PlannedWork work = new PlannedWork(simulation, random, this::passOnly);
+        for (Supplier<List<String>> chapter :
+                List.<Supplier<List<String>>>of(work::upgrade, work::reboot, () -> work.restore(faults))) {
+            broken = broken.isEmpty() ? chapter.get() : broken;
+        }
         return broken;
+    }
+
+    private List<String> calm() {
+        faults.mendAll();
+        List<String> broken = List.of();
+        while (broken.isEmpty() && simulation.machines().stream().anyMatch(SimulatedMachine::isDeparting)) {
+            broken = pass(Duration.ofSeconds(5));
+            faults.mendAll();
+        }
+        broken = broken.isEmpty() ? pass(CALM) : broken;
+        // A drain tries a failed migration again after five minutes, which may be just now.
+        if (broken.isEmpty() && ConvergenceChecks.isMigrating(simulation)) {
+            broken = pass(Duration.ofSeconds(5));
+        }
+        return broken.isEmpty() ? ConvergenceChecks.breaches(simulation) : broken;
     }
 
     private List<String> storm() {
@@ -132,9 +151,13 @@ final class RandomStory {
     }
 
     private List<String> pass(Duration time) {
+        passOnly(time);
+        return invariants.breaches();
+    }
+
+    private void passOnly(Duration time) {
         now = now.plus(time);
         simulation.runUntil(now);
-        return invariants.breaches();
     }
 
     /** Somebody moves some bytes, where that somebody is let in. */

@@ -1,5 +1,6 @@
 package dev.covey.simulation.random;
 
+import dev.covey.master.guests.migration.MigrationSteps;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.UserSpec;
@@ -71,7 +72,8 @@ final class SafetyInvariants {
             check(newest.named(Type.ROUTE, route).isPresent(), "route " + route + " is lost");
         }
         Set<String> subjects = new HashSet<>();
-        newest.list(Type.OPERATION)
+        newest.list(Type.OPERATION).stream()
+                .filter(operation -> !operation.spec().type().equals(MigrationSteps.TYPE))
                 .forEach(operation -> check(
                         subjects.add(operation.spec().subject()),
                         "done twice: " + operation.spec().subject()));

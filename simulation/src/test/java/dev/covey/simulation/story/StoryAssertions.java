@@ -21,17 +21,25 @@ import java.util.stream.Stream;
  *
  * <p>{@code expect QUESTION is ANSWER}; the questions are {@code KIND NAME FIELD}, {@code nodes}, {@code users},
  * {@code voters}, {@code served at MACHINE}, {@code watched}, {@code certificate MACHINE}, {@code answer ID},
- * {@code lost}, {@code led PORT}, which is how many instances its clients find, and {@code fewest PORT}, the fewest
- * since the same was asked before.
+ * {@code lost}, {@code lost-writes VOLUME}, {@code alarms}, {@code starts INSTANCE}, {@code led PORT}, which is how
+ * many instances its clients find, and {@code fewest PORT}, the fewest since the same was asked before.
  */
 final class StoryAssertions {
 
     private static final Pattern LOST = Pattern.compile(" node (\\S+): .*→ Lost");
     private static final Map<String, Type<?, ?>> TYPES = Map.of(
-            "cluster", Type.CLUSTER,
-            "node", Type.NODE,
-            "inbound", Type.INBOUND,
-            "user", Type.USER);
+            "cluster",
+            Type.CLUSTER,
+            "node",
+            Type.NODE,
+            "inbound",
+            Type.INBOUND,
+            "instance",
+            Type.INSTANCE,
+            "volume",
+            Type.VOLUME,
+            "user",
+            Type.USER);
 
     private final ClusterSimulation simulation;
     private final StoryRequests requests;
@@ -72,6 +80,9 @@ final class StoryAssertions {
             case "certificate" -> certificate(question.at(1));
             case "answer" -> requests.answer(question.at(1));
             case "lost" -> lost();
+            case "lost-writes" -> simulation.data().lost(question.at(1)).toSeconds() + "s";
+            case "alarms" -> count(" event: alarm ");
+            case "starts" -> count(": starts " + question.at(1));
             case "led" -> "" + simulation.turnout().now((int) question.number(1));
             case "fewest" -> "" + simulation.turnout().fewest((int) question.number(1));
             default -> field(question);
@@ -97,6 +108,13 @@ final class StoryAssertions {
 
     private String certificate(String machine) {
         return simulation.machine(machine).certified().isPositive() ? "valid" : "expired";
+    }
+
+    private String count(String text) {
+        return ""
+                + simulation.chronicle().lines().stream()
+                        .filter(line -> line.contains(text))
+                        .count();
     }
 
     /** Which nodes were ever taken for Lost. */

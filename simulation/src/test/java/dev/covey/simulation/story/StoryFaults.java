@@ -44,6 +44,9 @@ public final class StoryFaults {
             case "move" -> machine(line).move(line.at(3));
             case "kill" -> machine(line).kill();
             case "stop" -> machine(line).stop();
+            case "stop-agent" -> machine(line).stopAgent(() -> {});
+            case "shut-down" -> machine(line).shutDown(() -> {});
+            case "accept-loss" -> simulation.data().accept(line.at(1));
             case "start" -> machine(line).start();
             case "off" -> machine(line).powerOff();
             case "on" -> machine(line).powerOn();

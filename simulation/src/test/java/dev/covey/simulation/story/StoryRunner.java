@@ -18,9 +18,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Plays a script. Its first lines say what there is: {@code masters A…}, {@code workers A…}, {@code route NAME},
- * {@code inbound NAME on WORKER [route NAME]}, {@code user NAME …}, {@code instance NAME class CLASS}, {@code image
- * NAME}. Then come lines {@code at TIME VERB…} in the order of time, and {@code end TIME}. Empty lines and those that
- * begin with {@code #} are passed over. For one thread; used once.
+ * {@code inbound NAME on WORKER [route NAME]}, {@code user NAME …}, {@code instance NAME class CLASS}, {@code volume
+ * NAME of INSTANCE on WORKER replica WORKER}, {@code image NAME}. Then come lines {@code at TIME VERB…} in the order of
+ * time, and {@code end TIME}. Empty lines and those that begin with {@code #} are passed over. For one thread; used
+ * once.
  */
 public final class StoryRunner {
 
@@ -74,6 +75,13 @@ public final class StoryRunner {
             case "user" -> user(line);
             case "image" -> simulation().image(line.at(1));
             case "instance" -> simulation().instance(line.at(1), kind(line));
+            case "volume" ->
+                simulation()
+                        .volume(
+                                line.at(1),
+                                line.after("of").orElseThrow(),
+                                line.after("on").orElseThrow(),
+                                line.after("replica").orElseThrow());
             case "at" -> at(ScriptLine.duration(line.at(1)), line.rest(2));
             case "end" -> pass(ScriptLine.duration(line.at(1)));
             default -> throw new IllegalArgumentException("no such line");

@@ -8,6 +8,7 @@ import dev.covey.agent.guests.instances.InstanceLoadSampler;
 import dev.covey.agent.guests.instances.InstanceMarks;
 import dev.covey.agent.guests.instances.InstanceReconciler;
 import dev.covey.agent.guests.instances.RestartRequests;
+import dev.covey.agent.guests.instances.UnassignedGrace;
 import dev.covey.agent.guests.watchdog.SingletonLeases;
 import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.desired.DesiredStateLog;
@@ -19,6 +20,7 @@ import dev.covey.agent.platform.session.MasterAddressBook;
 import dev.covey.agent.platform.session.MasterConnector;
 import dev.covey.agent.platform.session.MasterSessionHandler;
 import dev.covey.agent.platform.session.NodeRequestListener;
+import dev.covey.agent.platform.session.PlannedDeparture;
 import dev.covey.agent.platform.session.RoleAssignmentListener;
 import dev.covey.agent.platform.time.ClusterTimeEstimate;
 import dev.covey.agent.vpn.VpnReconciler;
@@ -43,6 +45,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** The agent of one machine, for as long as its process lives. For one thread. */
 public final class SimulatedAgent {
@@ -57,10 +60,14 @@ public final class SimulatedAgent {
     private final Runnable end;
     private final SimulationTrace trace;
     private final MasterConnector connector;
+    private final SingletonLeases leases;
+    private final InstanceMarks marks;
+    private final SimulatedVolumeAgent volumes;
     private final DesiredState desired = new DesiredState();
     private final StatusReporter report = new StatusReporter();
     private final List<Epoch> obeyed = new ArrayList<>();
     private final Set<String> traced = new HashSet<>();
+    private Runnable reconcileInstances = () -> {};
     private Capacity capacity = SimulatedContainers.CAPACITY;
     private Optional<TrafficMeter> meter = Optional.empty();
     private MasterConnector.ConnectionStatus before = new MasterConnector.ConnectionStatus(false, "", UNDIALLED);
@@ -70,6 +77,7 @@ public final class SimulatedAgent {
      *
      * @param roles beside a master it knows its own address; only as a worker it drives the core
      * @param listener is told what the active master wants this node to be
+     * @param peers returns the agent of another machine, if it runs and can be reached
      * @param end called when the cluster has removed this node
      */
     public SimulatedAgent(
@@ -79,6 +87,7 @@ public final class SimulatedAgent {
             SimulationTrace trace,
             Set<NodeRole> roles,
             RoleAssignmentListener listener,
+            Function<String, Optional<SimulatedAgent>> peers,
             Runnable end) {
         this.body = body;
         this.process = process;
@@ -87,7 +96,8 @@ public final class SimulatedAgent {
         ClusterTimeEstimate time = new ClusterTimeEstimate(body.clock());
         UsageJournal journal = open(UsageJournal::new, "journal");
         HeartbeatMetrics metrics = new HeartbeatMetrics();
-        SingletonLeases leases = new SingletonLeases(body.clock()::nanos, body.containers());
+        leases = new SingletonLeases(body.clock()::nanos, body.containers());
+        marks = new InstanceMarks(body.disk().shelf("instance-marks"));
         MasterSessionHandler.Dependencies dependencies = new MasterSessionHandler.Dependencies(
                 new MasterSessionHandler.AgentInfo(
                         "0.1.0", body.ids().id(), List::of, metrics::metrics, body.clock(), body.ids()),
@@ -103,6 +113,14 @@ public final class SimulatedAgent {
         this.connector = new MasterConnector(
                 dialer, book(roles.contains(NodeRole.MASTER)), dependencies, (_, why) -> removed(why));
         DesiredStateLog log = open(opener -> new DesiredStateLog(opener, desired), "desired");
+        volumes = new SimulatedVolumeAgent(
+                body,
+                desired,
+                report,
+                marks,
+                new UnassignedGrace(() -> standing().live()),
+                time,
+                name -> peers.apply(name).map(SimulatedAgent::volumes));
         StepScheduler.StepHandle talking = process.start("session", watched(connector));
         connector.onWork(talking::wake);
         report.onChange(talking::wake);
@@ -110,9 +128,11 @@ public final class SimulatedAgent {
             VpnReconciler works = new VpnReconciler(desired, log, body.core(), time, report);
             StepScheduler.StepHandle working = process.start("worker", works);
             desired.onAnyChange(working::wake);
-            StepScheduler.StepHandle keeping = process.start("instances", keeper(leases));
+            StepScheduler.StepHandle keeping = process.start("instances", keeper());
+            desired.onChange(process.start("volumes", volumes)::wake);
             desired.onChange(keeping::wake);
             leases.onChange(talking::wake, keeping::wake);
+            reconcileInstances = keeping::wake;
             StepScheduler.StepHandle leading =
                     process.start("balancers", new LoadBalancerReconciler(desired, body.balancers(), report));
             desired.onChange(leading::wake);
@@ -128,6 +148,7 @@ public final class SimulatedAgent {
     /** Reports that capacity, and the virtual machines and volumes of the hypervisor, until the agent ends. */
     public void equip(Capacity more, SimulatedHypervisor hypervisor) {
         capacity = more;
+        body.containers().volumes().replaceByHypervisor();
         report.capacity(more);
         var _ = process.start("hypervisor", _ -> {
             report.items("hypervisor", hypervisor.statuses(desired));
@@ -135,7 +156,7 @@ public final class SimulatedAgent {
         });
     }
 
-    private InstanceReconciler keeper(SingletonLeases leases) {
+    private InstanceReconciler keeper() {
         return new InstanceReconciler(
                 desired,
                 new InstanceReconciler.Dependencies(
@@ -148,7 +169,7 @@ public final class SimulatedAgent {
                         new InstanceLoadSampler(new ControlGroups(Path.of("/nowhere")), body.clock()),
                         new DiskQuotaEnforcer(desired, body.containers()),
                         new ExitInspector(new OomKillLog(body.clock()), body.clock()::millis),
-                        new InstanceMarks(body.disk().shelf("instance-marks")),
+                        marks,
                         new BootSequence(),
                         () -> {},
                         Runnable::run),
@@ -211,6 +232,27 @@ public final class SimulatedAgent {
 
     private void say(String what) {
         trace.say("agent of " + body.machine(), what);
+    }
+
+    /** Its work on volumes. */
+    public SimulatedVolumeAgent volumes() {
+        return volumes;
+    }
+
+    /** Announces a planned absence as the real program does, and runs {@code leave} when the node may go. */
+    public void depart(boolean withMachine, Runnable leave) {
+        var departure = new PlannedDeparture(report, () -> standing().live(), leases::isNeeded);
+        await(withMachine ? departure.ofMachine(this::shutDownInstances) : departure.ofAgent(false), leave);
+    }
+
+    private void await(PlannedDeparture departure, Runnable leave) {
+        process.later(NOTICED, departure.advance(body.clock()::nanos) ? leave : () -> await(departure, leave));
+    }
+
+    private void shutDownInstances() {
+        body.containers().running().forEach(instance -> body.containers().stop(instance, 0));
+        reconcileInstances.run();
+        volumes.replicateAll();
     }
 
     /** Takes the last reading before a planned end. */

@@ -41,12 +41,8 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
     /** What is not permitted at all is found at the next look. */
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
-    /** What a clock may lose, that has been running slower since its machine was told to look. */
-    private static final Duration SLOWER = Duration.ofMillis(900);
-
     /** Just before it must have happened. */
-    private static final Duration GRACE =
-            SingletonTimeouts.STOP_MARGIN.minusMillis(1);
+    private static final Duration GRACE = SingletonTimeouts.STOP_MARGIN.minusMillis(1);
 
     private final String machine;
     private final VirtualTimeScheduler scheduler;
@@ -55,6 +51,7 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
     private final TraceNames names;
     private final SingletonOverlapDetector detector;
     private final AvailabilityTracker tracker;
+    private final SimulatedVolumes volumes;
     private final Map<String, Boolean> containers = new TreeMap<>();
     private final Set<String> tied = new HashSet<>();
     private final Map<String, Long> until = new HashMap<>();
@@ -69,7 +66,9 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
             SimulationTrace trace,
             TraceNames names,
             SingletonOverlapDetector detector,
-            AvailabilityTracker tracker) {
+            AvailabilityTracker tracker,
+            SimulatedVolumes volumes) {
+        this.volumes = volumes;
         this.machine = machine;
         this.scheduler = scheduler;
         this.clock = clock;
@@ -77,6 +76,10 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
         this.names = names;
         this.detector = detector;
         this.tracker = tracker;
+    }
+
+    SimulatedVolumes volumes() {
+        return volumes;
     }
 
     /** The instances that run here now. */
@@ -98,6 +101,7 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
     /** Everything stops; the disks stay. */
     public void losePower() {
         running().forEach(instance -> tracker.now(machine, instance, false));
+        running().forEach(volumes::close);
         containers.replaceAll((_, _) -> false);
         detector.none(machine);
         tied.clear();
@@ -114,6 +118,9 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
             String name = names.of(Kind.INSTANCE, instance);
             trace.say("machine " + machine, what + " " + name);
             tracker.now(machine, instance, runs);
+            if (!runs) {
+                volumes.close(instance);
+            }
             if (tied.contains(instance)) {
                 detector.now(machine, name, runs);
             }
@@ -127,12 +134,14 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
                         .plus(until.containsKey(instance) ? GRACE : POLL_INTERVAL)
                         .plus(delay)
                         .plusNanos(1000); // for what is lost when clocks are converted
-                scheduler.after(clock.truly(left), machine + " watchdog", () -> pull(instance));
+                long deadline = until.getOrDefault(instance, 0L);
+                scheduler.after(clock.truly(left), machine + " watchdog", () -> pull(instance, deadline));
             }
         }
     }
 
-    private void pull(String instance) {
+    /** Looks again if the lease is still the same, and the clock has been running slower than expected. */
+    private void pull(String instance, long deadline) {
         long end = until.containsKey(instance) ? until.get(instance) + GRACE.toNanos() : 0;
         Duration left = Duration.ofNanos(end - clock.nanos()).plus(delay);
         if (!tied.contains(instance)) {
@@ -140,8 +149,8 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
         }
         if (!left.isPositive()) {
             put(instance, false, "its watchdog ends");
-        } else if (left.compareTo(SLOWER) < 0) {
-            scheduler.after(clock.truly(left.plusNanos(1000)), machine + " watchdog", () -> pull(instance));
+        } else if (deadline == until.getOrDefault(instance, 0L)) {
+            scheduler.after(clock.truly(left.plusNanos(1000)), machine + " watchdog", () -> pull(instance, deadline));
         }
     }
 
@@ -198,7 +207,7 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
 
     @Override
     public Optional<String> whyNotReady(InstanceItem instance) {
-        return Optional.empty();
+        return volumes.whyNotReady(instance);
     }
 
     @Override
@@ -232,6 +241,7 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
     public void start(InstanceItem instance) {
         startedWith.put(instance.getId(), instance);
         put(instance.getId(), true, "starts");
+        volumes.open(instance);
         evaluate();
     }
 

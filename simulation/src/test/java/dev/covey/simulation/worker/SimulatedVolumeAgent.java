@@ -1,0 +1,216 @@
+package dev.covey.simulation.worker;
+
+import dev.covey.agent.guests.instances.AssignmentHistory;
+import dev.covey.agent.guests.instances.InstanceException;
+import dev.covey.agent.guests.instances.InstanceMarks;
+import dev.covey.agent.guests.instances.InstanceReconciler;
+import dev.covey.agent.guests.instances.UnassignedGrace;
+import dev.covey.agent.guests.volumes.CopyIdentities;
+import dev.covey.agent.guests.volumes.VolumeReconciler;
+import dev.covey.agent.platform.desired.DesiredState;
+import dev.covey.agent.platform.report.StatusReporter;
+import dev.covey.agent.platform.time.ClusterTimeEstimate;
+import dev.covey.runtime.task.StepLoop;
+import dev.covey.simulation.worker.DataLossDetector.DiskCopy;
+import dev.covey.wire.v1.InstanceItem;
+import dev.covey.wire.v1.Item;
+import dev.covey.wire.v1.ItemStatus;
+import dev.covey.wire.v1.MigrationItem;
+import dev.covey.wire.v1.VolumeCopy;
+import dev.covey.wire.v1.VolumeItem;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * An agent's work on volumes: it creates, replicates, migrates and deletes their copies. Copying takes no time. What is
+ * recorded about a copy, and when it may be deleted, is decided by the agent's real code. For one thread.
+ */
+public final class SimulatedVolumeAgent implements StepLoop.Step {
+
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration IDLE = Duration.ofDays(1);
+
+    private final SimulatedHardware body;
+    private final SimulatedVolumes disk;
+    private final DesiredState desired;
+    private final StatusReporter report;
+    private final InstanceMarks marks;
+    private final AssignmentHistory history;
+    private final UnassignedGrace grace;
+    private final ClusterTimeEstimate time;
+    private final Function<String, Optional<SimulatedVolumeAgent>> peers;
+    private final Map<String, Long> replicatedAt = new HashMap<>();
+
+    /** {@code peers} returns the agent of another machine, if it runs and can be reached. */
+    SimulatedVolumeAgent(
+            SimulatedHardware body,
+            DesiredState desired,
+            StatusReporter report,
+            InstanceMarks marks,
+            UnassignedGrace grace,
+            ClusterTimeEstimate time,
+            Function<String, Optional<SimulatedVolumeAgent>> peers) {
+        this.body = body;
+        this.disk = body.containers().volumes();
+        this.desired = desired;
+        this.report = report;
+        this.marks = marks;
+        this.history = new AssignmentHistory(body.disk().shelf("volumes"));
+        this.grace = grace;
+        this.time = time;
+        this.peers = peers;
+    }
+
+    @Override
+    public Duration step(long now) {
+        if (disk.isReplaced()) {
+            report.items(VolumeReconciler.PREFIX, Map.of());
+            return IDLE;
+        }
+        DesiredState.Section section = desired.withPrefixes(
+                VolumeReconciler.PREFIX,
+                VolumeReconciler.REPLICA_PREFIX,
+                InstanceReconciler.PREFIX,
+                InstanceReconciler.HELD_PREFIX);
+        List<VolumeItem> wanted = section.items().values().stream()
+                .flatMap(item ->
+                        item.hasVolume() ? Stream.of(item.getVolume()) : item.getInstance().getVolumesList().stream())
+                .filter(volume -> !volume.getCopy().isEmpty())
+                .toList();
+        wanted.stream().filter(VolumeItem::getCreate).forEach(volume -> disk.create(volume.getCopy()));
+        CopyIdentities.assigned(section)
+                .forEach((name, identity) ->
+                        disk.get(name).ifPresent(copy -> copy.record = CopyIdentities.updated(copy.record, identity)));
+        deleteOthers(wanted.stream().map(VolumeItem::getCopy).collect(Collectors.toSet()), section.incarnation(), now);
+        replicated().stream()
+                .filter(volume -> !replicatedAt.containsKey(volume.getCopy())
+                        || now - replicatedAt.get(volume.getCopy())
+                                >= Duration.ofSeconds(volume.getReplication().getIntervalSeconds())
+                                        .toNanos())
+                .filter(this::replicate)
+                .forEach(volume -> replicatedAt.put(volume.getCopy(), now));
+        report.items(
+                VolumeReconciler.PREFIX,
+                section.items().values().stream()
+                        .filter(Item::hasVolume)
+                        .collect(Collectors.toMap(Item::getKey, this::status)));
+        report.copies(disk.records());
+        return history.known().isEmpty() ? IDLE : POLL_INTERVAL;
+    }
+
+    private void deleteOthers(Set<String> wanted, long incarnation, long now) {
+        try {
+            history.recordAssigned(wanted, incarnation);
+            Set<String> deleted = history.known();
+            deleted.removeIf(copy -> wanted.contains(copy) || !history.wasDeleted(copy, incarnation));
+            Set<String> kept = history.known();
+            for (String copy : grace.expired(deleted, now)) {
+                disk.delete(copy);
+                kept.remove(copy);
+            }
+            history.keepOnly(kept);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private ItemStatus status(Item item) {
+        VolumeItem volume = item.getVolume();
+        Optional<DiskCopy> copy = disk.get(volume.getCopy());
+        return ItemStatus.newBuilder()
+                .setKey(item.getKey())
+                .setGeneration(volume.getGeneration())
+                .setCopy(volume.getCopy())
+                .setState(copy.isPresent() ? ItemStatus.State.ACTIVE : ItemStatus.State.FAILED)
+                .setReplicatedMillis(copy.filter(SimulatedVolumeAgent::isReplica)
+                        .map(found -> found.record.getCopies(0).getDataMillis())
+                        .orElse(0L))
+                .build();
+    }
+
+    private static boolean isReplica(DiskCopy copy) {
+        return copy.record.getCopiesCount() == 1 && copy.record.getCopies(0).getRole() == VolumeCopy.Role.REPLICA;
+    }
+
+    private List<VolumeItem> replicated() {
+        return desired.withPrefix(VolumeReconciler.PREFIX).items().values().stream()
+                .map(Item::getVolume)
+                .filter(VolumeItem::hasReplication)
+                .sorted(Comparator.comparing(VolumeItem::getId))
+                .toList();
+    }
+
+    /** Updates all replicas that can be reached. */
+    void replicateAll() {
+        replicated().forEach(this::replicate);
+    }
+
+    private boolean replicate(VolumeItem volume) {
+        Optional<DiskCopy> source = disk.get(volume.getCopy());
+        return source.isPresent()
+                && peers.apply(volume.getReplication().getTarget().getNode())
+                        .filter(target -> target.receive(body.machine(), volume.getId(), source.get()))
+                        .isPresent();
+    }
+
+    private boolean receive(String from, String volume, DiskCopy source) {
+        Optional<DiskCopy> replica = desired.get(VolumeReconciler.REPLICA_PREFIX + volume)
+                .map(Item::getVolume)
+                .filter(item -> item.getPrimaryNode().equals(from))
+                .flatMap(item -> disk.get(item.getCopy()))
+                .filter(SimulatedVolumeAgent::isReplica);
+        replica.ifPresent(copy -> {
+            copy.copyFrom(source, true);
+            copy.record = CopyIdentities.dated(copy.record, time.millis());
+        });
+        return replica.isPresent();
+    }
+
+    /**
+     * Stops an instance and gives the target of its migration all of it. Returns false if either is not ready for that.
+     */
+    public boolean handOver(String instance, long migration) throws InstanceException {
+        Optional<InstanceItem> own = copying(InstanceReconciler.PREFIX + instance, migration);
+        Optional<SimulatedVolumeAgent> target =
+                own.flatMap(item -> peers.apply(item.getMigration().getTarget().getNode()));
+        Optional<InstanceItem> held =
+                target.flatMap(agent -> agent.copying(InstanceReconciler.HELD_PREFIX + instance, migration));
+        if (held.isEmpty()
+                || own.get().getVolumesList().stream()
+                        .anyMatch(volume -> disk.get(volume.getCopy()).isEmpty())) {
+            return false;
+        }
+        boolean running = body.containers().running().contains(instance);
+        body.containers().stop(instance, 0);
+        for (int i = 0; i < held.get().getVolumesCount(); i++) {
+            String copy = held.get().getVolumes(i).getCopy();
+            target.get().disk.create(copy);
+            target.get()
+                    .disk
+                    .get(copy)
+                    .orElseThrow()
+                    .copyFrom(disk.get(own.get().getVolumes(i).getCopy()).orElseThrow(), false);
+        }
+        target.get().body.containers().create(held.get());
+        target.get().marks.set(held.get(), running ? InstanceMarks.Mark.RECEIVED : InstanceMarks.Mark.RECEIVED_STOPPED);
+        marks.set(own.get(), InstanceMarks.Mark.SENT);
+        return true;
+    }
+
+    private Optional<InstanceItem> copying(String key, long migration) {
+        return desired.get(key)
+                .map(Item::getInstance)
+                .filter(item -> item.getMigration().getNumber() == migration
+                        && item.getMigration().getPhase() == MigrationItem.Phase.COPYING);
+    }
+}
