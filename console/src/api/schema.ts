@@ -277,6 +277,9 @@ export interface Cluster {
   guestAllowedNetworks?: string[];
   electionTimeoutMillis?: number;
   nodeTimeoutMillis?: number;
+  singletonLeaseMillis?: number;
+  restartTimeoutMillis?: number;
+  shutdownPolicy?: "migrate" | "wait";
   subscriptionUrls?: string[];
   subscriptionPort?: number;
   consoleNetworks?: string[];
@@ -1401,7 +1404,9 @@ export interface Instance {
         | "diskQuota"
         | "poweredOff"
         | "guestPanic"
-        | "qemuFailed";
+        | "qemuFailed"
+        | "leaseExpired"
+        | "workerShutdown";
       code: number | null;
       message: string;
     } | null;
@@ -1746,11 +1751,12 @@ export interface Node {
   standInSeconds: number | null;
   keyPin: string;
   status: {
-    state: "Joining" | "Ready" | "Lost" | "Removed";
+    state: "Joining" | "Ready" | "Restarting" | "Lost" | "Removed";
     since: string;
     why: string;
     version: string;
     warnings: string[];
+    absence?: "agentRestart" | "agentStop" | "evacuation" | "shutdown";
   };
   slow?: string;
   active: boolean;
@@ -1988,6 +1994,10 @@ export interface ReadmitOidcUserRequest {
   name: string;
 }
 
+export interface RecoverVolumeRequest {
+  from: string;
+}
+
 export interface RecoveryCodes {
   recoveryCodes: string[];
 }
@@ -2000,6 +2010,7 @@ export interface RemoveTotpRequest {
 export interface Replication {
   nodeName: string;
   everyMinutes: number;
+  maxDataLossMinutes: number;
   dataFrom: string | null;
 }
 
@@ -2563,6 +2574,9 @@ export interface UpdateClusterRequest {
   guestAllowedNetworks?: string[] | null;
   electionTimeoutMillis?: number | null;
   nodeTimeoutMillis?: number | null;
+  singletonLeaseMillis?: number | null;
+  restartTimeoutMillis?: number | null;
+  shutdownPolicy?: null | "migrate" | "wait";
   subscriptionUrls?: string[] | null;
   subscriptionPort?: number | null;
   consoleNetworks?: string[] | null;
@@ -2684,6 +2698,9 @@ export interface UpdateOwnClusterRequest {
   guestAllowedNetworks?: string[] | null;
   electionTimeoutMillis?: number | null;
   nodeTimeoutMillis?: number | null;
+  singletonLeaseMillis?: number | null;
+  restartTimeoutMillis?: number | null;
+  shutdownPolicy?: null | "migrate" | "wait";
   subscriptionUrls?: string[] | null;
   subscriptionPort?: number | null;
   consoleNetworks?: string[] | null;
@@ -2750,13 +2767,14 @@ export interface UpdateVolumeRequest {
   bytes?: number | null;
   replicateTo?: string | null;
   replicateEveryMinutes?: number | null;
+  maxDataLossMinutes?: number | null;
 }
 
 export interface Upgrade {
   items: {
     name: string;
     role: "standby" | "worker" | "active";
-    state: "Joining" | "Ready" | "Lost" | "Removed";
+    state: "Joining" | "Ready" | "Restarting" | "Lost" | "Removed";
     version: string;
   }[];
   featureLevel: number;
@@ -2889,7 +2907,7 @@ export interface VolumeSnapshotRequest {
 }
 
 export interface VolumeState {
-  state: "Pending" | "Ready" | "Degraded" | "Failed" | "Unreachable" | "Deleting";
+  state: "Pending" | "Ready" | "Degraded" | "Failed" | "Unreachable" | "Blocked" | "Deleting";
   why: string;
   node: string;
   nodeName: string;
@@ -2898,6 +2916,7 @@ export interface VolumeState {
     at: string;
     dataFrom: string;
   } | null;
+  blockedBy?: "oldReplica" | "restore";
 }
 
 export interface Webhook {
@@ -3984,6 +4003,9 @@ export interface Paths {
     };
     DELETE: { query: { plan?: boolean; destroyData?: boolean }; answer: undefined };
   };
+  "instances/{instance}:failover": {
+    POST: { query: { plan?: boolean; destroyData?: boolean }; answer: Instance };
+  };
   "instances:bulk": {
     POST: {
       query: { plan?: boolean; destroyData?: boolean };
@@ -4063,6 +4085,13 @@ export interface Paths {
   };
   "volumes/{volume}:detach": {
     POST: { query: { plan?: boolean; destroyData?: boolean }; answer: Volume };
+  };
+  "volumes/{volume}:recover": {
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: RecoverVolumeRequest;
+      answer: Volume;
+    };
   };
   "volumes:bulk": {
     POST: {

@@ -34,6 +34,7 @@ export type DialogKind =
   | "grow-volume"
   | "attach-volume"
   | "detach-volume"
+  | "unblock-volume"
   | "snapshot-volume"
   | "replicate-volume"
   | "delete-volume"

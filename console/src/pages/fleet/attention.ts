@@ -204,6 +204,9 @@ function volumeConcern({ id, name, status }: Volume): Concern[] {
   if (status.state === "Degraded") {
     return [{ ...at, kind: "degradedVolume", tone: "warn", title: `Volume ${name} is degraded` }];
   }
+  if (status.state === "Blocked") {
+    return [{ ...at, kind: "volume", tone: "bad", title: `Volume ${name} needs a decision` }];
+  }
   return status.state === "Failed"
     ? [{ ...at, kind: "volume", tone: "bad", title: `Volume ${name} has failed` }]
     : [];

@@ -25,6 +25,7 @@ const ENDS_WITH_ITS_CAUSE: ReadonlySet<string> = new Set([
   "split_list_failed",
   "usage_gap",
   "virtual_ip",
+  "volume_blocked",
   "volume_degraded",
   "volume_failed",
 ]);

@@ -13,6 +13,7 @@ import { Button } from "~/ui/Button";
 import { Card, CardHead } from "~/ui/Card";
 import { CopyLine } from "~/ui/Copy";
 import { FieldFrame, TextField } from "~/ui/Field";
+import { SelectField } from "~/ui/SelectField";
 import { Skeleton } from "~/ui/Skeleton";
 import styles from "./SettingsPage.module.css";
 
@@ -43,6 +44,35 @@ const EXPOSURE = [
   },
 ] as const;
 
+/** Settings in milliseconds, by their names in the API. */
+const TIMEOUTS = [
+  {
+    key: "electionTimeoutMillis",
+    label: "Election timeout (ms)",
+    hint: "How long the active master may be silent. Raise it for slow networks or disks.",
+  },
+  {
+    key: "nodeTimeoutMillis",
+    label: "Node timeout (ms)",
+    hint: "How long a node may be silent before it is lost. A slow node gets five times as long.",
+  },
+  {
+    key: "singletonLeaseMillis",
+    label: "Singleton lease (ms)",
+    hint: "How long a singleton runs while its worker reaches no master. It fails over a few seconds later.",
+  },
+  {
+    key: "restartTimeoutMillis",
+    label: "Restart timeout (ms)",
+    hint: "How long a node may stay away for a restart or a reboot before it is lost.",
+  },
+] as const;
+
+const SHUTDOWN_POLICIES = [
+  { value: "migrate", label: "Singletons migrate first" },
+  { value: "wait", label: "Singletons wait for their worker" },
+] as const;
+
 function list(text: string): string[] {
   return text.split(/[\s,]+/).filter((entry) => entry !== "");
 }
@@ -50,6 +80,15 @@ function list(text: string): string[] {
 /** Empty means no port. Text that is no number becomes one that the API refuses. */
 function port(text: string): number {
   return /^\s*\d*\s*$/.test(text) ? Number(text) : -1;
+}
+
+/** The timeouts that were changed, as numbers. Other text becomes 0, which the API refuses. */
+function millis(texts: Record<string, string | undefined>): Record<string, number> {
+  return Object.fromEntries(
+    Object.entries(texts).flatMap(([key, text]) =>
+      text === undefined ? [] : [[key, Number(text) || 0]],
+    ),
+  );
 }
 
 export function ClusterSettings() {
@@ -74,8 +113,11 @@ function Form(props: { self: Cluster }) {
     consoleNetworks: (self.consoleNetworks ?? []).join(", "),
     trustedProxies: (self.trustedProxies ?? []).join(", "),
     guestNetworks: (self.guestAllowedNetworks ?? []).join(", "),
-    electionTimeout: String(self.electionTimeoutMillis ?? ""),
-    nodeTimeout: String(self.nodeTimeoutMillis ?? ""),
+    electionTimeoutMillis: String(self.electionTimeoutMillis ?? ""),
+    nodeTimeoutMillis: String(self.nodeTimeoutMillis ?? ""),
+    singletonLeaseMillis: String(self.singletonLeaseMillis ?? ""),
+    restartTimeoutMillis: String(self.restartTimeoutMillis ?? ""),
+    shutdownPolicy: self.shutdownPolicy ?? "migrate",
   }));
   const [fields, set] = useFields(before);
   const edit = useEdit("clusters", self, apiPath("/v1/clusters/self"), nothing);
@@ -86,7 +128,14 @@ function Form(props: { self: Cluster }) {
 
   function submit(event: FormEvent) {
     event.preventDefault();
-    const { guestNetworks, electionTimeout, nodeTimeout, subscriptionPort, ...others } = patch;
+    const {
+      electionTimeoutMillis,
+      nodeTimeoutMillis,
+      singletonLeaseMillis,
+      restartTimeoutMillis,
+      ...texts
+    } = patch;
+    const { guestNetworks, subscriptionPort, ...others } = texts;
     const { subscriptionUrls, consoleNetworks, trustedProxies, ...rest } = others;
     edit.save({
       ...rest,
@@ -95,8 +144,12 @@ function Form(props: { self: Cluster }) {
       ...(consoleNetworks !== undefined && { consoleNetworks: list(consoleNetworks) }),
       ...(trustedProxies !== undefined && { trustedProxies: list(trustedProxies) }),
       ...(guestNetworks !== undefined && { guestAllowedNetworks: list(guestNetworks) }),
-      ...(electionTimeout !== undefined && { electionTimeoutMillis: Number(electionTimeout) || 0 }),
-      ...(nodeTimeout !== undefined && { nodeTimeoutMillis: Number(nodeTimeout) || 0 }),
+      ...millis({
+        electionTimeoutMillis,
+        nodeTimeoutMillis,
+        singletonLeaseMillis,
+        restartTimeoutMillis,
+      }),
     });
   }
 
@@ -153,19 +206,20 @@ function Form(props: { self: Cluster }) {
           onChange={set("guestNetworks")}
           error={fieldError(problem, "guestAllowedNetworks")}
         />
-        <TextField
-          label="Election timeout (ms)"
-          hint="How long the active master may be silent. Raise it for slow networks or disks."
-          value={fields.electionTimeout}
-          onChange={set("electionTimeout")}
-          error={fieldError(problem, "electionTimeoutMillis")}
-        />
-        <TextField
-          label="Node timeout (ms)"
-          hint="How long a node may be silent before it is lost. A slow node gets five times as long."
-          value={fields.nodeTimeout}
-          onChange={set("nodeTimeout")}
-          error={fieldError(problem, "nodeTimeoutMillis")}
+        {TIMEOUTS.map(({ key, ...text }) => (
+          <TextField
+            key={key}
+            {...text}
+            value={fields[key]}
+            onChange={set(key)}
+            error={fieldError(problem, key)}
+          />
+        ))}
+        <SelectField
+          label="When a worker shuts down"
+          value={fields.shutdownPolicy}
+          choices={SHUTDOWN_POLICIES}
+          onChange={set("shutdownPolicy")}
         />
         <CaDigest />
         <FormProblem
@@ -177,8 +231,7 @@ function Form(props: { self: Cluster }) {
             "timeZone",
             ...EXPOSURE.map((field) => field.key),
             "guestAllowedNetworks",
-            "electionTimeoutMillis",
-            "nodeTimeoutMillis",
+            ...TIMEOUTS.map((field) => field.key),
           ]}
           onAgain={() => void edit.action.again()}
           onOverwrite={edit.overwrite}

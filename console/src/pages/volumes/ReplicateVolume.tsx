@@ -15,23 +15,35 @@ export default function ReplicateVolume(props: { item: Volume; onClose(): void }
   const [before] = useState({
     replicateTo: item.replication?.nodeName ?? "",
     replicateEveryMinutes: item.replication?.everyMinutes ?? 15,
+    maxDataLossMinutes: item.replication?.maxDataLossMinutes,
   });
   const [fields, set] = useFields({
     node: before.replicateTo,
     minutes: String(before.replicateEveryMinutes),
+    maxLoss: String(before.maxDataLossMinutes ?? ""),
   });
   const edit = useEdit("volumes", item, apiPath("volumes/{volume}", item.id), onClose);
   const workers = useWorkers(item.pool).filter(({ value }) => value !== item.status.nodeName);
   const minutes = fields.node === "" ? before.replicateEveryMinutes : Number(fields.minutes) || 0;
+  // Text that is no number becomes one that the API refuses.
+  const typedLimit = /^\s*\d+\s*$/.test(fields.maxLoss) ? Number(fields.maxLoss) : -1;
+  const limit =
+    fields.node === "" || fields.maxLoss === "" ? before.maxDataLossMinutes : typedLimit;
   return (
     <FormDialog
       title={`Replication of ${item.name}`}
       description="If its worker is lost, a singleton starts from the replica."
       submit="Save"
       action={edit.action}
-      fields={["replicateTo", "replicateEveryMinutes"]}
+      fields={["replicateTo", "replicateEveryMinutes", "maxDataLossMinutes"]}
       onSubmit={() =>
-        edit.save(changed(before, { replicateTo: fields.node, replicateEveryMinutes: minutes }))
+        edit.save(
+          changed(before, {
+            replicateTo: fields.node,
+            replicateEveryMinutes: minutes,
+            maxDataLossMinutes: limit,
+          }),
+        )
       }
       onOverwrite={edit.overwrite}
       onClose={onClose}
@@ -44,15 +56,27 @@ export default function ReplicateVolume(props: { item: Volume; onClose(): void }
         error={fieldError(edit.action.problem, "replicateTo")}
       />
       {fields.node === "" ? null : (
-        <TextField
-          label="Interval"
-          inputMode="numeric"
-          suffix="minutes"
-          hint="A failover loses the writes since the last replication."
-          value={fields.minutes}
-          onChange={set("minutes")}
-          error={fieldError(edit.action.problem, "replicateEveryMinutes")}
-        />
+        <>
+          <TextField
+            label="Interval"
+            inputMode="numeric"
+            suffix="minutes"
+            hint="A failover loses the writes since the last replication."
+            value={fields.minutes}
+            onChange={set("minutes")}
+            error={fieldError(edit.action.problem, "replicateEveryMinutes")}
+          />
+          <TextField
+            label="Limit on data loss"
+            optional
+            inputMode="numeric"
+            suffix="minutes"
+            hint="If the replica is older, the singleton waits for your decision. The default is twice the interval."
+            value={fields.maxLoss}
+            onChange={set("maxLoss")}
+            error={fieldError(edit.action.problem, "maxDataLossMinutes")}
+          />
+        </>
       )}
     </FormDialog>
   );

@@ -8,9 +8,6 @@ import { tableStyles as t } from "~/ui/Table";
 import { exact, relative, span } from "~/util/time";
 import { useNow } from "~/util/useNow";
 
-/** A replica is overdue once it has missed this many intervals. */
-const OVERDUE_INTERVALS = 2;
-
 export function VolumeStatus(props: { volume: Volume }) {
   const { state, why, failover } = props.volume.status;
   const now = useNow();
@@ -50,9 +47,10 @@ export function ReplicaAge(props: { volume: Volume }) {
   if (!replication) {
     return <span className={t["muted"]}>{shared ? "Shared storage" : "None"}</span>;
   }
-  const { nodeName, dataFrom, everyMinutes } = replication;
+  const { nodeName, dataFrom, maxDataLossMinutes } = replication;
   const seconds = dataFrom ? secondsSince(dataFrom, now) : 0;
-  const overdue = seconds > OVERDUE_INTERVALS * everyMinutes * 60;
+  // Nothing fails over to an overdue replica without a confirmation.
+  const overdue = seconds > maxDataLossMinutes * 60;
   return (
     <div>
       {nodeName}

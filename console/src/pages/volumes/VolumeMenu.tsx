@@ -4,6 +4,7 @@ import {
   EllipsisVertical,
   Link2,
   type LucideIcon,
+  LockOpen,
   MoveDiagonal,
   RefreshCw,
   Trash2,
@@ -37,6 +38,7 @@ const ENTRIES: readonly Entry[] = [
   { label: "Detach…", icon: Unlink, dialog: "detach-volume", reason: detachReason },
   { label: "Take a snapshot…", icon: Camera, dialog: "snapshot-volume", reason: unreadyReason },
   { label: "Replication…", icon: Copy, dialog: "replicate-volume", reason: replicationReason },
+  { label: "Unblock…", icon: LockOpen, dialog: "unblock-volume", reason: unblockReason },
   { label: "Delete…", icon: Trash2, dialog: "delete-volume", danger: true, reason: attachedReason },
 ];
 
@@ -81,6 +83,10 @@ export function VolumeMenu(props: { volume: Volume }) {
 
 export function unreadyReason({ status }: Volume): string | undefined {
   return status.state === "Ready" || status.state === "Degraded" ? undefined : "It is not ready.";
+}
+
+function unblockReason({ status }: Volume): string | undefined {
+  return status.blockedBy ? undefined : "It waits for no decision.";
 }
 
 function attachedReason({ instance, instanceName }: Volume): string | undefined {

@@ -43,7 +43,12 @@ export default function VolumePage() {
             <ReplicaAge volume={volume} />
           </Fact>
           {replication ? (
-            <Fact name="Interval">{plural(replication.everyMinutes, "minute")}</Fact>
+            <>
+              <Fact name="Interval">{plural(replication.everyMinutes, "minute")}</Fact>
+              <Fact name="Limit on data loss">
+                {plural(replication.maxDataLossMinutes, "minute")}
+              </Fact>
+            </>
           ) : null}
           {status.failover ? (
             <Fact name="Last failover">

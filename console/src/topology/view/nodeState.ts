@@ -9,7 +9,7 @@ export function nodeState(node: Node, stale: boolean): { word: string; tone: Ton
     return UNKNOWN;
   }
   if (node.status.state !== "Ready") {
-    return { word: node.status.state, tone: node.status.state === "Joining" ? "busy" : "bad" };
+    return { word: node.status.state, tone: node.status.state === "Lost" ? "bad" : "busy" };
   }
   if (node.availability !== "active") {
     return { word: node.availability, tone: "warn" };
@@ -32,7 +32,7 @@ export function masterState(node: Node, stale: boolean): { word: string; tone: T
 
 function masterRole(node: Node): { word: string; tone: Tone } {
   if (node.status.state !== "Ready") {
-    return { word: node.status.state, tone: node.status.state === "Joining" ? "busy" : "bad" };
+    return { word: node.status.state, tone: node.status.state === "Lost" ? "bad" : "busy" };
   }
   if (node.roles.includes("witness")) {
     return node.voter
