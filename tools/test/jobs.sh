@@ -4,6 +4,7 @@
 
 results=$root/build/test
 job_limit_seconds=1200
+failure_lines=200
 repeatable=${BASH_SOURCE[0]%/*}/repeatable.txt
 
 # in_background COMMAND...: runs a function beside this shell. TERM stops it and all that it runs.
@@ -67,7 +68,7 @@ run_job() {
     echo "$status $((SECONDS - began))" >"$out/result"
     if [ $status != 0 ]; then
         verdict=FAIL
-        tail -n 200 "$out/log" | cut -c1-400
+        tail -n "$failure_lines" "$out/log" | cut -c1-400
     fi
     printf '%-4s %4d s  %s\n' $verdict $((SECONDS - began)) "$job"
     return $status

@@ -139,7 +139,7 @@ export_cloud_init() {
 # Builds the images that the chosen tests boot, and tells the tests where they are.
 export_guest_images() {
     local extra=()
-    grep -qE '(Guest|VirtualMachine|Migration|Qemu)[^. ]*$' <<<"$classes" || return 0
+    grep -qE '(ChaosTest|Guest|VirtualMachine|Migration|Qemu)[^. ]*$' <<<"$classes" || return 0
     if ! { is_root && grep -qsx ID=debian /etc/os-release && [ "$(machine)" = amd64 ]; }; then
         say "Tests that boot a guest are skipped: its image needs root on Debian for amd64."
         return 0

@@ -127,7 +127,10 @@ run_java() {
     # shellcheck disable=SC2046
     plan_jobs $(cut -d' ' -f1 <<<"$queue")
     ! is_chosen static || in_background run_checks
-    run_queue "$queue"
+    run_queue "$(grep -v '^acceptance/ChaosTest ' <<<"$queue")"
+    # Other jobs would starve its nodes, which is a fault that its timeline does not have.
+    wait
+    run_queue "$(grep '^acceptance/ChaosTest ' <<<"$queue")"
 }
 
 run_layers() {

@@ -23,10 +23,10 @@ import org.junit.jupiter.api.Assumptions;
 import tools.jackson.databind.JsonNode;
 
 /** A master and workers that run virtual machines and containers, with the images "tiny" and "web". */
-final class GuestLab {
+public final class GuestLab {
 
     /** The options of the smallest virtual machine that boots. */
-    static final String TINY = "--vm --image tiny --memory 128M --disk 64M";
+    public static final String TINY = "--vm --image tiny --memory 128M --disk 64M";
 
     private static final Duration BOUND = Duration.ofMinutes(2);
 
@@ -48,6 +48,11 @@ final class GuestLab {
     /** Starts a cluster of one whose nodes are systemd services, as they are in production. */
     static GuestLab underSystemd(TestMachines machines) {
         return new GuestLab(machines, true, true);
+    }
+
+    /** The same with a master that is no worker. */
+    static GuestLab masterUnderSystemd(TestMachines machines) {
+        return new GuestLab(machines, false, true);
     }
 
     private GuestLab(TestMachines machines, boolean worker, boolean systemd) {
@@ -73,7 +78,7 @@ final class GuestLab {
     }
 
     /** Returns the path of a guest image; skips the test if there are none. */
-    static String image(String file) {
+    public static String image(String file) {
         String directory = System.getenv("COVEY_GUEST_IMAGES");
         Assumptions.assumeTrue(
                 directory != null, "needs the guest images, which ./dev test builds as root on Debian for amd64");
@@ -194,11 +199,24 @@ final class GuestLab {
         VpnTestCluster.until(host.name() + " is back", () -> isReady(host));
     }
 
-    /** Boots a host that has lost power. */
+    /** Boots a host that is off, and waits until the master has heard from it. */
     void powerOn(LabHost host) {
+        boot(host);
+        if (systemd) {
+            host.run("systemctl start multi-user.target");
+            VpnTestCluster.until(host.name() + " is back", () -> isReady(host));
+        } else {
+            startAgent(host);
+        }
+    }
+
+    /** Boots a host that is off, without starting Covey. */
+    void boot(LabHost host) {
         host.boot();
+        if (systemd) {
+            host.startSystemd();
+        }
         prepare(host);
-        startAgent(host);
     }
 
     /** Runs a command that must succeed. */

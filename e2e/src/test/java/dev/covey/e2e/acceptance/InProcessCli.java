@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
  * Runs the command line in the test's JVM, through the Unix socket of a host's master, at a tenth of the cost of a
  * process. {@link DocumentedCommandsTest} runs the same commands as processes.
  */
-final class InProcessCli {
+public final class InProcessCli {
 
     /** Commands that only call the API, with no file name and nothing for a shell to expand. */
     private static final Pattern API_ONLY = Pattern.compile(
@@ -39,7 +39,7 @@ final class InProcessCli {
     }
 
     /** Whether the host's API socket accepts connections. */
-    static boolean isListening(LabHost host) {
+    public static boolean isListening(LabHost host) {
         Path socket = new DataDirectory(data(host)).apiSocket();
         try (SocketChannel _ = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
             return true;
@@ -59,7 +59,7 @@ final class InProcessCli {
     }
 
     /** An API client with the rights of root on the host. */
-    static ApiClient client(LabHost host) {
+    public static ApiClient client(LabHost host) {
         LoginContexts contexts = new LoginContexts(host.path("/root/.config/covey"));
         return new ApiClient(ApiTarget.find(new ApiTarget.Overrides(null, null, data(host)), contexts));
     }

@@ -28,7 +28,7 @@ import org.opentest4j.TestAbortedException;
 import tools.jackson.databind.JsonNode;
 
 /** What the acceptance tests put on their hosts. */
-final class TestMachines {
+public final class TestMachines {
 
     private static final Duration BOUND = Duration.ofMinutes(2);
     private static final Duration SHORT = Duration.ofSeconds(20);
@@ -49,12 +49,12 @@ final class TestMachines {
 
     /** Something that is told on machines of its own. */
     @FunctionalInterface
-    interface Story {
+    public interface Story {
         void run(TestMachines machines) throws Exception;
     }
 
     /** Runs a scenario in a new lab. A failure includes the nodes' outputs. */
-    static void play(Story story) {
+    public static void play(Story story) {
         try (NamespaceLab lab = NamespaceLab.open()) {
             TestMachines machines = new TestMachines(lab);
             try {
@@ -79,7 +79,7 @@ final class TestMachines {
     }
 
     /** Skips the test where there is nothing to run containers with. */
-    static void needPodman() {
+    public static void needPodman() {
         for (String program : List.of("podman", "runc", "busybox", "docker-registry")) {
             String _ = program(program, "COVEY_" + program.toUpperCase(Locale.ROOT));
         }
@@ -94,7 +94,7 @@ final class TestMachines {
     }
 
     /** A host that can run Covey from the built program. */
-    LabHost host(String name, int number, HostCondition... conditions) {
+    public LabHost host(String name, int number, HostCondition... conditions) {
         return lab.host(name, number, Set.of(conditions));
     }
 
@@ -102,7 +102,7 @@ final class TestMachines {
      * Runs a command of Covey that must succeed; returns both of its streams. It is repeated, as a person would, while
      * it says that nothing was done because no master is active now.
      */
-    String covey(LabHost host, String arguments) {
+    public String covey(LabHost host, String arguments) {
         return Awaitility.await("covey " + arguments)
                 .atMost(BOUND)
                 .pollInSameThread()
@@ -120,13 +120,13 @@ final class TestMachines {
     }
 
     /** The last line that a command of Covey prints; in a pipe that is the bare value. */
-    String value(LabHost host, String arguments) {
+    public String value(LabHost host, String arguments) {
         String text = covey(host, arguments).strip();
         return text.substring(text.lastIndexOf('\n') + 1).strip();
     }
 
     /** Runs a command of Covey whatever comes of it; returns both of its streams. */
-    String tried(LabHost host, String arguments) {
+    public String tried(LabHost host, String arguments) {
         return run(host, arguments).output();
     }
 
@@ -144,7 +144,7 @@ final class TestMachines {
     }
 
     /** Moves the management from the active master to a worker, and waits until the old master is a worker. */
-    void swap(LabHost from, LabHost to) {
+    public void swap(LabHost from, LabHost to) {
         String started = value(from, "master swap %s -o json".formatted(to.name()));
         String id = Json.readTree(Json.utf8(started)).path("id").asString();
         Function<LabHost, String> state =
@@ -205,7 +205,7 @@ final class TestMachines {
     }
 
     /** How a command of Covey is run, for a shell. */
-    String command(String arguments) {
+    public String command(String arguments) {
         return command(BuiltProgram.environment(), arguments);
     }
 
@@ -214,7 +214,7 @@ final class TestMachines {
     }
 
     /** Starts a class of the tests, which must need nothing but Java, in a JVM of its own. */
-    RunningProcess startClass(LabHost host, Class<?> type, String arguments) {
+    public RunningProcess startClass(LabHost host, Class<?> type, String arguments) {
         return startClass(host, "", type, arguments);
     }
 

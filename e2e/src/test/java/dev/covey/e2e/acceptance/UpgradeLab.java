@@ -15,17 +15,17 @@ import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 
 /** Signed releases of the built program, and the commands that install and upgrade them on hosts. */
-final class UpgradeLab {
+public final class UpgradeLab {
     static final Duration BOUND = Duration.ofMinutes(12);
 
     /** An edit for hosts with systemd, whose unit hides a checkout under /tmp. */
-    static final String COPY_LIBRARIES = "cp -rL lib copy; rm -r lib; mv copy lib; ";
+    public static final String COPY_LIBRARIES = "cp -rL lib copy; rm -r lib; mv copy lib; ";
 
     final ReleaseSigner signer;
     private final TestMachines machines;
     private final List<LabHost> hosts = new ArrayList<>();
 
-    UpgradeLab(TestMachines machines, Path folder) {
+    public UpgradeLab(TestMachines machines, Path folder) {
         this.machines = machines;
         this.signer = ReleaseSigner.create(folder);
     }
@@ -36,7 +36,7 @@ final class UpgradeLab {
      *
      * @param edit a shell command that changes the installation in the current directory
      */
-    Path release(String version, String edit) {
+    public Path release(String version, String edit) {
         signer.run("""
                 app='%s' java='%s' version=%s
                 mkdir -p covey/lib covey-$version; cd covey
@@ -64,7 +64,7 @@ final class UpgradeLab {
     }
 
     /** Copies the releases to {@code /srv} and trusts their key. */
-    void offerReleases(LabHost host) {
+    public void offerReleases(LabHost host) {
         host.run(BOUND, "cd %s && cp -r covey-* release-keys.gpg /srv".formatted(signer.folder()));
         runDocumented(host, "install -D");
     }

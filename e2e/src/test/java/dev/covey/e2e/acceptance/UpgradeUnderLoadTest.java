@@ -35,7 +35,8 @@ final class UpgradeUnderLoadTest {
         private final TestMachines machines;
         private final UpgradeLab lab;
         private final Path first;
-        private final SoakCluster cluster;
+        private final TrafficLab cluster;
+        private final LabHost master;
         private final List<LabHost> masters;
         private final List<LabHost> nodes;
 
@@ -47,16 +48,17 @@ final class UpgradeUnderLoadTest {
             lab.release(
                     "0.2.0",
                     UpgradeLab.COPY_LIBRARIES + "for p in xray covey-etcd; do cp -L bin/$p $p; mv $p bin; done");
-            cluster = new SoakCluster(machines, List.of("one", "two"));
-            masters = List.of(cluster.master, machines.host("second", 5), machines.host("third", 6));
+            master = machines.host("master", 1);
+            cluster = new TrafficLab(machines, () -> master, List.of(machines.host("one", 2), machines.host("two", 3)));
+            masters = List.of(master, machines.host("second", 5), machines.host("third", 6));
             nodes = Stream.concat(masters.stream(), cluster.workers.stream()).toList();
         }
 
         void play() {
             start();
             CountingWriter writer =
-                    new CountingWriter(masters, machines.value(cluster.master, "token create writer --role admin"));
-            RunningProcess traffic = machines.startClass(cluster.client, SoakClient.class, "");
+                    new CountingWriter(masters, machines.value(master, "token create writer --role admin"));
+            RunningProcess traffic = machines.startClass(cluster.client, TrafficClient.class, "");
             until(
                     "traffic flows",
                     () -> traffic.output().contains("xray ok")
@@ -66,8 +68,8 @@ final class UpgradeUnderLoadTest {
                 var _ = tasks.every(Duration.ofMillis(200), writer::step);
                 step("0.1.0", writer, () -> {});
                 cluster.workers.forEach(worker -> worker.run("rm -r /srv/covey-*"));
-                step("0.2.0", writer, () -> lab.runDocumented(cluster.master, "--plan"));
-                step("0.1.0", writer, () -> lab.runDocumented(cluster.master, "upgrade --back"));
+                step("0.2.0", writer, () -> lab.runDocumented(master, "--plan"));
+                step("0.1.0", writer, () -> lab.runDocumented(master, "upgrade --back"));
                 cluster.workers.forEach(lab::offerReleases);
                 step("0.2.0", writer, () -> eachNode("upgrade local --from"));
                 step("0.1.0", writer, () -> eachNode("upgrade local --back"));
@@ -75,8 +77,7 @@ final class UpgradeUnderLoadTest {
             assertThat(daemons()).as("the daemons' process ids").isEqualTo(daemons);
             verify(traffic);
             lab.install(cluster.client, lab.release("0.0.9", ""));
-            assertThat(lab.refused(
-                            cluster.client, "covey join " + machines.value(cluster.master, "join-info --role worker")))
+            assertThat(lab.refused(cluster.client, "covey join " + machines.value(master, "join-info --role worker")))
                     .contains("feature level 1");
         }
 
@@ -85,16 +86,18 @@ final class UpgradeUnderLoadTest {
             cluster.workers.getFirst().startSystemd();
             nodes.forEach(host -> lab.install(host, first));
             nodes.forEach(lab::offerReleases);
-            lab.create(cluster.master);
+            lab.create(master);
             masters.stream().skip(1).forEach(host -> lab.join(host, "master"));
             masters.stream().skip(1).forEach(host -> cluster.covey("node drain " + host.name()));
-            cluster.workers.forEach(SoakCluster::prepare);
+            cluster.workers.forEach(TrafficLab::prepare);
             cluster.workers.forEach(host -> lab.join(host, "worker"));
             lab.awaitThreeVotes();
-            cluster.deploy();
+            cluster.deploy(cluster.workers);
+            cluster.startApps(cluster.workers);
             // Clients keep using every load balancer, also while its agent is away.
             until("both load balancers serve", () -> cluster.offeredBalancers().size() == 2);
-            SecretFile.write(cluster.client.path(SoakClient.BALANCERS), String.join("\n", cluster.offeredBalancers()));
+            SecretFile.write(
+                    cluster.client.path(TrafficClient.BALANCERS), String.join("\n", cluster.offeredBalancers()));
         }
 
         private void eachNode(String command) {
@@ -122,9 +125,7 @@ final class UpgradeUnderLoadTest {
         }
 
         private void verify(RunningProcess traffic) {
-            cluster.client.run("touch /root/stop");
-            cluster.internet.run(": < /dev/tcp/127.0.0.1/82");
-            assertThat(traffic.await(Duration.ofMinutes(2))).isZero();
+            cluster.stop(traffic);
             assertThat(traffic.output().lines().filter(line -> !line.endsWith(" ok")))
                     .as(cluster::logs)
                     .isEmpty();

@@ -44,7 +44,9 @@ public final class LinkDelay {
 
     private LinkDelay() {}
 
-    /** Joins two devices of kind tap, so many microseconds apart and with a share of lost frames, until it is killed. */
+    /**
+     * Joins two devices of kind tap, so many microseconds apart and with a share of lost frames, until it is killed.
+     */
     public static void main(String[] arguments) throws IOException {
         long nanos = Duration.of(Long.parseLong(arguments[2]), java.time.temporal.ChronoUnit.MICROS)
                 .toNanos();

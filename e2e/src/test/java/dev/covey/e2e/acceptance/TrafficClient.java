@@ -19,11 +19,11 @@ import java.util.concurrent.locks.LockSupport;
 import jdk.net.ExtendedSocketOptions;
 
 /**
- * The traffic of the soak. It uses plain sockets, so no library hides a failure behind a retry. It prints one line for
- * each request, {@code KIND ok} or {@code KIND START_NANOS failed ...}, and runs until the file {@code /root/stop}
- * exists.
+ * The traffic of a {@link TrafficLab}. It uses plain sockets, so no library hides a failure behind a retry. It prints
+ * one line for each request, {@code KIND ok} or {@code KIND START_NANOS END_NANOS failed ...}, and runs until the file
+ * {@code /root/stop} exists.
  */
-public final class SoakClient {
+public final class TrafficClient {
     /** The addresses at which the cluster is reached, as DNS would give them. */
     static final String BALANCERS = "/root/balancers";
 
@@ -37,10 +37,10 @@ public final class SoakClient {
     private String peer = "";
 
     private interface Exchange {
-        void run(SoakClient client) throws IOException;
+        void run(TrafficClient client) throws IOException;
     }
 
-    private SoakClient() {}
+    private TrafficClient() {}
 
     /** Starts all clients. */
     public static void main(String[] arguments) {
@@ -51,15 +51,15 @@ public final class SoakClient {
         }
         Map.of("sing-box", 2080, "xray", 10808).forEach((app, socks) -> {
             repeat(app, 1000, client -> client.download(socks, "/100000"));
-            repeat(app, 0, client -> client.download(socks, "/endless/0"));
+            repeat(app, 200, client -> client.download(socks, "/endless/0"));
         });
     }
 
     private static void repeat(String kind, long pauseMillis, Exchange exchange) {
         Thread.ofPlatform().start(() -> {
-            SoakClient client = new SoakClient();
+            TrafficClient client = new TrafficClient();
             while (!Files.exists(Path.of("/root/stop"))) {
-                client = client.attempt(kind, exchange) ? client : new SoakClient();
+                client = client.attempt(kind, exchange) ? client : new TrafficClient();
                 LockSupport.parkNanos(Duration.ofMillis(pauseMillis).toNanos());
             }
         });
@@ -73,8 +73,14 @@ public final class SoakClient {
             System.out.println(kind + " ok");
             return true;
         } catch (IOException e) {
-            System.out.println("%s %d failed via <%s> %s: %s"
-                    .formatted(kind, begun, peer, e, received.toString().replaceAll("\\s+", " ")));
+            System.out.println("%s %d %d failed via <%s> %s: %s"
+                    .formatted(
+                            kind,
+                            begun,
+                            System.nanoTime(),
+                            peer,
+                            e,
+                            received.toString().replaceAll("\\s+", " ")));
             return false;
         }
     }
@@ -121,7 +127,7 @@ public final class SoakClient {
     private void request(String path, String connection) throws IOException {
         socket.setSoTimeout(TIMEOUT_MILLIS);
         socket.getOutputStream()
-                .write("GET %s HTTP/1.1\r\nHost: soak\r\nConnection: %s\r\n\r\n"
+                .write("GET %s HTTP/1.1\r\nHost: web\r\nConnection: %s\r\n\r\n"
                         .formatted(path, connection)
                         .getBytes(StandardCharsets.US_ASCII));
         readUntil("\r\n\r\n");

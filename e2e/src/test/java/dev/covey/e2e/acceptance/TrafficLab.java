@@ -9,14 +9,13 @@ import dev.covey.pki.secretfile.SecretFile;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/**
- * A master and three workers that serve a VPN and an elastic cluster called "web". The first worker runs under systemd,
- * the others under Covey's own supervisor.
- */
-final class SoakCluster {
+/** A VPN and an elastic cluster called "web" on workers, with a host for their clients and one for the internet. */
+public final class TrafficLab {
     private static final Duration SHORT = Duration.ofSeconds(20);
 
     /** The slow page names its worker before it waits, so that a failure can be attributed. */
@@ -31,53 +30,29 @@ final class SoakCluster {
             """;
 
     final List<LabHost> workers;
-    final LabHost client;
-    final LabHost internet;
+    public final LabHost client;
+    private final LabHost internet;
     private final TestMachines machines;
-    final LabHost master;
+    private final Supplier<LabHost> master;
 
-    SoakCluster(TestMachines machines) {
-        this(machines, List.of("one", "two", "three"));
-    }
-
-    SoakCluster(TestMachines machines, List<String> workerNames) {
+    /** Adds the hosts 10 and 20. Each command runs on the host that {@code master} returns at that time. */
+    public TrafficLab(TestMachines machines, Supplier<LabHost> master, List<LabHost> workers) {
         this.machines = machines;
-        master = machines.host("master", 1);
-        workers = workerNames.stream()
-                .map(name -> machines.host(name, 2 + workerNames.indexOf(name)))
-                .toList();
+        this.master = master;
+        this.workers = workers;
         client = machines.host("client", 10);
         internet = machines.host("internet", 20);
     }
 
-    void start() {
-        RunningProcess first = machines.start(master, "first", "create lab --no-worker");
-
-        TestMachines.ready(master, first);
-        workers.getFirst().startSystemd();
-        List<RunningProcess> joins = workers.stream().map(this::join).toList();
-        joins.forEach(join ->
-                assertThat(join.await(Duration.ofMinutes(3))).as(join::output).isZero());
-        deployServices();
-    }
-
-    /** Starts the VPN, its clients and the elastic cluster on nodes that have joined. */
-    void deploy() {
-        deployServices();
-        startApps(workers);
-    }
-
-    private void deployServices() {
-        internet.address(SoakClient.WEB_SERVER + "/24");
+    /** Starts the elastic cluster, and an inbound with a route of the same name on each of the VPN servers. */
+    public void deploy(List<LabHost> vpnServers) {
+        internet.address(TrafficClient.WEB_SERVER + "/24");
         machines.startSite(internet, 443);
         machines.startWeb(internet);
-        PodmanSetup.image(master, "/root/web.tar");
-        master.run(IMAGES);
-        covey("image import blue /root/blue.tar");
-        covey("image import green /root/green.tar");
+        importImages();
         covey("flavor create small --cpu 0.2 --memory 64MiB");
 
-        for (LabHost worker : workers) {
+        for (LabHost worker : vpnServers) {
             covey("route create " + worker.name());
             covey("inbound create %1$s --node %1$s --route %1$s --masquerade %2$s"
                     .formatted(worker.name(), internet.address()));
@@ -88,31 +63,32 @@ final class SoakCluster {
         covey("cluster update web --min-ready 2 --max-client-connections 100");
     }
 
-    /** Connects the VPN clients to the first two of these workers. */
-    void startApps(List<LabHost> servers) {
-        // The latency test of sing-box would add bytes that the web server never sees.
-        startApp("sing-box", "COVEY_SING_BOX", servers.get(0).name(), "s/urltest/selector/", 2080);
-        startApp("xray", "COVEY_XRAY", servers.get(1).name(), "s/^\\[//; s/]$//", 10808);
+    /** Imports the site's two versions, "blue" and "green". */
+    public void importImages() {
+        LabHost host = master.get();
+        PodmanSetup.image(host, "/root/web.tar");
+        host.run(IMAGES);
+        machines.covey(host, "image import blue /root/blue.tar");
+        machines.covey(host, "image import green /root/green.tar");
     }
 
-    static void prepare(LabHost worker) {
+    /** Connects sing-box to the first of these VPN servers, and Xray to the last. */
+    public void startApps(List<LabHost> servers) {
+        // The latency test of sing-box would add bytes that the web server never sees.
+        startApp("sing-box", "COVEY_SING_BOX", servers.getFirst().name(), "s/urltest/selector/", 2080);
+        startApp("xray", "COVEY_XRAY", servers.getLast().name(), "s/^\\[//; s/]$//", 10808);
+    }
+
+    /** Lets a worker reach the internet and run containers. */
+    public static void prepare(LabHost worker) {
         worker.route("11.77.0.0/24 dev eth0");
         PodmanSetup.prepare(worker);
     }
 
-    private RunningProcess join(LabHost worker) {
-        prepare(worker);
-        return machines.start(
-                worker,
-                "join",
-                "join --service --node-name %s %s"
-                        .formatted(worker.name(), machines.value(master, "join-info --role worker")));
-    }
-
     private void startApp(String app, String variable, String route, String edit, int socks) {
-        covey("user create %s --route %s".formatted(app, route));
+        covey("user create %s --route %s --limit 1000GB".formatted(app, route));
         String fetch = "curl -fsk '%s?format=%s' | sed '%s' | tee /root/%2$s.json"
-                .formatted(machines.value(master, "user link " + app), app, edit);
+                .formatted(machines.value(master.get(), "user link " + app), app, edit);
         until(app + " has a server", () -> client.run(fetch).contains("vless"));
         client.start(app, "%s run -c /root/%s.json".formatted(TestMachines.program(app, variable), app));
         until(
@@ -120,65 +96,47 @@ final class SoakCluster {
                 () -> client.exitOf(
                                 Duration.ofMinutes(1),
                                 "curl -fs -o /dev/null --socks5 127.0.0.1:%d http://%s/1"
-                                        .formatted(socks, SoakClient.WEB_SERVER))
+                                        .formatted(socks, TrafficClient.WEB_SERVER))
                         == 0);
     }
 
     /** Gives the elastic cluster a floating address, and makes the clients use it alone. */
-    String useFloatingAddress() {
-        String address = master.address().replaceFirst("[0-9]+$", "160");
+    public void useFloatingAddress() {
+        String address = client.address().replaceFirst("[0-9]+$", "160");
         covey("cluster update web --floating-address " + address);
         until("both load balancers serve", () -> offeredBalancers().size() == 2);
         String holder = holder().name();
-        assertThat(machines.tried(master, "cluster show web")).contains(address + ", held by " + holder);
-        SecretFile.write(client.path(SoakClient.BALANCERS), address);
-        return address;
+        assertThat(machines.tried(master.get(), "cluster show web")).contains(address + ", held by " + holder);
+        SecretFile.write(client.path(TrafficClient.BALANCERS), address);
     }
 
     void covey(String arguments) {
-        machines.covey(master, arguments);
+        machines.covey(master.get(), arguments);
     }
 
-    /** Runs a command that ends a worker's agent, and waits for the next agent. */
-    void replaceAgent(LabHost worker, String command) {
-        String daemons = "pgrep -f '[/]core/config.json|[h]aproxy.cfg|bin/[c]onmon'";
-        String before = worker.run(daemons);
-        String agent = worker.run("cat /var/lib/covey/run/ready").strip();
-        worker.run(Duration.ofMinutes(2), command.replace("AGENT", agent));
-        until(
-                worker.name() + " has a new agent",
-                () -> !worker.run("cat /var/lib/covey/run/ready").strip().equals(agent));
-        assertThat(worker.run(daemons).lines())
-                .as("daemons")
-                .containsAll(before.lines().toList());
+    /** Ends the clients and their endless downloads. */
+    public void stop(RunningProcess traffic) {
+        client.run("touch /root/stop");
+        internet.run(": < /dev/tcp/127.0.0.1/82");
+        assertThat(traffic.await(Duration.ofMinutes(2))).isZero();
+        assertThat(traffic.output()).doesNotContain("Exception in thread");
     }
 
-    void powerOn(LabHost worker) {
-        worker.boot();
-        PodmanSetup.prepare(worker);
-        if (worker.exitOf(SHORT, "pgrep -f '[s]upervise.sh'") != 0) {
-            machines.start(worker, "again", "server");
-        }
-    }
-
-    JsonNode web() {
-        return TestMachines.answer(master, "/v1/clusters")
+    /** Returns the settings and the status of the elastic cluster. */
+    public JsonNode web() {
+        return TestMachines.answer(master.get(), "/v1/clusters")
                 .path("items")
                 .valueStream()
                 .filter(cluster -> cluster.path("name").asString("").equals("web"))
                 .map(cluster -> TestMachines.answer(
-                                master, "/v1/clusters/web/" + cluster.path("id").asString())
+                                master.get(),
+                                "/v1/clusters/web/" + cluster.path("id").asString())
                         .path("elastic"))
                 .findFirst()
                 .orElseThrow();
     }
 
-    /** Includes instances that only finish their requests. */
-    JsonNode instances() {
-        return TestMachines.asked(master, "instances").path("items");
-    }
-
-    List<String> offeredBalancers() {
+    public List<String> offeredBalancers() {
         return web().path("balancers")
                 .valueStream()
                 .filter(each -> each.path("serves").asBoolean())
@@ -188,7 +146,7 @@ final class SoakCluster {
     }
 
     /** Waits until exactly one worker holds the floating address, and returns it. */
-    LabHost holder() {
+    public LabHost holder() {
         List<String> names = new ArrayList<>();
         until("one worker holds the floating address", () -> {
             names.clear();
@@ -201,18 +159,18 @@ final class SoakCluster {
                 .orElseThrow();
     }
 
-    long bytesServed() {
+    public long bytesServed() {
         return internet.run("cat < /dev/tcp/127.0.0.1/81")
                 .lines()
                 .mapToLong(line -> Long.parseLong(line.substring(line.indexOf(' ') + 1)))
                 .sum();
     }
 
-    long bytesCounted() {
-        return TestMachines.asked(master, "users")
-                .path("items")
-                .valueStream()
-                .mapToLong(user -> user.path("usedBytes").asLong())
+    public long bytesCounted() {
+        return Stream.of("sing-box", "xray")
+                .mapToLong(user -> TestMachines.asked(master.get(), "users/" + user)
+                        .path("usedBytes")
+                        .asLong())
                 .sum();
     }
 
@@ -222,7 +180,7 @@ final class SoakCluster {
                         .map(worker ->
                                 worker.tried(SHORT, "tail -n 30 /var/log/units.log" + " /var/lib/covey/log/covey.log"))
                         .collect(Collectors.joining("\n"))
-                + machines.tried(master, "cluster show web")
-                + machines.tried(master, "events");
+                + machines.tried(master.get(), "cluster show web")
+                + machines.tried(master.get(), "events");
     }
 }

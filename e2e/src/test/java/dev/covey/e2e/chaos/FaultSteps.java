@@ -1,0 +1,166 @@
+package dev.covey.e2e.chaos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.covey.e2e.lab.FakeWallClock;
+import dev.covey.e2e.lab.LabHost;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Faults. Each ends by itself, and the cluster must then recover without help. */
+final class FaultSteps {
+    private static final String[] ANY = {"active", "standby", "singleton", "w2"};
+
+    static final List<ChaosStep> ALL = List.of(
+            ChaosStep.of("kill", StepKind.AGENT_FAULT, FaultSteps::kill, "active", "standby", "w1", "w2"),
+            ChaosStep.of("pause", StepKind.AGENT_FAULT, FaultSteps::pause, ANY),
+            ChaosStep.of("clock-jump", StepKind.AGENT_FAULT, FaultSteps::jumpClock, "active", "standby"),
+            ChaosStep.of(
+                            "power-cut",
+                            StepKind.POWER_CUT,
+                            FaultSteps::cutPower,
+                            "active",
+                            "standby",
+                            "singleton",
+                            "holder")
+                    .after(FaultSteps::awaitSpread),
+            ChaosStep.of("damage", StepKind.POWER_CUT, FaultSteps::damageDatabase, "active", "standby"),
+            ChaosStep.of("partition", StepKind.PARTITION, FaultSteps::partition, ANY),
+            ChaosStep.of("full-disk", StepKind.FULL_DISK, FaultSteps::fillDisk, ANY));
+
+    /** Longer than a session, a lease or an election timeout. */
+    private static final Duration PAUSE = Duration.ofSeconds(15);
+
+    private FaultSteps() {}
+
+    private static void kill(StepContext step) {
+        OperationSteps.replaceAgent(step, "kill -9 " + ChaosCluster.AGENT_PID);
+    }
+
+    private static void pause(StepContext step) {
+        step.target()
+                .run("pid=%s; kill -STOP $pid; sleep %d; kill -CONT $pid"
+                        .formatted(ChaosCluster.AGENT_PID, PAUSE.toSeconds()));
+    }
+
+    /** A process gets a wrong clock only when it starts, so the agent restarts before and after. */
+    private static void jumpClock(StepContext step) {
+        String file = "/etc/systemd/system/covey.service.d/clock.conf";
+        String restart = " && sync -f / && systemctl daemon-reload && systemctl restart covey";
+        String variables = String.join(" ", FakeWallClock.environment(Duration.ofHours(3))) + " FAKETIME_DISABLE_SHM=1";
+        double start = step.cluster.clock.now();
+        step.attempt(() -> {
+            OperationSteps.replaceAgent(
+                    step, "printf '[Service]\\nEnvironment=%s\\n' >%s".formatted(variables, file) + restart);
+            awaitEvent(step, start, "clock_offset");
+        });
+        OperationSteps.replaceAgent(step, "rm " + file + restart);
+    }
+
+    /** A site survives the loss of a worker only if the other one has an instance too. */
+    private static void awaitSpread(StepContext step) {
+        if (step.cluster.workers.contains(step.target())) {
+            step.cluster.await("both workers have instances of the site", Duration.ofMinutes(3), () -> {
+                assertThat(step.cluster.siteWorkers()).hasSize(3).contains("w1", "w2");
+                assertThat(step.cluster.traffic.web().path("healthy").asInt()).isEqualTo(3);
+            });
+        }
+    }
+
+    private static void cutPower(StepContext step) {
+        ChaosCluster cluster = step.cluster;
+        LabHost node = step.target();
+        double start = cluster.clock.now();
+        node.powerOff();
+        step.attempt(() -> awaitLossReported(step, start));
+        step.attempt(() -> cluster.await("the site and the singleton run elsewhere", () -> {
+            assertThat(cluster.siteWorkers()).hasSizeGreaterThanOrEqualTo(3).doesNotContain(node.name());
+            assertThat(cluster.traffic.web().path("healthy").asInt()).isGreaterThanOrEqualTo(3);
+            assertThat(cluster.resolve("singleton").name()).isNotEqualTo(node.name());
+        }));
+        cluster.powerOn(node);
+    }
+
+    private static void damageDatabase(StepContext step) {
+        LabHost master = step.target();
+        master.reboot();
+        step.attempt(() -> master.run("""
+                file=$(find /var/lib/covey/store -name db | grep .) &&
+                dd if=/dev/zero of=$file bs=4096 count=64 conv=notrunc,fsync
+                """));
+        step.cluster.startSystem(master);
+    }
+
+    private static void partition(StepContext step) {
+        double start = step.cluster.clock.now();
+        whileCutOff(step.cluster, step.target(), () -> {
+            awaitLossReported(step, start);
+            assertThat(doctor(step.cluster, step.target()))
+                    .as("the doctor on the node that is cut off")
+                    .containsPattern(" (warn|bad) ");
+        });
+    }
+
+    /** Drops all packets between a node and the masters. Clients and workers still reach it. */
+    static void whileCutOff(ChaosCluster cluster, LabHost node, Runnable action) {
+        String others = cluster.masters.stream()
+                .filter(master -> !master.equals(node))
+                .map(LabHost::address)
+                .collect(Collectors.joining(", "));
+        node.run("""
+                nft -f - <<'END'
+                table inet partition {
+                    chain inbound { type filter hook input priority -300; ip saddr { %1$s } drop; }
+                    chain outbound { type filter hook output priority -300; ip daddr { %1$s } drop; }
+                }
+                END
+                """.formatted(others));
+        try {
+            action.run();
+        } finally {
+            node.run("nft delete table inet partition");
+        }
+    }
+
+    private static void fillDisk(StepContext step) {
+        LabHost node = step.target();
+        double start = step.cluster.clock.now();
+        step.attempt(() -> {
+            // fallocate takes all that is free before it fails, and uses no memory for it.
+            node.run("fallocate -l 8G /filler; head -c 64M /dev/zero >/filler.rest; sync -f /; :");
+            awaitEvent(step, start, "disk_full");
+            assertThat(doctor(step.cluster, node)).containsPattern("disk +(warn|bad) ");
+        });
+        node.run("rm -f /filler /filler.rest");
+    }
+
+    /** The node's state, an event and the status must name a silent node. For a master the doctor must, too. */
+    private static void awaitLossReported(StepContext step, double since) {
+        ChaosCluster cluster = step.cluster;
+        LabHost node = step.target();
+        cluster.await(
+                node.name() + " is lost",
+                () -> assertThat(cluster.stateOf(node)).isEqualTo("Lost"));
+        awaitEvent(step, since, "node_lost");
+        cluster.await(
+                "the status names it",
+                () -> assertThat(cluster.covey("status --timeout 2s")).contains("Degraded", node.name()));
+        if (cluster.masters.contains(node)) {
+            assertThat(doctor(cluster, cluster.master())).containsPattern(node.name() + " +(warn|bad) ");
+        }
+    }
+
+    private static void awaitEvent(StepContext step, double since, String reason) {
+        String name = "'" + step.target().name() + "'";
+        step.cluster.await(
+                "the event %s names %s".formatted(reason, name),
+                Duration.ofMinutes(1),
+                () -> assertThat(step.cluster.eventsSince(since))
+                        .anyMatch(text -> text.startsWith(reason + ":") && text.contains(name)));
+    }
+
+    private static String doctor(ChaosCluster cluster, LabHost node) {
+        return cluster.machines.tried(node, "doctor --timeout 2s");
+    }
+}
