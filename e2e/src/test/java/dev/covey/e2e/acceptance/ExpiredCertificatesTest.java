@@ -87,6 +87,7 @@ final class ExpiredCertificatesTest {
             covey(one, "user create anna --route default");
             until("its inbound is live", () -> live() == 1);
             until("its core serves", () -> served(one));
+            covey(one, "cluster update --restart-timeout 30s"); // the worker announced its stop
             until("the worker is missed", () -> state("two").equals("Lost"));
         }
 

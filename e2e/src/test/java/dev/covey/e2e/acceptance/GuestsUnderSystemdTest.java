@@ -44,9 +44,10 @@ final class GuestsUnderSystemdTest {
 
     private static void outliveARestart(GuestLab lab) {
         String boot = lab.exec("app", BOOT_ID);
+        String singletonBoot = lab.exec("db", BOOT_ID);
         lab.master.run(Duration.ofMinutes(1), "systemctl restart covey");
         assertThat(lab.awaitExec("app", BOOT_ID)).isEqualTo(boot);
-        lab.awaitBoot("db"); // the watchdog may have stopped the singleton meanwhile
+        assertThat(lab.awaitExec("db", BOOT_ID)).isEqualTo(singletonBoot);
     }
 
     private static void shutDownInReverseOrder(GuestLab lab) {

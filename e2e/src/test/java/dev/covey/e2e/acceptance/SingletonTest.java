@@ -49,6 +49,12 @@ final class SingletonTest {
             moves("unplugged", one, two);
             one.plug();
             until("what is left of it goes", () -> one.run("podman ps -aq").isBlank());
+            // The first move had the default lease, and the others have the shortest.
+            machines.covey(master, "cluster update --singleton-lease 8s");
+            int beats = HeartbeatInstance.of(two).size();
+            until(
+                    "it runs on with the new lease",
+                    () -> HeartbeatInstance.of(two).size() > beats + 30);
 
             other.signal("STOP");
             moves("agent frozen", two, one);

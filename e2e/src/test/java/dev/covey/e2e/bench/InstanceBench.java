@@ -6,7 +6,7 @@ import dev.covey.e2e.lab.LabHost;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Measures how long a singleton is away when its worker loses its power. */
+/** Measures how long a singleton is away when its worker loses its power, with the shortest lease. */
 final class InstanceBench {
 
     private static final int MAX_SECONDS = 15;
@@ -28,6 +28,7 @@ final class InstanceBench {
             for (int i = 0; i <= report.times(1, 3); i++) {
                 workers.add(worker(lab, master, i));
             }
+            TwoNetworkLab.covey(master, "cluster update --singleton-lease 8s");
             TwoNetworkLab.covey(master, "instance create db --class singleton" + HeartbeatInstance.RUN);
             List<Double> seconds = new ArrayList<>();
             while (workers.size() > 1) {
