@@ -44,7 +44,7 @@ public record NodeStatus(
     }
 
     /** Returns whether the node's last reports still hold, because it is ready or has announced its absence. */
-    public boolean isAccountedFor() {
+    public boolean hasCurrentReports() {
         return state == State.READY || state == State.RESTARTING;
     }
 

@@ -207,7 +207,7 @@ public final class ClusterController implements Controller {
             String why = lost.size() == 1 ? "Node '%s' is lost." : "%2$d nodes are lost.";
             return new ClusterStatus(State.DEGRADED, why.formatted(lost.getFirst(), lost.size()), warnings);
         }
-        if (nodes.stream().flatMap(n -> n.status().stream()).noneMatch(NodeStatus::isAccountedFor)) {
+        if (nodes.stream().flatMap(n -> n.status().stream()).noneMatch(NodeStatus::hasCurrentReports)) {
             return new ClusterStatus(State.PROVISIONING, "No node is ready yet.", warnings);
         }
         if (degradedWorkload.isPresent()) {

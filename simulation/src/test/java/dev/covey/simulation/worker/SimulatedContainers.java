@@ -165,10 +165,11 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
     }
 
     @Override
-    public void updateLeases(Map<String, Long> now) {
+    public boolean updateLeases(Map<String, Long> now) {
         until.clear();
         until.putAll(now);
         evaluate();
+        return true;
     }
 
     @Override

@@ -91,7 +91,7 @@ public final class SimulatedVolumeAgent implements StepLoop.Step {
         CopyIdentities.assigned(section)
                 .forEach((name, identity) ->
                         disk.get(name).ifPresent(copy -> copy.record = CopyIdentities.updated(copy.record, identity)));
-        deleteOthers(wanted.stream().map(VolumeItem::getCopy).collect(Collectors.toSet()), section.incarnation(), now);
+        deleteOthers(wanted, section.incarnation(), now);
         replicated().stream()
                 .filter(volume -> !replicatedAt.containsKey(volume.getCopy())
                         || now - replicatedAt.get(volume.getCopy())
@@ -108,9 +108,10 @@ public final class SimulatedVolumeAgent implements StepLoop.Step {
         return history.known().isEmpty() ? IDLE : POLL_INTERVAL;
     }
 
-    private void deleteOthers(Set<String> wanted, long incarnation, long now) {
+    private void deleteOthers(List<VolumeItem> assigned, long incarnation, long now) {
+        Set<String> wanted = assigned.stream().map(VolumeItem::getCopy).collect(Collectors.toSet());
         try {
-            history.recordAssigned(wanted, incarnation);
+            history.recordAssigned(CopyIdentities.confirmed(assigned), incarnation);
             Set<String> deleted = history.known();
             deleted.removeIf(copy -> wanted.contains(copy) || !history.wasDeleted(copy, incarnation));
             Set<String> kept = history.known();

@@ -9,8 +9,11 @@ import dev.covey.wire.v1.VolumeCopy;
 import dev.covey.wire.v1.VolumeItem;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collection;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -41,6 +44,14 @@ public final class CopyIdentities {
             }
         }
         return all;
+    }
+
+    /** Returns the copies that a worker may delete once they are no longer assigned. One on hold may be the newest. */
+    public static Set<String> confirmed(Collection<VolumeItem> assigned) {
+        return assigned.stream()
+                .filter(volume -> volume.getHold().isEmpty())
+                .map(VolumeItem::getCopy)
+                .collect(Collectors.toSet());
     }
 
     /** An assignment that is on hold may be older than the record. */

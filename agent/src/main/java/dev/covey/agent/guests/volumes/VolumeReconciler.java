@@ -102,7 +102,7 @@ public final class VolumeReconciler implements StepLoop.Step {
                 .forEach(volume -> wanted.put(volume.getCopy(), volume));
         List<String> warnings = new ArrayList<>(deletionFailures.values());
         try {
-            history.recordAssigned(wanted.keySet(), section.incarnation());
+            history.recordAssigned(CopyIdentities.confirmed(wanted.values()), section.incarnation());
             CopyIdentities.assigned(section)
                     .forEach((copy, identity) ->
                             store.records(copy).updateIdentity(old -> CopyIdentities.updated(old, identity)));

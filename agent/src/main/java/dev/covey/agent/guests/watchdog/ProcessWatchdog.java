@@ -96,7 +96,7 @@ public final class ProcessWatchdog implements SingletonWatchdog {
     }
 
     @Override
-    public synchronized void updateLeases(Map<String, Long> now) {
+    public synchronized boolean updateLeases(Map<String, Long> now) {
         until.clear();
         until.putAll(now);
         if (!watched.isEmpty()) {
@@ -104,8 +104,10 @@ public final class ProcessWatchdog implements SingletonWatchdog {
                 write();
             } catch (IOException e) {
                 LOG.error("cannot pass the leases to the watchdog; it will stop the singletons", e);
+                return false;
             }
         }
+        return true;
     }
 
     private long write() throws IOException {

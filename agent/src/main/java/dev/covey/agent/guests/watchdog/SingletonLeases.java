@@ -31,6 +31,7 @@ public final class SingletonLeases {
     private Set<String> wanted = Set.of();
     private Duration offered = Duration.ZERO;
     private Duration asked = Duration.ZERO;
+    private long shortenedAt = Long.MIN_VALUE;
     private boolean begun;
     private boolean urgent;
     private volatile Runnable requestListener = () -> {};
@@ -93,14 +94,19 @@ public final class SingletonLeases {
         if (wanted.isEmpty()) {
             return now;
         }
-        asked = offered;
-        long latest = now + asked.toNanos();
-        if (asked.isPositive() && until.values().stream().anyMatch(end -> end > latest)) {
-            until.replaceAll((_, end) -> Math.min(end, latest));
-            watchdog.updateLeases(Map.copyOf(until));
+        boolean longer = asked.isPositive() && offered.compareTo(asked) > 0;
+        if (offered.isPositive() && !offered.equals(asked) && (longer || shortenLeases(now))) {
+            asked = offered;
         }
         heartbeat.addAllSingletons(new TreeSet<>(wanted)).setLeaseMillis(asked.toMillis());
         return now;
+    }
+
+    /** Returns whether the watchdog has the shorter deadlines. Answers to earlier heartbeats grant nothing any more. */
+    private boolean shortenLeases(long now) {
+        shortenedAt = now;
+        until.replaceAll((_, end) -> Math.min(end, now + offered.toNanos()));
+        return watchdog.updateLeases(Map.copyOf(until));
     }
 
     private long now() {
@@ -115,14 +121,14 @@ public final class SingletonLeases {
                 return; // keep the previous agent's leases for now
             }
             long now = now();
-            // The answer may be older than the request for a shorter lease.
+
             long millis =
                     asked.isZero() ? answer.getLeaseMillis() : Math.min(answer.getLeaseMillis(), asked.toMillis());
             List<String> unconditional = answer.getSingletonsList();
             List<String> renewals = answer.getRenewalsList();
             List<String> granted = Stream.concat(
                             unconditional.stream(), renewals.stream().filter(each -> isValid(each, sentAt)))
-                    .filter(wanted::contains)
+                    .filter(each -> wanted.contains(each) && sentAt >= shortenedAt)
                     .toList();
             for (String each : granted) {
                 news |= !isValid(each, now);

@@ -16,8 +16,12 @@ public interface SingletonWatchdog {
     /** Returns the lease deadlines by instance, including those that a previous agent set. */
     Map<String, Long> leaseDeadlines();
 
-    /** Replaces all lease deadlines; instances without one may not run. Does not block. */
-    void updateLeases(Map<String, Long> until);
+    /**
+     * Replaces all lease deadlines; instances without one may not run. Does not block.
+     *
+     * @return false if the watchdog still has the previous deadlines
+     */
+    boolean updateLeases(Map<String, Long> until);
 
     /**
      * Starts watching a container before it is started, and waits for the watchdog to confirm.

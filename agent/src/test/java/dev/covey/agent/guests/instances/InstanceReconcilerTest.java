@@ -483,6 +483,21 @@ final class InstanceReconcilerTest {
     }
 
     @Test
+    void aWorkerPromisesNoShorterLeaseThanItsWatchdogEnforces() {
+        engine.delivered = true;
+        want(singleton());
+        step();
+        Duration duringRestart = Duration.ofMinutes(5);
+        confirm(duringRestart);
+        confirm(LEASE);
+        watchdog.broken = true;
+
+        assertThat(confirm(LEASE).getLeaseMillis()).isEqualTo(duringRestart.toMillis());
+        watchdog.broken = false;
+        assertThat(confirm(LEASE).getLeaseMillis()).isEqualTo(LEASE.toMillis());
+    }
+
+    @Test
     void aRenewalGivesNoLeaseToASingletonThatHasNone() {
         engine.delivered = true;
         want(singleton());

@@ -28,9 +28,13 @@ public final class FakeWatchdog implements SingletonWatchdog {
     }
 
     @Override
-    public void updateLeases(Map<String, Long> now) {
+    public boolean updateLeases(Map<String, Long> now) {
+        if (broken) {
+            return false;
+        }
         until.clear();
         until.putAll(now);
+        return true;
     }
 
     @Override

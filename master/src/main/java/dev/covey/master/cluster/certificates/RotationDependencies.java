@@ -63,15 +63,12 @@ public record RotationDependencies(
                 .allMatch(member -> view.isReachable(member) && quorum.caughtUp(member.node()));
     }
 
-    /** Returns the Ready nodes. */
+    /** Returns the nodes that a rotation waits for: those that are ready, and those that are restarting. */
     static List<Resource<NodeSpec, NodeStatus>> ready(JobContext context) {
         return context.resources().list(Type.NODE).stream()
-                .filter(RotationDependencies::isReady)
+                .filter(node ->
+                        node.status().filter(NodeStatus::hasCurrentReports).isPresent())
                 .toList();
-    }
-
-    static boolean isReady(Resource<NodeSpec, NodeStatus> node) {
-        return node.status().filter(s -> s.state() == NodeStatus.State.READY).isPresent();
     }
 
     /**

@@ -119,8 +119,10 @@ public final class MembershipController implements Controller {
 
     private NodeCondition condition(String node, ReconcileContext context) {
         QuorumView group = quorum.get();
-        Optional<Long> heard = liveness.lastHeard(node);
         ObservedNode observed = ObservedNode.of(context.view(), node);
+        // An agent that registers again and again without ever reporting must not prolong its absence.
+        Optional<Long> heard =
+                observed.absence().isPresent() ? liveness.lastTwoWayContact(node) : liveness.lastHeard(node);
         return new NodeCondition(
                 node,
                 heard.isPresent(),

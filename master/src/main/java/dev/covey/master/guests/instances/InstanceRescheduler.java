@@ -43,7 +43,7 @@ record InstanceRescheduler(
             failures.forget(instance.id(), node);
         }
         if (!kind.moves()) {
-            return nodeStatus(node).filter(NodeStatus::isAccountedFor).isPresent()
+            return nodeStatus(node).filter(NodeStatus::hasCurrentReports).isPresent()
                     ? afterStartFailure(instance, before).orElseGet(() -> reported(instance.id(), before))
                     : unreachable(before, "Its worker is not responding; it may be running.");
         }
@@ -120,7 +120,7 @@ record InstanceRescheduler(
             Resource<WorkerInstanceSpec, InstanceStatus> instance, InstanceStatus before, String why) {
         InstanceStatus reportedStatus = reported(instance.id(), before);
         boolean known =
-                nodeStatus(before.node()).filter(NodeStatus::isAccountedFor).isPresent();
+                nodeStatus(before.node()).filter(NodeStatus::hasCurrentReports).isPresent();
         boolean settled = reportedStatus.state() == State.RUNNING || reportedStatus.state() == State.STOPPED;
         return known && settled
                 ? reportedStatus.because(why)

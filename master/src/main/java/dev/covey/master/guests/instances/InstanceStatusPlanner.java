@@ -55,6 +55,19 @@ record InstanceStatusPlanner(
     }
 
     private InstanceStatus migrate(Resource<WorkerInstanceSpec, InstanceStatus> instance, InstanceMigration migration) {
+        // The target cannot start it, and so cannot end the migration, before a restored cluster trusts its volumes.
+        Optional<InstanceStatus> restored = migration.phase() == InstanceMigration.Phase.SWITCHED
+                ? afterRestore(instance, instance.status().orElseThrow())
+                : Optional.empty();
+        if (restored.isPresent()) {
+            if (!restored.get().node().equals(migration.target())) {
+                migration
+                        .in(InstanceMigration.Phase.ABANDONED, now, "The cluster was restored.")
+                        .write(view(), instance.id(), builder);
+            }
+            volumes.follow(instance.spec(), restored.get(), Map.of());
+            return restored.get();
+        }
         MigrationPolicy.Decision decision = migrations.decide(rescheduler, now, instance, migration);
         if (!decision.migration().equals(migration)) {
             decision.migration().write(view(), instance.id(), builder);

@@ -31,6 +31,9 @@ public final class NewestCopy {
     /** A hostile worker must not make the cluster create any number of volumes. */
     private static final int MAX_KEPT = 4;
 
+    /** More moves than a volume makes between a backup and its restore, so that no unseen copy has as many. */
+    private static final int LEAD = 1_000;
+
     private final Resources resources;
     private final PlacedVolume volume;
     private final Map<String, List<ObservedCopy>> reports;
@@ -79,14 +82,15 @@ public final class NewestCopy {
     public CopyVerdict verdict() {
         Optional<ObservedCopy> chosen =
                 VolumeDecision.of(resources.view(), volume.id()).flatMap(decision -> newestOn(decision.node()));
-        if (chosen.isPresent()) {
-            return use(chosen.get());
-        }
+
         Optional<ObservedCopy> newest = newest().filter(this::isCurrent);
         List<String> missing = witnesses(newest)
                 .filter(node -> !reports.containsKey(node))
                 .distinct()
                 .toList();
+        if (chosen.isPresent()) {
+            return use(chosen.get(), missing.isEmpty() && chosen.equals(newest));
+        }
         if (missing.stream().anyMatch(node -> !isGone(node))) {
             return new AwaitCopy(
                     "The cluster was restored, and waits for its workers to report their copies of volume '%s'."
@@ -113,7 +117,7 @@ public final class NewestCopy {
         }
         // Any other worker could claim a copy in order to be given the instance and its secrets.
         boolean expected = volume.involves(newest.get().node());
-        return expected ? use(newest.get()) : blocked("it has moved since the backup");
+        return expected ? use(newest.get(), true) : blocked("it has moved since the backup");
     }
 
     private boolean isCurrent(ObservedCopy copy) {
@@ -127,7 +131,9 @@ public final class NewestCopy {
         boolean contained = newest.isPresent()
                 && successors.stream()
                         .allMatch(node -> !reports.containsKey(node)
-                                || reports.get(node).stream().anyMatch(copy -> copy.role() == CopyRole.REPLICA));
+                                || reports.get(node).stream()
+                                        .anyMatch(copy -> copy.role() == CopyRole.REPLICA
+                                                && copy.moves() <= newest.get().moves()));
         Stream<String> others = resources.list(Type.NODE).stream()
                 .filter(node -> !contained && node.spec().serves(NodePurpose.INSTANCES))
                 .map(Resource::id);
@@ -138,7 +144,7 @@ public final class NewestCopy {
         return resources
                 .get(Type.NODE, node)
                 .flatMap(Resource::status)
-                .filter(NodeStatus::isAccountedFor)
+                .filter(NodeStatus::hasCurrentReports)
                 .isEmpty();
     }
 
@@ -155,15 +161,15 @@ public final class NewestCopy {
                 true);
     }
 
-    private UseCopy use(ObservedCopy chosen) {
-        boolean continues = isCurrent(chosen) && newest().equals(Optional.of(chosen));
-        // An older copy takes over as in a failover, so that it counts as the newest from now on.
+    /** {@code continues} tells whether the copy is known to be the newest. */
+    private UseCopy use(ObservedCopy chosen, boolean continues) {
+        // Any other copy counts as the newest from now on, and its replica gets a name that no worker has used.
         int failovers = continues
                 ? chosen.failovers()
-                : 1 + highest(ObservedCopy::failovers, volume.location().failovers());
+                : LEAD + highest(ObservedCopy::failovers, volume.location().failovers());
         int moves = continues
                 ? chosen.moves()
-                : 1 + highest(ObservedCopy::moves, volume.location().moves());
+                : LEAD + highest(ObservedCopy::moves, volume.location().moves());
         VolumeSpec.Origin stored = new VolumeSpec.Origin(
                 volume.location().node(), "", volume.location().copy());
         boolean storedExists = !reports.containsKey(stored.node())
@@ -171,11 +177,19 @@ public final class NewestCopy {
         List<VolumeSpec.Origin> kept = Stream.concat(
                         Stream.of(stored).filter(_ -> storedExists),
                         copies().filter(copy -> copy.role() == CopyRole.PRIMARY).map(NewestCopy::origin))
-                .filter(other -> !other.equals(origin(chosen)))
+                .filter(other -> !other.equals(origin(chosen)) && !belongsToAnotherVolume(other))
                 .distinct()
                 .limit(MAX_KEPT)
                 .toList();
         return new UseCopy(at(chosen.node(), chosen.name(), failovers, moves), chosen.bytes(), kept);
+    }
+
+    private boolean belongsToAnotherVolume(VolumeSpec.Origin copy) {
+        return resources.list(Type.VOLUME).stream()
+                .filter(other -> !other.id().equals(volume.id()))
+                .map(other -> PlacedVolume.of(resources, other).location())
+                .anyMatch(location ->
+                        location.node().equals(copy.node()) && location.copy().equals(copy.copy()));
     }
 
     private VolumeStatus.Location at(String node, String copy, int failovers, int moves) {

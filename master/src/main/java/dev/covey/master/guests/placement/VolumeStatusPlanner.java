@@ -331,7 +331,7 @@ public final class VolumeStatusPlanner {
         if (resources
                 .get(Type.NODE, node)
                 .flatMap(Resource::status)
-                .filter(NodeStatus::isAccountedFor)
+                .filter(NodeStatus::hasCurrentReports)
                 .isEmpty()) {
             return VolumeStatus.State.UNREACHABLE;
         }

@@ -30,6 +30,7 @@ final class NewestCopyTest {
 
     /**
      * A report is "-" for a lost worker, "?" for one that has not reported yet, "none", or "ROLE MOVES [SUCCESSOR]".
+     * The role EMPTY is a replica without data.
      */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -49,8 +50,10 @@ final class NewestCopyTest {
             none           | REPLICA 2   | PRIMARY 2 b |   | covey volume recover db --from c
             PRIMARY 1 b    | REPLICA 1   | PRIMARY 999 |   | covey volume recover db --from c
             none           | REPLICA 2   | PRIMARY 2 b | c | c after 2 moves, keeps []
-            PRIMARY 1 b    | REPLICA 1   | PRIMARY 999 | a | a after 1000 moves, keeps [c]
-            -              | REPLICA 1   | none        | b | b after 2 moves, keeps [a]
+            PRIMARY 1 b    | REPLICA 1   | PRIMARY 999 | a | a after 1999 moves, keeps [c]
+            -              | REPLICA 1   | none        | b | b after 1001 moves, keeps [a]
+            PRIMARY 1 b    | -           | none        | a | a after 1001 moves, keeps []
+            PRIMARY 1 b    | EMPTY 3     | ?           |   | waits
             """)
     void aRestoredClusterUsesTheNewestCopyOrSaysWhatItWaitsFor(
             String a, String b, String c, @Nullable String chosen, String expected) {
@@ -95,12 +98,12 @@ final class NewestCopyTest {
                             node,
                             "on-" + node,
                             "db",
-                            CopyRole.valueOf(words.getFirst()),
+                            CopyRole.valueOf(words.getFirst().replace("EMPTY", "REPLICA")),
                             Integer.parseInt(words.get(1)),
                             0,
                             words.subList(2, words.size()),
                             1 << 30,
-                            Optional.of(Instant.EPOCH)));
+                            Optional.of(Instant.EPOCH).filter(_ -> !report.startsWith("EMPTY"))));
             engine.seed.commit(new TransactionBuilder(engine.store.view())
                     .put(ObservedCopies.PREFIX + node, Json.bytes(new ObservedCopies(1, copies))));
         }
