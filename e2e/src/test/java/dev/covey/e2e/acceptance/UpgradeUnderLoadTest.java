@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * while clients write, download through the VPN and send HTTP requests.
  */
 @Tag("acceptance")
+@Tag("long")
 final class UpgradeUnderLoadTest {
     @Test
     void anUpgradeUnderLoadLosesNothingAndDropsNoConnection(@TempDir Path folder) {
