@@ -76,9 +76,11 @@ final class TestSelectionTest {
                 .filteredOn(test -> test.startsWith("dev.covey.master."))
                 .containsExactlyInAnyOrder(
                         "dev.covey.master.wiring.ApplyCommandTest",
+                        "dev.covey.master.wiring.DataLossTest",
                         "dev.covey.master.wiring.DerivedCommandsTest",
                         "dev.covey.master.wiring.SecretCommandsTest",
-                        "dev.covey.master.wiring.WorkerTrustTest");
+                        "dev.covey.master.wiring.WorkerTrustTest",
+                        "dev.covey.master.wiring.WorkloadPlansTest");
     }
 
     @Test
