@@ -26,7 +26,7 @@ final class StrictInputTest {
         TestApiClient.Answer refused = root.delete(USERS + "/anna?plna=true");
         assertThat(refused.code()).isEqualTo("unknown_parameter");
         assertThat(detail(refused)).isEqualTo("There is no parameter 'plna'. Did you mean 'plan'?");
-        assertThat(detail(root.delete(USERS + "/anna?dryRun=All"))).contains("Use one of: plan.");
+        assertThat(detail(root.delete(USERS + "/anna?dryRun=All"))).contains("Use one of: destroyData, plan.");
         assertThat(root.get(USERS + "/anna").status()).isEqualTo(200);
     }
 

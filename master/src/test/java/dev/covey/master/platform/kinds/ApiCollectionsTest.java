@@ -39,6 +39,8 @@ final class ApiCollectionsTest {
             "A log of the last day.",
             SELF + "/users/{user}/devices",
             "A user's devices are one bounded row.",
+            SELF + "/nodes/{node}/workloads",
+            "A summary of other resources.",
             SELF + "/metrics",
             "The active master holds them in memory.");
 
