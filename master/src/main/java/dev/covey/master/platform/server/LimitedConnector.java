@@ -45,6 +45,16 @@ final class LimitedConnector extends ServerConnector {
         addBean(new NodeRecognizer());
     }
 
+    /** Jetty forgets a connection that it accepts while it stops. Its client would wait for an answer forever. */
+    @Override
+    protected void doStop() throws Exception {
+        try {
+            super.doStop();
+        } finally {
+            clients.keySet().forEach(this::disconnect);
+        }
+    }
+
     /** Returns the connection of an end point; empty if it belongs to the Unix socket. */
     static Optional<ClientConnection> clientOf(EndPoint endPoint) {
         return belowTls(endPoint) instanceof LimitedEndPoint limited ? Optional.of(limited.client) : Optional.empty();
