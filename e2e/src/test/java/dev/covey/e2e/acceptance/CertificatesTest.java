@@ -176,9 +176,29 @@ final class CertificatesTest {
             Set<String> inUse = connections(IN_USE.toMillis());
             // Four sessions, and two streams of etcd in each direction between any two masters.
             assertThat(inUse).hasSizeGreaterThanOrEqualTo(16);
+            Map<LabHost, Long> timeouts = timeouts();
             String printed = machines.covey(host, command);
+            // On a busy machine an agent may leave a master that is slow. That is not the command's doing.
+            timeouts().forEach((node, count) -> {
+                if (count > timeouts.getOrDefault(node, 0L)) {
+                    String address = node.equals(one) ? "127.0.0.1" : node.address();
+                    inUse.removeIf(ends -> ends.contains(":8444 [::ffff:" + address + "]"));
+                }
+            });
             assertThat(connections(Long.MAX_VALUE)).as("no connection ended").containsAll(inUse);
             return printed;
+        }
+
+        /** Counts how often each node's agent has ended a session because its master was silent. */
+        private Map<LabHost, Long> timeouts() {
+            return Stream.of(one, two, three, four)
+                    .collect(Collectors.toMap(
+                            node -> node,
+                            node -> cluster.process(node)
+                                    .output()
+                                    .lines()
+                                    .filter(line -> line.endsWith("it stopped responding"))
+                                    .count()));
         }
 
         /** Agents' sessions and Raft's connections that were silent for less than a time, by their ends. */

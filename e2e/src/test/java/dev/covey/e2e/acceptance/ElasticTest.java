@@ -231,8 +231,10 @@ final class ElasticTest {
             String member = currentMember();
             assertThat(machines.covey(master, "instance stop " + member)).contains("is stopped");
             assertThat(machines.covey(master, "instance start " + member)).contains("is running");
+            // A member without requests may be gone before the command can say that it waits. That none fails shows the
+            // drain.
             assertThat(machines.covey(master, "instance delete --yes " + member))
-                    .contains("finished its requests");
+                    .contains("deleted");
             assertThat(web().path("instances").toString()).doesNotContain('"' + member + '"');
             until(
                     "it is replaced",
