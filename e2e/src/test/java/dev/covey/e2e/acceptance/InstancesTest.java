@@ -381,6 +381,13 @@ final class InstancesTest {
                     .doesNotContain("authentication");
             machines.covey(master, pull + login);
             assertThat(machines.covey(master, "image list")).containsPattern("pulled .* ready");
+            assertThat(machines.tried(master, pull + login)).contains("already an image");
+            // As after a restore.
+            master.run("rm /var/lib/covey/images/"
+                    + TestMachines.asked(master, "images/pulled").path("digest").asString());
+            until("the status names it", () -> machines.tried(master, "status").contains("other workers: 'pulled'"));
+            machines.covey(master, pull + login);
+            until("the warning ends", () -> !machines.tried(master, "status").contains("'pulled'"));
             assertThat(one.run("podman images")).as("nothing is left").doesNotContain("5000");
         }
 

@@ -120,6 +120,8 @@ public final class ApiFixture implements AutoCloseable {
     public final MasterKeys keys;
 
     private final IdGenerator ids = IdGenerator.secure();
+    public final Path imageDirectory = Path.of("target", "images", ids.id());
+    public final BlobStore images = new BlobStore(imageDirectory);
     private final TaskRunner tasks = new TaskRunner("rig");
 
     /** Answers node requests for all workers. */
@@ -194,7 +196,7 @@ public final class ApiFixture implements AutoCloseable {
                         clusterTime,
                         ids,
                         tasks,
-                        new BlobStore(Path.of("target", "images", ids.id())),
+                        images,
                         documentation),
                 new ApiDependencies.State(store, new ResourceCache(), quorum, telemetry),
                 new ApiDependencies.Trust(

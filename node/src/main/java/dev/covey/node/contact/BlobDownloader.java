@@ -2,6 +2,7 @@ package dev.covey.node.contact;
 
 import dev.covey.pki.tls.NodeHttpsClient;
 import dev.covey.runtime.blob.BlobStore;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
@@ -24,6 +25,7 @@ public record BlobDownloader(KnownMasters masters, String collection, BlobStore 
     /**
      * Downloads the missing part of a blob from the first master that has it.
      *
+     * @throws FileNotFoundException if every master has answered that it does not have it
      * @throws IOException with a human-readable reason if no master provides it
      */
     public void fetch(String digest, long bytes) throws IOException, InterruptedException {
@@ -42,7 +44,9 @@ public record BlobDownloader(KnownMasters masters, String collection, BlobStore 
                 }
             }
         }
-        throw new IOException(why.isEmpty() ? "no master has it" : "no master serves it: " + String.join("; ", why));
+        throw why.isEmpty()
+                ? new FileNotFoundException("no master has it")
+                : new IOException("no master serves it: " + String.join("; ", why));
     }
 
     /** False if that master does not have it. */

@@ -464,7 +464,8 @@ final class MasterComponent implements MemberComponent {
 
     @Override
     public List<String> warnings() {
-        return api.warnings();
+        return Stream.concat(api.warnings().stream(), context.images().warnings().stream())
+                .toList();
     }
 
     @Override

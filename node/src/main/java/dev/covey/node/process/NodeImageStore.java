@@ -12,10 +12,12 @@ import dev.covey.node.directory.DataDirectory;
 import dev.covey.runtime.blob.BlobStore;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.task.TaskRunner;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -29,6 +31,8 @@ import org.slf4j.LoggerFactory;
 final class NodeImageStore {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeImageStore.class);
+
+    private static final int MAX_NAMED = 10;
 
     /** A component that needs images. */
     enum User {
@@ -44,6 +48,10 @@ final class NodeImageStore {
     private final Set<String> fetching = ConcurrentHashMap.newKeySet();
     private final Map<String, String> failures = new ConcurrentHashMap<>();
     private final Map<User, Set<String>> needed = new ConcurrentHashMap<>();
+    /** Digests that no master had at the last attempt. */
+    private final Set<String> lost = ConcurrentHashMap.newKeySet();
+
+    private volatile List<String> warnings = List.of();
     private volatile boolean master;
     private volatile Runnable settled = () -> {};
 
@@ -101,6 +109,9 @@ final class NodeImageStore {
     private void fetch(String digest, long bytes) {
         try {
             contents.fetch(digest, bytes);
+        } catch (FileNotFoundException e) {
+            lost.add(digest);
+            failures.put(digest, e.getMessage() + ". Import the same image again under its name");
         } catch (IOException e) {
             failures.put(digest, String.valueOf(e.getMessage()));
         } catch (ProblemException e) {
@@ -151,6 +162,24 @@ final class NodeImageStore {
                 LOG.warn("this master has no copy of an image yet: {}", e.getMessage());
             }
         }
+        lost.removeIf(digest -> blobs.find(digest).isPresent()
+                || all.stream().noneMatch(image -> image.digest().equals(digest)));
+        List<String> names = resources.list(Type.IMAGE).stream()
+                .filter(image -> lost.contains(image.spec().digest()))
+                .map(image -> "'" + image.name() + "'")
+                .sorted()
+                .limit(MAX_NAMED)
+                .toList();
+        warnings = names.isEmpty()
+                ? List.of()
+                : List.of(
+                        "No master has the content of these images, so their instances cannot start on other workers: %s. Import, pull or download the same content again under the same name."
+                                .formatted(String.join(", ", names)));
+    }
+
+    /** Returns a master's warning about images whose content is lost, as it is after a restore. */
+    List<String> warnings() {
+        return warnings;
     }
 
     /** Marks this node as no longer a master. */

@@ -8,6 +8,7 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
+import dev.covey.runtime.blob.BlobStore;
 import dev.covey.runtime.resource.Resources;
 
 /** Checks on images that the instance commands share. */
@@ -19,6 +20,29 @@ public final class ImageChecks {
     static void expectFree(Resources resources, String name) {
         if (resources.list(Type.IMAGE).stream().map(Resource::name).anyMatch(name::equals)) {
             throw new ProblemException(new Problem.AlreadyExists(Kind.IMAGE, name));
+        }
+    }
+
+    /** Returns whether an image has this name and this master lacks its content, as it does after a restore. */
+    static boolean lacksContent(Resources resources, BlobStore blobs, String name) {
+        return resources
+                .named(Type.IMAGE, name)
+                .filter(image -> image.spec().complete()
+                        && blobs.find(image.spec().digest()).isEmpty())
+                .isPresent();
+    }
+
+    /** Rejects content for an existing image that is not its own. Instances would lose their disks to it. */
+    static void requireSameContent(Resources resources, String name, ImageSpec received) {
+        if (resources
+                .named(Type.IMAGE, name)
+                .filter(image ->
+                        image.spec().complete() && !image.spec().digest().equals(received.digest()))
+                .isPresent()) {
+            throw CommandPreconditions.conflict(
+                    "image_differs",
+                    "There is already an image '%s' with other content. Fetch the version that it was made from, or choose another name."
+                            .formatted(name));
         }
     }
 

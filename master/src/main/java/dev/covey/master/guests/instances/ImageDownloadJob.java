@@ -68,6 +68,7 @@ public record ImageDownloadJob(JobCommandRunner steps, BlobStore images, Pending
         context.stage(DOWNLOAD);
         try {
             ImageSpec image = fetch(context, url(context), images.stage(staged));
+            ImageChecks.requireSameContent(context.resources(), name, image);
             // An earlier attempt may have ended between the two commands.
             if (context.resources()
                     .named(Type.IMAGE, name)

@@ -141,7 +141,8 @@ public final class ImageEndpoints {
                 body.name(),
                 body.reference(),
                 body.login().orElse(""),
-                body.node().orElse(""));
+                body.node().orElse(""),
+                lacksContent(body.name()));
         return executor.accept(call, start);
     }
 
@@ -149,11 +150,20 @@ public final class ImageEndpoints {
         var body = call.body(DownloadImageRequest.class);
         ImageUrl url = ImageUrl.parse(body.url());
         var start = new StartImageDownload(
-                ids.id(), body.name(), url.toString(), url.hasQuery(), ImageChecksum.parse(body.checksum()));
+                ids.id(),
+                body.name(),
+                url.toString(),
+                url.hasQuery(),
+                ImageChecksum.parse(body.checksum()),
+                lacksContent(body.name()));
         if (url.hasQuery() && !call.isDryRun()) {
             passwords.remember(start.id(), body.url());
         }
         return executor.accept(call, start);
+    }
+
+    private boolean lacksContent(String name) {
+        return ImageChecks.lacksContent(executor.reader().local(), blobs, name);
     }
 
     private ApiResponse upload(ApiCall call) {

@@ -40,11 +40,15 @@ public record ImageReceiver(NodeRequestBroker broker, JobCommandRunner steps, Bl
      */
     public void store(JobContext context, JobRequest worker, String name, ImageSpec image)
             throws InterruptedException, IOException {
-        Optional<ImageSpec> earlier =
-                context.resources().named(Type.IMAGE, name).map(Resource::spec).filter(_ -> context.isResumed());
+        ImageChecks.requireSameContent(context.resources(), name, image);
+        boolean lacksContent = ImageChecks.lacksContent(context.resources(), images, name);
+        Optional<ImageSpec> earlier = context.resources()
+                .named(Type.IMAGE, name)
+                .map(Resource::spec)
+                .filter(_ -> context.isResumed() || lacksContent);
         boolean same =
                 earlier.filter(found -> found.digest().equals(image.digest())).isPresent();
-        if (same && earlier.orElseThrow().complete()) {
+        if (same && earlier.orElseThrow().complete() && !lacksContent) {
             return;
         }
         if (!same) {

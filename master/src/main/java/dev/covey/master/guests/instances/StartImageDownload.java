@@ -15,8 +15,10 @@ import dev.covey.model.Kind;
  * @param image the name of the image
  * @param url without its query
  * @param hasQuery whether the whole URL is in this master's memory only
+ * @param lacksContent whether the image exists, and only its content is missing
  */
-public record StartImageDownload(String id, String image, String url, boolean hasQuery, ImageChecksum checksum)
+public record StartImageDownload(
+        String id, String image, String url, boolean hasQuery, ImageChecksum checksum, boolean lacksContent)
         implements Command {
 
     static final String TYPE = "image-download";
@@ -39,7 +41,9 @@ public record StartImageDownload(String id, String image, String url, boolean ha
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        ImageChecks.expectFree(context.resources(), image);
+        if (!lacksContent) {
+            ImageChecks.expectFree(context.resources(), image);
+        }
         Parameters parameters = new Parameters(image, url, hasQuery, checksum.toString());
         return new StartOperation(id, TYPE, image, parameters).plan(context);
     }

@@ -17,8 +17,10 @@ import dev.covey.runtime.resource.Resources;
  * @param reference as {@code docker pull} takes it; without a tag or a digest it is the latest
  * @param login id or name of the secret with the registry's user and password; empty for none
  * @param node id or name of the worker that gets it; empty for any
+ * @param lacksContent whether the image exists, and only its content is missing
  */
-public record StartPull(String id, String image, String reference, String login, String node) implements Command {
+public record StartPull(String id, String image, String reference, String login, String node, boolean lacksContent)
+        implements Command {
 
     /** The type of operation. */
     public static final String TYPE = "image-pull";
@@ -56,7 +58,9 @@ public record StartPull(String id, String image, String reference, String login,
 
     @Override
     public CommandPlan plan(CommandContext context) {
-        ImageChecks.expectFree(context.resources(), image);
+        if (!lacksContent) {
+            ImageChecks.expectFree(context.resources(), image);
+        }
         String worker =
                 node.isEmpty() ? "" : context.resources().find(Type.NODE, node).id();
         Parameters parameters = new Parameters(image, reference, loginId(context.resources()), worker);

@@ -27,6 +27,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Duration;
@@ -42,7 +43,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
@@ -55,6 +55,7 @@ final class ImageDownloadTest {
     private static final String SECRET = "very-secret";
     private static final byte[] QCOW2 = ("QFI\u00fb" + "disk".repeat(100_000)).getBytes(StandardCharsets.ISO_8859_1);
     private static final String SHA256 = "sha256:" + Sha256Digests.hex(QCOW2);
+    private static final byte[] OTHER = "QFI\u00fb other".getBytes(StandardCharsets.ISO_8859_1);
     private static final String PAGE = "<html>Please log in</html>";
 
     private final ApiFixture fixture = new ApiFixture();
@@ -67,9 +68,9 @@ final class ImageDownloadTest {
     private final HttpServer server;
     private final ControlPlane plane;
 
-    ImageDownloadTest(@TempDir Path disk) throws IOException {
-        this.disk = disk;
-        blobs = new BlobStore(disk);
+    ImageDownloadTest() throws IOException {
+        disk = Files.createDirectories(fixture.imageDirectory);
+        blobs = fixture.images;
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setExecutor(tasks);
         server.createContext("/", this::answer);
@@ -105,6 +106,19 @@ final class ImageDownloadTest {
         blobs.keepOnly(Set.of(Sha256Digests.hex(QCOW2)));
         blobs.keepOnly(Set.of());
         assertThat(content).doesNotExist();
+    }
+
+    @Test
+    void anImageWhoseContentIsLostTakesOnlyTheSameContentAgain() throws IOException {
+        awaitState(start("/disk", SHA256), "Succeeded");
+        Path content = blobs.find(Sha256Digests.hex(QCOW2)).orElseThrow();
+        Files.delete(content);
+
+        assertThat(awaitState(start("/other", "sha256:" + Sha256Digests.hex(OTHER)), "Failed"))
+                .contains("with other content");
+        awaitState(start("/disk", SHA256), "Succeeded");
+
+        assertThat(content).hasBinaryContent(QCOW2);
     }
 
     @Test
@@ -197,6 +211,7 @@ final class ImageDownloadTest {
         try (exchange) {
             switch (exchange.getRequestURI().toString()) {
                 case "/disk", "/signed?token=" + SECRET -> send(exchange, QCOW2.length, QCOW2);
+                case "/other" -> send(exchange, OTHER.length, OTHER);
                 case "/moved" -> redirect(exchange, "disk");
                 case "/loop" -> redirect(exchange, "/loop");
                 case "/local" -> redirect(exchange, "file:///etc/passwd");
