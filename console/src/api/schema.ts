@@ -965,7 +965,7 @@ export interface Elastic {
     current: boolean;
     node: string;
     nodeName: string;
-    state: "Pending" | "Running" | "Stopped" | "Failed" | "Moving" | "Unreachable";
+    state: "Pending" | "Running" | "Stopped" | "Failed" | "Moving" | "Unreachable" | "Blocked";
     why: string;
     healthy: boolean;
     leaving: boolean;
@@ -977,7 +977,7 @@ export interface Elastic {
   bastion: {
     address: string;
     port: number;
-    state: "Pending" | "Running" | "Stopped" | "Failed" | "Moving" | "Unreachable";
+    state: "Pending" | "Running" | "Stopped" | "Failed" | "Moving" | "Unreachable" | "Blocked";
   } | null;
   domains: {
     id: string;
@@ -1387,16 +1387,16 @@ export interface Instance {
   prefer: string;
   guest: null | Guest;
   status: {
-    state: "Pending" | "Running" | "Stopped" | "Failed" | "Moving" | "Unreachable";
+    state: "Pending" | "Running" | "Stopped" | "Failed" | "Moving" | "Unreachable" | "Blocked";
     node: string;
     why: string;
     before: string;
-    applied: {
+    applied?: {
       generation: number;
       afterRestart: string[];
       addresses: string[];
-    } | null;
-    lastExit: {
+    };
+    lastExit?: {
       at: string;
       reason: "exited"
         | "signal"
@@ -1409,7 +1409,8 @@ export interface Instance {
         | "workerShutdown";
       code: number | null;
       message: string;
-    } | null;
+    };
+    diskConfirmedIn?: number;
     nodeName: string;
     beforeName: string;
   };
@@ -1992,6 +1993,10 @@ export interface Readiness {
 
 export interface ReadmitOidcUserRequest {
   name: string;
+}
+
+export interface RecoverInstanceRequest {
+  from: string;
 }
 
 export interface RecoverVolumeRequest {
@@ -4005,6 +4010,13 @@ export interface Paths {
   };
   "instances/{instance}:failover": {
     POST: { query: { plan?: boolean; destroyData?: boolean }; answer: Instance };
+  };
+  "instances/{instance}:recover": {
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: RecoverInstanceRequest;
+      answer: Instance;
+    };
   };
   "instances:bulk": {
     POST: {

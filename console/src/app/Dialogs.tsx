@@ -36,6 +36,7 @@ const GUESTS: Record<string, ComponentType<{ id: string; onClose(): void }>> = {
   "snapshot-elastic": about("clusters", () => import("~/forms/SnapshotRollout")),
   "grow-volume": about("volumes", () => import("~/pages/volumes/GrowVolume")),
   "attach-volume": about("volumes", () => import("~/pages/volumes/AttachVolume")),
+  "unblock-instance": about("instances", () => import("~/pages/instances/UnblockInstance")),
   "unblock-volume": about("volumes", () => import("~/pages/volumes/UnblockVolume")),
   "detach-volume": about("volumes", () => import("~/pages/volumes/DetachVolume")),
   "snapshot-volume": about("volumes", () => import("~/pages/volumes/SnapshotVolume")),

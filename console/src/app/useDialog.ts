@@ -34,6 +34,7 @@ export type DialogKind =
   | "grow-volume"
   | "attach-volume"
   | "detach-volume"
+  | "unblock-instance"
   | "unblock-volume"
   | "snapshot-volume"
   | "replicate-volume"

@@ -191,7 +191,7 @@ function inboundConcern(inbound: Inbound, resting: boolean): Concern[] {
 
 /** An elastic cluster replaces its instances, and reports when that does not help. */
 function instanceConcern({ id, name, cluster, status }: Instance): Concern[] {
-  if (cluster !== "" || (status.state !== "Failed" && status.state !== "Unreachable")) {
+  if (cluster !== "" || !["Failed", "Unreachable", "Blocked"].includes(status.state)) {
     return [];
   }
   const title = `Instance ${name} is not running`;

@@ -4,6 +4,7 @@ import {
   Copy,
   EllipsisVertical,
   type LucideIcon,
+  LockOpen,
   Monitor,
   Pencil,
   Play,
@@ -37,6 +38,7 @@ const ENTRIES: readonly Entry[] = [
   { label: "Migrate…", icon: ArrowRightLeft, dialog: "migrate-instance", reason: fixedReason },
   { label: "Clone…", icon: Copy, dialog: "clone-instance", reason: ownedReason },
   { label: "Make an image…", icon: Camera, dialog: "snapshot-instance" },
+  { label: "Unblock…", icon: LockOpen, dialog: "unblock-instance", reason: unblockReason },
   { label: "Delete…", icon: Trash2, dialog: "delete-instance", danger: true },
 ];
 
@@ -109,6 +111,10 @@ export function InstanceMenu(props: { instance: Instance }) {
 
 function ownedReason({ cluster }: Instance): string | undefined {
   return cluster === "" ? undefined : "Change its elastic cluster instead.";
+}
+
+function unblockReason({ status }: Instance): string | undefined {
+  return status.state === "Blocked" ? undefined : "It waits for no decision.";
 }
 
 function fixedReason(instance: Instance): string | undefined {

@@ -17,6 +17,7 @@ const ENDS_WITH_ITS_CAUSE: ReadonlySet<string> = new Set([
   "instance_exited",
   "instance_failed",
   "instance_moved",
+  "instance_blocked",
   "instance_replaced",
   "link_down",
   "master_swap",

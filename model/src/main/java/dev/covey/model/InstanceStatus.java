@@ -11,9 +11,17 @@ import java.util.Optional;
  * @param before id of the previous worker; empty if it was never moved
  * @param applied absent until its worker reports on it, or the scheduler finds none
  * @param lastExit how its last run ended, unless it was asked to; stays when it starts again
+ * @param diskConfirmedIn the incarnation of a restored cluster that knows its own disk to be on that worker
  */
+@OmitsAbsentFields
 public record InstanceStatus(
-        State state, String node, String why, String before, Optional<Applied> applied, Optional<InstanceExit> lastExit)
+        State state,
+        String node,
+        String why,
+        String before,
+        Optional<Applied> applied,
+        Optional<InstanceExit> lastExit,
+        Optional<Long> diskConfirmedIn)
         implements ResourceStatus {
 
     /**
@@ -33,12 +41,17 @@ public record InstanceStatus(
 
     /** Creates the status of an instance that has never ended. */
     public InstanceStatus(State state, String node, String why, String before, Optional<Applied> applied) {
-        this(state, node, why, before, applied, Optional.empty());
+        this(state, node, why, before, applied, Optional.empty(), Optional.empty());
     }
 
     /** Returns a copy with another last exit. */
     public InstanceStatus after(Optional<InstanceExit> exit) {
-        return new InstanceStatus(state, node, why, before, applied, exit);
+        return new InstanceStatus(state, node, why, before, applied, exit, diskConfirmedIn);
+    }
+
+    /** Returns a copy whose disk was confirmed in another incarnation. */
+    public InstanceStatus confirmedIn(Optional<Long> incarnation) {
+        return new InstanceStatus(state, node, why, before, applied, lastExit, incarnation);
     }
 
     /** Creates a status that does not rest on a worker's report. */
@@ -54,7 +67,7 @@ public record InstanceStatus(
 
     /** Returns a copy with another reason. */
     public InstanceStatus because(String reason) {
-        return new InstanceStatus(state, node, reason, before, applied, lastExit);
+        return new InstanceStatus(state, node, reason, before, applied, lastExit, diskConfirmedIn);
     }
 
     /** Creates the status of an instance that was never moved. */
@@ -72,7 +85,9 @@ public record InstanceStatus(
         /** A singleton that is stopping, and starts on another worker once it has certainly stopped. */
         MOVING,
         /** Its worker is unreachable, so it may still be running. A singleton's lease is not renewed. */
-        UNREACHABLE;
+        UNREACHABLE,
+        /** The cluster was restored, and its worker no longer has its disk. An administrator must decide. */
+        BLOCKED;
 
         /** Returns whether a singleton's lease on its worker is no longer renewed. */
         public boolean isWithdrawn() {

@@ -228,6 +228,29 @@ public final class InstanceCommands {
                         "Instance '%s' may start from its replicas. See 'covey instance list'.".formatted(name));
     }
 
+    @Command(
+            name = "recover",
+            description = {"Chooses a blocked instance's worker after a restore of the cluster.", "No disk is deleted."
+            })
+    void recover(
+            @Mixin GlobalOptions globalOptions,
+            @Parameters(paramLabel = "INSTANCE", description = "The instance's name or id.") String name,
+            @Option(
+                            names = "--from",
+                            required = true,
+                            paramLabel = "NODE",
+                            description = "The worker that has its disk, or its own worker for a new disk.")
+                    String from) {
+        globalOptions
+                .output()
+                .done(
+                        globalOptions
+                                .client()
+                                .post(ApiRequests.of(ALL, name) + ":recover", ApiRequests.body("from", from))
+                                .json(),
+                        "Instance '%s' will continue on '%s'. See 'covey instance list'.".formatted(name, from));
+    }
+
     @Command(name = "snapshot", description = "Creates an image from an instance's disk.")
     void snapshot(
             @Mixin GlobalOptions globalOptions,

@@ -110,6 +110,7 @@ record InstanceWaiter(GlobalOptions options, WaitOptions waitOptions, InstantSou
         boolean nowhere = item.at("/status/node").asString("").isEmpty()
                 && !item.at("/status/why").asString("").isEmpty();
         return state(item).equals("unreachable")
+                || state(item).equals("blocked")
                 || ((nowhere || state(item).equals("failed")) && isCurrent(item, changed));
     }
 }

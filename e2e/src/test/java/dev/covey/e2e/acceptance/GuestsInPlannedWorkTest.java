@@ -118,8 +118,14 @@ final class GuestsInPlannedWorkTest {
         lab.covey("volume replicate data");
         awaitReplicaOn(lab, "one");
         assertThat(lab.refused("instance failover db --yes")).contains("does not wait because of an old replica");
+        lab.covey("instance create notes --image web --memory 64M --node two -- /bin/sleep 10000");
         lab.master.run(BOUND, PASSPHRASE + lab.machines.command("backup schedule --to /root/backups --every 0h"));
         lab.covey("backup save");
+        lab.exec("notes", "echo kept >/note");
+        lab.covey("instance migrate notes one");
+        VpnTestCluster.until(
+                "its old container is deleted",
+                () -> workers.getLast().run("podman ps -aq").lines().count() == 1);
 
         workers.getLast().powerOff();
 
@@ -156,5 +162,21 @@ final class GuestsInPlannedWorkTest {
         assertThat(two.run("podman ps -q")).isBlank();
         assertThat(lab.covey("volume list")).containsPattern("data-before-restore-\\S+ .* two");
         awaitReplicaOn(lab, "two");
+    }
+
+    @Test
+    @Order(5)
+    void aContainerThatMigratedAfterTheBackupWaitsAndThenKeepsItsDisk() {
+        GuestLab lab = CLUSTER.get();
+        String command = "instance recover notes --from one";
+        VpnTestCluster.until(
+                "the status names the command", () -> lab.covey("status").contains(command));
+        assertThat(state(lab, "instances/notes")).isEqualTo("Blocked");
+        assertThat(alarms(lab)).anyMatch(text -> text.startsWith("Instance 'notes' is blocked."));
+
+        lab.covey(command);
+
+        assertThat(lab.awaitExec("notes", "cat /note")).isEqualTo("kept");
+        assertThat(lab.workerOf("notes")).isEqualTo("one");
     }
 }

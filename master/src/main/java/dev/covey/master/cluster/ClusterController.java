@@ -5,6 +5,7 @@ import dev.covey.master.cluster.certificates.CertificateWarnings;
 import dev.covey.master.cluster.certificates.PublicOrderHistory;
 import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.cluster.membership.RivalIncarnation;
+import dev.covey.master.guests.instances.OwnDiskSearch;
 import dev.covey.master.platform.capacity.StoreCapacity;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.ClusterStatus.State;
@@ -120,6 +121,7 @@ public final class ClusterController implements Controller {
                         nodes,
                         inbounds.degradation()
                                 .or(() -> volumesIn(VolumeStatus.State.BLOCKED, untracked))
+                                .or(() -> OwnDiskSearch.whyDegraded(untracked))
                                 .or(() -> volumesIn(VolumeStatus.State.DEGRADED, untracked)),
                         warnings));
         TransactionBuilder builder = context.newTransaction();

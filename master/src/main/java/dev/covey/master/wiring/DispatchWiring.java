@@ -14,6 +14,7 @@ import dev.covey.master.elastic.LoadBalancerAssignments;
 import dev.covey.master.elastic.MemberPortAssigner;
 import dev.covey.master.guests.instances.GuestEgressAssigner;
 import dev.covey.master.guests.instances.InstanceAssignments;
+import dev.covey.master.guests.instances.OwnDiskReports;
 import dev.covey.master.guests.instances.SegmentAssignments;
 import dev.covey.master.guests.instances.SingletonLeaseGranter;
 import dev.covey.master.guests.migration.EvacuationBarrier;
@@ -65,6 +66,7 @@ public final class DispatchWiring {
                     new SegmentAssignments(),
                     new VolumeAssignments(unsealer),
                     new VolumeCopyReports(context),
+                    new OwnDiskReports(context),
                     new MemberSessions(context, group),
                     new NodeCertificateSessions(context, issuer),
                     new MigrationWatcher(context),

@@ -13,7 +13,9 @@ import dev.covey.master.elastic.ChangeElasticCluster;
 import dev.covey.master.elastic.CreateElasticCluster;
 import dev.covey.master.elastic.ElasticSecrets;
 import dev.covey.master.guests.instances.AcceptFailover;
+import dev.covey.master.guests.instances.DeleteInstance;
 import dev.covey.master.guests.instances.InstanceKind;
+import dev.covey.master.guests.instances.RecoverInstance;
 import dev.covey.master.guests.secrets.SecretKind;
 import dev.covey.master.guests.volumes.RecoverVolume;
 import dev.covey.master.platform.command.Command;
@@ -110,7 +112,13 @@ public final class ScriptCommandParser {
                         line.at(1),
                         WriteRequest.of(name, Json.object().put("name", name).put("value", line.at(3))));
             case "instance create" -> instance(line);
+            case "instance delete" -> new DeleteInstance(name);
             case "instance failover" -> new AcceptFailover(name);
+            case "instance recover" ->
+                new RecoverInstance(
+                        name,
+                        new RecoverInstance.RecoverInstanceRequest(
+                                line.after("from").orElseThrow()));
             case "volume recover" ->
                 new RecoverVolume(
                         name,

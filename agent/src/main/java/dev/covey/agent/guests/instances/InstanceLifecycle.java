@@ -261,7 +261,12 @@ final class InstanceLifecycle {
         if (container.isPresent() && !one.getRunning()) {
             return report(one, ItemStatus.State.STOPPED, "");
         }
-        neverStarted |= container.isEmpty() && !engine.hasFiles(one.getId());
+        boolean hasNoDisk = container.isEmpty() && !engine.hasFiles(one.getId());
+        if (hasNoDisk && one.getNeedsExistingDisk()) {
+            dependencies.boot().settled(one, now);
+            return report(one, ItemStatus.State.PREPARING, "The cluster was restored, and its disk is not here.");
+        }
+        neverStarted |= hasNoDisk;
         awaitsImage = !loadImage(one);
         Optional<String> unready = awaitsImage ? Optional.of("Downloading the image.") : engine.whyNotReady(one);
         if (unready.isPresent()) {

@@ -127,11 +127,12 @@ public final class InstanceReconciler implements StepLoop.Step {
         Map<String, InstanceItem> assigned = own(instances(section, ""));
         if (assigned.isEmpty() && (history.known().isEmpty() || !engine.isAvailable())) {
             report.items(source, Map.of());
+            report.disks(source, Map.of());
             return IDLE;
         }
         Map<String, ItemStatus> statuses = new TreeMap<>();
         try {
-            remember(assigned.keySet(), section.incarnation());
+            remember(toRecord(assigned.keySet(), wanted.keySet()), section.incarnation());
             Map<String, InstanceEngine.Container> containers = engine.containers();
             unwatch(assigned, containers.keySet());
             dependencies.sampler().watch(engine.workload(), wanted, containers);
@@ -179,6 +180,38 @@ public final class InstanceReconciler implements StepLoop.Step {
         }
     }
 
+    /**
+     * A restored cluster may believe in a migration that this worker has completed long ago. The end of that assignment
+     * must not count as a deletion, because the disk here is the only one.
+     */
+    private Set<String> toRecord(Set<String> assigned, Set<String> owned) {
+        Set<String> known = history.known();
+        return assigned.stream()
+                .filter(instance -> owned.contains(instance) || !known.contains(instance))
+                .collect(Collectors.toSet());
+    }
+
+    /** Tells a restored cluster where the disks are that it looks for, or that it has lost track of. */
+    private void reportDisks(Map<String, InstanceItem> assigned, Set<String> present, long incarnation)
+            throws InstanceException {
+        Map<String, Boolean> disks = new HashMap<>();
+        for (String instance : present) {
+            if (!assigned.containsKey(instance) && !history.wasDeleted(instance, incarnation)) {
+                disks.put(instance, true);
+            }
+        }
+        for (InstanceItem one : assigned.values()) {
+            if (one.getNeedsExistingDisk() && lifecycles.containsKey(one.getId())) {
+                // A disk that was handed over may be out of date.
+                boolean here = present.contains(one.getId()) || engine.hasFiles(one.getId());
+                disks.put(one.getId(), here && !dependencies.marks().isInDoubt(one));
+            }
+        }
+        // What an unfinished migration has left is deleted before a start.
+        disks.replaceAll((instance, here) -> here && !dependencies.marks().wasOnlyReceived(instance));
+        report.disks(source, disks);
+    }
+
     private void remember(Set<String> assigned, long incarnation) throws InstanceException {
         try {
             history.recordAssigned(assigned, incarnation);
@@ -192,6 +225,7 @@ public final class InstanceReconciler implements StepLoop.Step {
         report.warnings(source + "/engine", there.isEmpty() ? List.of() : engine.warnings());
         try {
             Set<String> present = withLeftovers(there, assigned.keySet());
+            reportDisks(assigned, present, incarnation);
             remove(assigned.keySet(), present, incarnation, now);
             boolean settled = assigned.keySet().containsAll(present)
                     && assigned.values().stream().allMatch(one -> one.getError().isEmpty());
@@ -256,7 +290,7 @@ public final class InstanceReconciler implements StepLoop.Step {
         String names = forgotten.stream().map(each -> "covey-" + each).collect(Collectors.joining(", "));
         return switch (engine.workload()) {
             case CONTAINERS ->
-                "The cluster was restored and has no record of these containers on this worker: %s. Save any data you need, then delete them with podman or docker."
+                "The cluster was restored and has no record of these containers on this worker: %s. If one belongs to a blocked instance, see 'covey instance list'. Otherwise save any data you need, then delete them with podman or docker."
                         .formatted(names);
             case MACHINES ->
                 "The cluster was restored and has no record of these virtual machines on this worker: %s. See docs/guests.md#after-a-restore-of-the-cluster."

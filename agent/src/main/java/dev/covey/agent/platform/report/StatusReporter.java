@@ -22,6 +22,7 @@ public final class StatusReporter {
     private final Map<String, Map<String, ItemStatus>> items = new TreeMap<>();
     private final Map<String, List<String>> warnings = new TreeMap<>();
     private final Map<String, List<HostAlert>> alerts = new TreeMap<>();
+    private final Map<String, Map<String, Boolean>> disks = new TreeMap<>();
     private @Nullable Capacity capacity;
     private @Nullable List<VolumeCopy> copies;
     private AbsenceKind absence = AbsenceKind.NO_ABSENCE;
@@ -66,6 +67,18 @@ public final class StatusReporter {
                 return;
             }
             copies = List.copyOf(now);
+            seq++;
+        }
+        listener.run();
+    }
+
+    /** Replaces what one source knows for a restored cluster: by the ids of instances, whether their disks are here. */
+    public void disks(String source, Map<String, Boolean> now) {
+        synchronized (this) {
+            if (now.equals(disks.getOrDefault(source, Map.of()))) {
+                return;
+            }
+            disks.put(source, new TreeMap<>(now));
             seq++;
         }
         listener.run();
@@ -140,6 +153,14 @@ public final class StatusReporter {
                 .flatMap(List::stream)
                 .forEach(alert -> report.addAlerts(
                         Alert.newBuilder().setKind(alert.cause().code()).setText(alert.text())));
+        disks.values()
+                .forEach(each -> each.forEach((instance, found) -> {
+                    if (found) {
+                        report.addFoundDisks(instance);
+                    } else {
+                        report.addMissingDisks(instance);
+                    }
+                }));
         if (capacity != null) {
             report.setCapacity(capacity);
         }

@@ -266,6 +266,27 @@ final class InstanceReconcilerTest {
     }
 
     @Test
+    void aDiskSurvivesARestoredClusterThatAbandonsItsCompletedMigration() {
+        engine.delivered = true;
+        want(item(true));
+        step();
+        InstanceItem copying = item(true).getInstance().toBuilder()
+                .setMigration(MigrationItem.newBuilder().setNumber(1).setPhase(MigrationItem.Phase.COPYING))
+                .build();
+
+        assertThat(desired.acceptEpoch(new Epoch(2, 1))).isTrue();
+        want(Item.newBuilder().setKey("migration/a").setInstance(copying).build());
+        step();
+        want();
+        for (int i = 0; i < 20; i++) {
+            step();
+        }
+
+        assertThat(engine.containers).containsKey("a");
+        assertThat(report.current().getFoundDisksList()).containsExactly("a");
+    }
+
+    @Test
     void anInstanceThatIsKnownOnlyFromTheDiskIsDeletedIfTheClusterWasNeverRestored(@TempDir Path directory)
             throws IOException {
         var history = new AssignmentHistory(MasterAddressBook.TextStorage.file(directory.resolve("history")));

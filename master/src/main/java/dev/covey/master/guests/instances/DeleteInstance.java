@@ -42,6 +42,10 @@ public record DeleteInstance(String instance) implements Command {
         TransactionBuilder builder = context.newTransaction().delete(old);
         InstanceMigration.requireNone(context.resources(), old, builder);
         builder.delete(InstanceMigration.PREFIX + old.id());
+        context.resources()
+                .view()
+                .get(OwnDiskSearch.CHOICE_PREFIX + old.id())
+                .ifPresent(row -> builder.delete(row.key()));
         for (VolumeMount mount :
                 old.spec().onWorker().map(spec -> spec.options().volumes()).orElse(List.of())) {
             PlacedVolume volume = PlacedVolume.find(context.resources(), mount.volume());

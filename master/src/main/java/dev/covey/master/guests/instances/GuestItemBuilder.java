@@ -183,6 +183,7 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
                 .setGeneration(instance.meta().generation())
                 .setName(instance.name())
                 .setSingleton(spec.kind() == InstanceClass.SINGLETON)
+                .setNeedsExistingDisk(OwnDiskSearch.isInDoubt(resources, instance))
                 .setNode(MemberRequests.isNode(resources, spec));
         if (InstanceShape.isMachine(resources, spec)) {
             item.setMachine(

@@ -64,6 +64,12 @@ public final class InstanceKind {
                         "failover",
                         "Starts a singleton whose worker is lost from replicas that are older than their limit.",
                         write -> new AcceptFailover(write.target()))
+                .write(
+                        "recover",
+                        "Chooses the worker on which a blocked instance continues after a restore of the cluster.",
+                        RecoverInstance.RecoverInstanceRequest.class,
+                        write -> new RecoverInstance(
+                                write.target(), write.body(RecoverInstance.RecoverInstanceRequest.class)))
                 .columns(
                         "Manages containers and virtual machines.",
                         Column.of("Type", "guest", "{vm:vm/container}"),

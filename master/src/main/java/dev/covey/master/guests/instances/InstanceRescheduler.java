@@ -128,14 +128,14 @@ record InstanceRescheduler(
     }
 
     /**
-     * Returns the next status on the way to the worker of an instance's volumes. A singleton first waits for its lease.
+     * Returns the next status on the way to the worker of an instance's data. A singleton first waits for its lease.
      */
-    InstanceStatus followVolumes(
-            Resource<WorkerInstanceSpec, InstanceStatus> instance, InstanceStatus before, String node) {
+    InstanceStatus followData(
+            Resource<WorkerInstanceSpec, InstanceStatus> instance, InstanceStatus before, String node, String why) {
         if (node.equals(before.node())) {
             return reported(instance.id(), before);
         }
-        String why = "Its volumes are on another worker than the restored backup says.";
+
         boolean mayStart = instance.spec().kind() != InstanceClass.SINGLETON
                 || (before.state() == State.MOVING
                         && tracker.isLeaseExpired(instance.id(), silence.timeouts(before.node()), silence.now()));

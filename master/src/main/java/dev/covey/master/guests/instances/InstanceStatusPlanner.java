@@ -29,18 +29,22 @@ record InstanceStatusPlanner(
         InstanceRescheduler rescheduler,
         MigrationPolicy migrations,
         VolumeStatusPlanner volumes,
+        OwnDiskSearch disks,
         TransactionBuilder builder,
         Instant now) {
 
     InstanceStatus plan(Resource<InstanceSpec, InstanceStatus> instance) {
         return switch (instance.spec()) {
             case CloudServerSpec _ -> new CloudInstanceStatus(rescheduler.resources()).computeStatus(instance);
-            case WorkerInstanceSpec spec ->
-                InstanceMigration.active(view(), instance.id())
-                        .map(migration -> migrate(instance.narrowedTo(spec), migration))
-                        .orElseGet(() -> schedule(instance.narrowedTo(spec)))
-                        .after(lastExit(instance));
+            case WorkerInstanceSpec spec -> onWorker(instance.narrowedTo(spec)).after(lastExit(instance));
         };
+    }
+
+    private InstanceStatus onWorker(Resource<WorkerInstanceSpec, InstanceStatus> instance) {
+        InstanceStatus next = InstanceMigration.active(view(), instance.id())
+                .map(migration -> migrate(instance, migration))
+                .orElseGet(() -> schedule(instance));
+        return disks.conclude(instance, next, builder);
     }
 
     /** An exit stays in the status when the agent restarts or the instance moves. */
@@ -89,11 +93,13 @@ record InstanceStatusPlanner(
     private InstanceStatus schedule(Resource<WorkerInstanceSpec, InstanceStatus> instance) {
         Optional<InstanceStatus> before =
                 instance.status().filter(status -> !status.node().isEmpty());
-        InstanceStatus next = before.map(status ->
-                        afterRestore(instance, status).orElseGet(() -> rescheduler.computeStatus(instance, status)))
+        InstanceStatus next = before.map(status -> afterRestore(instance, status)
+                        .or(() -> awaitOwnDisk(instance, status))
+                        .orElseGet(() -> rescheduler.computeStatus(instance, status)))
                 .orElseGet(() -> place(instance));
         boolean leaves = before.filter(old -> !old.node().equals(next.node())
-                        || (next.state() == InstanceStatus.State.MOVING && !old.equals(next.after(old.lastExit()))))
+                        || (next.state() == InstanceStatus.State.MOVING
+                                && !old.equals(next.after(old.lastExit()).confirmedIn(old.diskConfirmedIn()))))
                 .isPresent();
         if (leaves) {
             InstanceMigration.expectUnchanged(view(), instance.id(), builder); // none begins meanwhile
@@ -140,13 +146,31 @@ record InstanceStatusPlanner(
                     instance, before, obstacles.getFirst().why()));
         }
         return nodes.stream().findFirst().map(node -> {
-            InstanceStatus next = rescheduler.followVolumes(instance, before, node);
+            InstanceStatus next = rescheduler.followData(
+                    instance, before, node, "Its volumes are on another worker than the restored backup says.");
             if (next.node().equals(node)) {
                 found.forEach(volumes::use);
                 movePin(instance, node);
             }
             return next;
         });
+    }
+
+    /** Returns the status of an instance whose own disk is not where the restored backup says; empty for all others. */
+    private Optional<InstanceStatus> awaitOwnDisk(
+            Resource<WorkerInstanceSpec, InstanceStatus> instance, InstanceStatus before) {
+        if (!OwnDiskSearch.isInDoubt(rescheduler.resources(), instance)) {
+            return Optional.empty();
+        }
+        Optional<String> chosen = disks.choice(instance.id());
+        if (chosen.isEmpty()) {
+            return disks.whyBlocked(instance, before.node())
+                    .map(why -> new InstanceStatus(InstanceStatus.State.BLOCKED, before.node(), why, before.before()));
+        }
+        InstanceStatus next = rescheduler.followData(
+                instance, before, chosen.get(), "Its disk is on another worker than the restored backup says.");
+        movePin(instance, next.node());
+        return Optional.of(next);
     }
 
     /** Schedules an instance, unless it is still waiting for a join string. */

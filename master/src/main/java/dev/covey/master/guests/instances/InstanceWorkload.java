@@ -50,7 +50,7 @@ public enum InstanceWorkload implements WorkloadKind {
                     Shared.MIGRATES,
                     Shared.BLOCKS,
                     "Starts on another worker with a new disk once its lease has run out.",
-                    Shared.RUNS)),
+                    Shared.RESTORED)),
     PINNED(
             "Pinned instance",
             new WorkloadOutcomes(
@@ -71,7 +71,7 @@ public enum InstanceWorkload implements WorkloadKind {
         static final String BLOCKS = "Prevents the removal. On a compromised node, it is treated as on a lost one.";
         static final String WAITS = "Waits for the node.";
         static final String RESTORED =
-                "Starts only on the newest copy of its volumes. Otherwise it waits, and says which command continues.";
+                "Starts only on the newest copy of its data. Otherwise it waits, and says which command continues.";
 
         private Shared() {}
     }

@@ -96,6 +96,8 @@ public final class InstancesController implements Controller {
                 ObservedVolume.REPLICA_PREFIX,
                 ObservedCopies.PREFIX,
                 VolumeDecision.PREFIX,
+                ObservedDisks.PREFIX,
+                OwnDiskSearch.CHOICE_PREFIX,
                 InstanceMigration.PREFIX);
     }
 
@@ -106,6 +108,7 @@ public final class InstancesController implements Controller {
                 ControllerOutput.update(Kind.INSTANCE),
                 ControllerOutput.rows(Key.specPrefix(Kind.VOLUME)),
                 ControllerOutput.rows(VolumeDecision.PREFIX),
+                ControllerOutput.rows(OwnDiskSearch.CHOICE_PREFIX),
                 ControllerOutput.rows(InstanceMigration.PREFIX));
     }
 
@@ -139,7 +142,8 @@ public final class InstancesController implements Controller {
                 placer);
         TransactionBuilder builder = context.newTransaction();
         VolumeStatusPlanner volumes = new VolumeStatusPlanner(resources, context, builder);
-        var planner = new InstanceStatusPlanner(rescheduler, migrations, volumes, builder, context.time());
+        var planner = new InstanceStatusPlanner(
+                rescheduler, migrations, volumes, new OwnDiskSearch(resources), builder, context.time());
         Set<String> watched = new HashSet<>();
         boolean migrating = false;
         Set<String> moving = new HashSet<>();
@@ -215,6 +219,17 @@ public final class InstancesController implements Controller {
             context.event(
                     builder,
                     new EventSpec(severity, "instance_moved", instance.key().toString(), text));
+        }
+        if (now.state() == State.BLOCKED
+                && instance.status().filter(old -> old.state() == State.BLOCKED).isEmpty()) {
+            String text = "Instance '%s' is blocked. %s".formatted(instance.name(), now.why());
+            context.event(
+                    builder,
+                    new EventSpec(
+                            EventSpec.Severity.ALARM,
+                            "instance_blocked",
+                            instance.key().toString(),
+                            text));
         }
         boolean failed = now.state() == State.FAILED
                 && instance.status().filter(s -> s.state() == State.FAILED).isEmpty();

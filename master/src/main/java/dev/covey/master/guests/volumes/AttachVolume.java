@@ -49,6 +49,13 @@ public record AttachVolume(String volume, AttachVolumeRequest request) implement
         var instance = resources.find(Type.WORKER_INSTANCE, request.instance());
         // A member of an elastic cluster may be a node, whose programs a volume could replace.
         instance.spec().owner().ifPresent(_ -> context.actor().require(AccessRole.ADMIN));
+        instance.status()
+                .filter(status -> status.state() == InstanceStatus.State.BLOCKED)
+                .ifPresent(status -> {
+                    throw CommandPreconditions.conflict(
+                            "instance_blocked",
+                            "Instance '%s' is blocked. %s".formatted(instance.name(), status.why()));
+                });
         TransactionBuilder builder = context.newTransaction();
         InstanceMigration.requireNone(resources, instance, builder);
         builder.update(
