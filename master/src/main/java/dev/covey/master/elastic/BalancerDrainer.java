@@ -43,6 +43,14 @@ record BalancerDrainer(Resources resources, Instant time) {
                 && observed(balancer).filter(ObservedBalancer::hasHealthyMember).isPresent();
     }
 
+    /** Whether it has reported that it is ready to take a floating address from a draining worker. */
+    boolean knowsPredecessor(Resource<LoadBalancerSpec, NoStatus> balancer) {
+        return observed(balancer)
+                .flatMap(ObservedBalancer::floating)
+                .filter(ObservedBalancer.Floating::knowsPredecessor)
+                .isPresent();
+    }
+
     /**
      * The next state of a load balancer that is no longer chosen; empty if it stays in service.
      *
@@ -139,6 +147,16 @@ record BalancerDrainer(Resources resources, Instant time) {
                 .filter(status -> status.state() == NodeStatus.State.READY
                         || status.absence().equals(Optional.of(PlannedAbsence.EVACUATION)))
                 .isPresent();
+    }
+
+    /** Whether a worker's load balancers run, as they also do while its agent restarts. */
+    static boolean isServing(Resources resources, String node) {
+        return isReady(resources, node)
+                || resources
+                        .get(Type.NODE, node)
+                        .flatMap(Resource::status)
+                        .filter(NodeStatus::takesTraffic)
+                        .isPresent();
     }
 
     private Optional<ObservedBalancer> observed(Resource<LoadBalancerSpec, NoStatus> balancer) {

@@ -57,13 +57,19 @@ record BalancerReplicas(
             }
         }
         BalancerDrainer drainer = new BalancerDrainer(resources, situation.time());
-        boolean replaced =
-                existing.stream().filter(b -> chosen.contains(b.spec().node())).anyMatch(drainer::takesRequests);
+        List<Resource<LoadBalancerSpec, NoStatus>> successors = existing.stream()
+                .filter(b -> chosen.contains(b.spec().node()))
+                .filter(drainer::takesRequests)
+                .toList();
+        // A successor that has not heard of the handover, as during a restart of its agent, would reset connections.
+        boolean prepared = predecessor.isEmpty() || successors.stream().allMatch(drainer::knowsPredecessor);
         boolean reached = !chosen.isEmpty();
         for (Resource<LoadBalancerSpec, NoStatus> spare : present.values()) {
             LoadBalancerSpec next = besideInbound(on.apply(spare.spec().node()), withInbound);
             // A worker that a new site is leaving must not open the shared ports.
             boolean joins = next.sharesPorts() && !spare.spec().sharesPorts();
+            boolean replaced =
+                    !successors.isEmpty() && (prepared || spare.spec().drain().isPresent());
             LoadBalancerSpec wanted =
                     (joins ? spare.spec().withMembers(next.members()) : next).withDrain(drainer.next(spare, replaced));
             if (drainer.isObsolete(wanted)) {

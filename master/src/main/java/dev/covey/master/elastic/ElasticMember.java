@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param displaced whether it must be replaced whatever the roll-out mode, as on a drained worker
  * @param scaleInProtected whether somebody wants it to stay when there are to be fewer
  * @param idle whether no load balancer has a connection to it that it knows of
+ * @param routersInTouchSince see {@link MemberRouters#inTouchSince}
  * @param worker id of its worker or cloud; empty while it has none
  */
 record ElasticMember(
@@ -28,14 +29,17 @@ record ElasticMember(
         boolean displaced,
         boolean scaleInProtected,
         boolean idle,
+        Instant routersInTouchSince,
         String worker) {
 
     ElasticMember asDisplaced() {
-        return new ElasticMember(id, version, createdAt, seen, leaving, true, scaleInProtected, idle, worker);
+        return new ElasticMember(
+                id, version, createdAt, seen, leaving, true, scaleInProtected, idle, routersInTouchSince, worker);
     }
 
     ElasticMember asBusy() {
-        return new ElasticMember(id, version, createdAt, seen, leaving, displaced, scaleInProtected, false, worker);
+        return new ElasticMember(
+                id, version, createdAt, seen, leaving, displaced, scaleInProtected, false, routersInTouchSince, worker);
     }
 
     boolean stays() {
@@ -53,12 +57,22 @@ record ElasticMember(
 
     /** Returns whether an instance without new connections is idle, unhealthy or past the drain timeout. */
     boolean isDrained(Instant since, Duration timeout, Instant now) {
-        return idle || !isHealthy() || !now.isBefore(since.plus(timeout));
+        Instant start = since.isAfter(routersInTouchSince) ? since : routersInTouchSince;
+        return idle || !isHealthy() || (now.isAfter(routersInTouchSince) && !now.isBefore(start.plus(timeout)));
     }
 
     ElasticMember asLeaving(Instant since) {
         return new ElasticMember(
-                id, version, createdAt, seen, Optional.of(since), displaced, scaleInProtected, idle, worker);
+                id,
+                version,
+                createdAt,
+                seen,
+                Optional.of(since),
+                displaced,
+                scaleInProtected,
+                idle,
+                routersInTouchSince,
+                worker);
     }
 
     /** Returns whether the instance has been in this state for at least {@code time}. */

@@ -101,7 +101,8 @@ final class ElasticReconciler {
             return save(before.with(run.get()));
         }
         ObservedMembers observedMembers = new ObservedMembers(cluster.id(), resources, all, before, context.time());
-        List<ElasticMember> members = new InternalClients(all, loads).applyTo(observedMembers.members());
+        List<ElasticMember> members =
+                new InternalClients(all, before.drains(), loads).applyTo(observedMembers.members());
         return hasFailed(members) ? rollBack() : converge(observedMembers, members, release.notice(), most);
     }
 

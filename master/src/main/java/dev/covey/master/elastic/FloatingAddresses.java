@@ -130,7 +130,11 @@ public record FloatingAddresses(Resources resources) {
                 .map(balancer -> balancer.spec().predecessor())
                 .filter(host -> !host.isEmpty())
                 .toList();
-        return ready(cluster)
+        // A worker keeps its connections while its agent restarts.
+        return balancers(cluster)
+                .filter(balancer -> !balancer.spec().isIn(Phase.STOPPED))
+                .filter(balancer ->
+                        BalancerDrainer.isServing(resources, balancer.spec().node()))
                 .filter(balancer -> !chosen.contains(balancer.spec().node()))
                 .min(Comparator.comparing((Resource<LoadBalancerSpec, NoStatus> balancer) -> !holds(balancer))
                         .thenComparing(balancer -> !named.contains(nearest(balancer, address))))

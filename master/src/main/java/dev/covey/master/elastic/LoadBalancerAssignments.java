@@ -179,7 +179,8 @@ public record LoadBalancerAssignments(DispatchContext context) implements Assign
                 });
         Optional<ObservedBalancer.Floating> floating = Optional.of(reported.getFloating())
                 .filter(_ -> reported.hasFloating())
-                .map(status -> new ObservedBalancer.Floating(status.getHeld(), ObservedNode.cut(status.getProblem())));
+                .map(status -> new ObservedBalancer.Floating(
+                        status.getHeld(), ObservedNode.cut(status.getProblem()), status.getKnowsPredecessor()));
         return new ObservedBalancer(
                 node,
                 ObservedStatusRows.state(reported),

@@ -8,7 +8,6 @@ import dev.covey.master.guests.groups.ElasticWorkerSetup;
 import dev.covey.master.guests.groups.ObservedBalancer;
 import dev.covey.master.guests.groups.ObservedBalancer.Health;
 import dev.covey.master.guests.groups.ObservedStack;
-import dev.covey.model.BalancerDrain;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
 import dev.covey.model.InstanceSpec;
@@ -19,12 +18,12 @@ import dev.covey.model.ReportedState;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Derives the health of a cluster's instances from workers' reports. */
@@ -33,15 +32,18 @@ record ObservedMembers(String cluster, Resources resources, OwnedResources all, 
     /** The label that protects an instance from scale-in. */
     private static final String PROTECTED = "protected";
 
-    /** How long a worker may be lost before instances that still serve there are replaced. */
-    private static final Duration AGENT_GRACE = Duration.ofMinutes(2);
-
     List<ElasticMember> members() {
         List<Map<String, Health>> fronts = Stream.of(
                         onWorkers(), inCloud().map(ObservedMembers::health).stream(), Stream.of(inbounds()))
                 .flatMap(all -> all)
                 .toList();
-        return all.members().stream().map(instance -> member(instance, fronts)).toList();
+        MemberRouters routers = new MemberRouters(resources, all, time);
+        boolean silent = routers.areSilent();
+        Instant inTouchSince = routers.inTouchSince();
+        return all.members().stream()
+                .map(instance -> member(instance, fronts, inTouchSince))
+                .map(member -> silent ? member.asBusy() : member)
+                .toList();
     }
 
     /** Returns the first load balancer or cloud error. */
@@ -64,13 +66,19 @@ record ObservedMembers(String cluster, Resources resources, OwnedResources all, 
 
     private Stream<Map<String, Health>> onWorkers() {
         // The last report of a silent worker is out of date once others have taken over.
-        return all.balancers().stream()
+        List<ObservedBalancer> reports = all.balancers().stream()
                 .filter(b -> BalancerDrainer.isReporting(resources, b.spec()))
                 .filter(b -> lostSince(b.spec().node()).isEmpty())
                 .flatMap(b -> ObservedBalancer.of(resources.view(), b.id())
                         .filter(o -> o.node().equals(b.spec().node()))
                         .filter(o -> o.state() == ReportedState.ACTIVE)
                         .stream())
+                .toList();
+        // So is that of a restarting worker. It would hide a failure that the others see.
+        Predicate<ObservedBalancer> current = report -> BalancerDrainer.isReady(resources, report.node());
+        boolean othersCheck = reports.stream().filter(current).anyMatch(ObservedBalancer::hasHealthyMember);
+        return reports.stream()
+                .filter(report -> !othersCheck || current.test(report))
                 .map(ObservedBalancer::members);
     }
 
@@ -96,7 +104,8 @@ record ObservedMembers(String cluster, Resources resources, OwnedResources all, 
         return health;
     }
 
-    private ElasticMember member(Resource<InstanceSpec, InstanceStatus> instance, List<Map<String, Health>> fronts) {
+    private ElasticMember member(
+            Resource<InstanceSpec, InstanceStatus> instance, List<Map<String, Health>> fronts, Instant inTouchSince) {
         List<Health> healthReports = fronts.stream()
                 .flatMap(front -> Optional.ofNullable(front.get(instance.id())).stream())
                 .toList();
@@ -115,10 +124,8 @@ record ObservedMembers(String cluster, Resources resources, OwnedResources all, 
                 Optional.ofNullable(before.leaving().get(instance.id())),
                 isDisplaced(instance) || isUnmanaged(instance),
                 instance.meta().labels().containsKey(PROTECTED),
-                !healthReports.isEmpty()
-                        && healthReports.stream().allMatch(o -> o == Health.IDLE)
-                        && !hasUnreportedRequests()
-                        && !hasSilentBalancer(),
+                !healthReports.isEmpty() && healthReports.stream().allMatch(o -> o == Health.IDLE),
+                inTouchSince,
                 instance.status().map(InstanceStatus::node).orElse(""));
     }
 
@@ -134,23 +141,11 @@ record ObservedMembers(String cluster, Resources resources, OwnedResources all, 
                                 .orElse(true));
     }
 
-    /** A load balancer that is closing cannot tell which instances its last requests went to. */
-    private boolean hasUnreportedRequests() {
-        return all.balancers().stream().anyMatch(b -> b.spec().isIn(BalancerDrain.Phase.CLOSING));
-    }
-
-    /** A load balancer whose agent is restarting may have requests that nobody reports. */
-    private boolean hasSilentBalancer() {
-        return all.balancers().stream()
-                .flatMap(b -> lostSince(b.spec().node()).stream())
-                .anyMatch(since -> time.isBefore(since.plus(AGENT_GRACE)));
-    }
-
     private boolean isUnmanaged(Resource<InstanceSpec, InstanceStatus> instance) {
         return instance.status()
                 .filter(status -> status.state() == InstanceStatus.State.RUNNING)
                 .flatMap(status -> lostSince(status.node()))
-                .filter(since -> time.isAfter(since.plus(AGENT_GRACE)))
+                .filter(since -> time.isAfter(since.plus(MemberRouters.AGENT_GRACE)))
                 .isPresent();
     }
 

@@ -78,8 +78,32 @@ final class BalancerPolicyTest {
         web.pass(4);
         assertThat(on(ElasticFixture.WEB, "w2").isIn(Phase.WITHDRAWN)).isTrue();
         assertThat(on(ElasticFixture.WEB, "w3").predecessor()).isEqualTo("10.0.0.2");
+        web.restartAgent("w2");
+        web.pass(2);
+        assertThat(on(ElasticFixture.WEB, "w3").predecessor())
+                .as("while its agent restarts")
+                .isEqualTo("10.0.0.2");
+        web.restore("w2");
         web.pass(30);
         assertThat(on(ElasticFixture.WEB, "w3").predecessor()).isEmpty();
+    }
+
+    @Test
+    void aHolderKeepsTheAddressUntilEverySuccessorKnowsOfTheHandover() {
+        change(listener -> listener.put("floatingAddress", ADDRESS));
+        web.bench.seed.change(
+                Type.NODE, "w2", spec -> Json.read(Json.tree(spec).put("publicAddress", "10.0.0.2"), NodeSpec.class));
+        web.holders.add("w2");
+        web.pass(2);
+        web.unaware.add("w1");
+
+        drain("w2");
+        web.pass(10);
+        assertThat(on(ElasticFixture.WEB, "w2").drain()).isEmpty();
+
+        web.unaware.clear();
+        web.pass(2);
+        assertThat(on(ElasticFixture.WEB, "w2").isIn(Phase.WITHDRAWN)).isTrue();
     }
 
     @Test

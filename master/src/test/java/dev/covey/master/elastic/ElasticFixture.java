@@ -36,6 +36,7 @@ import dev.covey.model.LaunchSettings;
 import dev.covey.model.NodeRole;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
+import dev.covey.model.PlannedAbsence;
 import dev.covey.model.ReportedState;
 import dev.covey.model.Resource;
 import dev.covey.model.ScalingPolicy;
@@ -118,6 +119,9 @@ public final class ElasticFixture {
     /** Workers that hold the floating address. */
     final Set<String> holders = new HashSet<>();
 
+    /** The workers whose agents have not received the newest assignment of their floating address. */
+    final Set<String> unaware = new HashSet<>();
+
     /** What load balancers quote for an instance that is down. */
     String failedCheck = "";
 
@@ -185,6 +189,22 @@ public final class ElasticFixture {
         lost.add(worker);
         bench.seed.status(
                 Kind.NODE, worker, new NodeStatus(NodeStatus.State.LOST, bench.clock.instant(), "", "1", List.of()));
+    }
+
+    /** A worker announces that its agent restarts. Its instances and load balancers keep serving. */
+    void restartAgent(String worker) {
+        lost.add(worker);
+        agentless.add(worker);
+        bench.seed.status(
+                Kind.NODE,
+                worker,
+                new NodeStatus(
+                        NodeStatus.State.RESTARTING,
+                        bench.clock.instant(),
+                        "",
+                        "1",
+                        List.of(),
+                        Optional.of(PlannedAbsence.AGENT_RESTART)));
     }
 
     /** A lost worker is heard from again. */
@@ -319,7 +339,11 @@ public final class ElasticFixture {
                                 failedChecks(members),
                                 balancer.spec().ports(),
                                 Optional.of(new ObservedBalancer.Floating(
-                                        holders.contains(balancer.spec().node()), "")))
+                                        holders.contains(balancer.spec().node()),
+                                        "",
+                                        !balancer.spec().predecessor().isEmpty()
+                                                && !unaware.contains(
+                                                        balancer.spec().node()))))
                         .put(balancer.id()));
             }
         }

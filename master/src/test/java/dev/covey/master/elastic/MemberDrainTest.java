@@ -97,6 +97,42 @@ final class MemberDrainTest {
         assertThat(isInterruptedWithin(awaitDrain(), 36)).isTrue();
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"DELETE", "STOP", "RESTART", "SNAPSHOT", "SCALE_IN", "ROLLOUT", "ROLLOUT_IN_PLACE"})
+    void aDrainWaitsForALoadBalancerWhoseAgentRestarts(Interruption way) {
+        String worker =
+                web.bench.resources().list(Type.LOAD_BALANCER).getLast().spec().node();
+        web.restartAgent(worker);
+        begin(way);
+        web.busy.clear();
+        String member = awaitDrain();
+
+        web.pass(60, () -> assertThat(isInterrupted(member)).isFalse());
+        web.busy.add(member);
+        web.restore(worker);
+        web.pass(15, () -> assertThat(isInterrupted(member)).isFalse());
+
+        web.busy.clear();
+        assertThat(isInterruptedWithin(member, 3)).isTrue();
+    }
+
+    @Test
+    void theLastReportOfARestartingWorkerHidesNoFailure() {
+        web.restartAgent(
+                web.bench.resources().list(Type.LOAD_BALANCER).getLast().spec().node());
+        web.hanging.add(members.getFirst());
+        web.pass(2);
+        assertThat(web.state().takesConnections(members.getFirst())).isFalse();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"DELETE", "STOP", "RESTART", "SNAPSHOT"})
+    void theClustersNameStopsLeadingToAMemberThatIsDrained(Interruption way) {
+        begin(way);
+        String member = awaitDrain();
+        assertThat(web.state().takesConnections(member)).isFalse();
+    }
+
     @Test
     void membersThatAreRestartedTogetherTakeTurnsAndReturnToService() {
         web.startupSeconds = 4;

@@ -119,7 +119,10 @@ public record ElasticState(
     /** Returns whether an instance is healthy and not draining. */
     public boolean takesConnections(String instance) {
         Seen last = seen.get(instance);
-        return last != null && last.presence() == Presence.HEALTHY && !leaving.containsKey(instance);
+        return last != null
+                && last.presence() == Presence.HEALTHY
+                && !leaving.containsKey(instance)
+                && !drains.suspended().containsKey(instance);
     }
 
     /** The change that writes it. */

@@ -31,8 +31,9 @@ public record ObservedBalancer(
      * The worker's part in a floating address.
      *
      * @param problem why it cannot hold the address; empty if it can
+     * @param knowsPredecessor whether it can take the address from a draining worker without resetting its connections
      */
-    public record Floating(boolean held, String problem) {}
+    public record Floating(boolean held, String problem, boolean knowsPredecessor) {}
 
     /** An instance's health as a load balancer reports it. */
     public enum Health {

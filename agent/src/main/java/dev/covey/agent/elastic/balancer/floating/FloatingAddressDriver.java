@@ -85,7 +85,8 @@ public final class FloatingAddressDriver {
     }
 
     private static FloatingAddressStatus claim(Held held, AddressClaim claim) {
-        FloatingAddressStatus.Builder status = FloatingAddressStatus.newBuilder();
+        FloatingAddressStatus.Builder status = FloatingAddressStatus.newBuilder()
+                .setKnowsPredecessor(!claim.predecessor().isEmpty());
         try {
             AddressSubnet subnet = AddressSubnet.of(held.address());
             held.handover().apply(subnet, claim);

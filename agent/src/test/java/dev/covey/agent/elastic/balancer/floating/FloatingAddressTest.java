@@ -96,6 +96,7 @@ final class FloatingAddressTest {
         try (Socket old = connect(BOUND)) {
             assertThat(post(old)).startsWith(OK);
             second.assign(balancer(floating().setPredecessor(first.address)));
+            until(() -> second.status().orElseThrow().getFloating().getKnowsPredecessor());
             first.assign(balancer(floating().setWithdrawn(true)));
             until(() -> {
                 assertThat(post(old)).startsWith(OK);
