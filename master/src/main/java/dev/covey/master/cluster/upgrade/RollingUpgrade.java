@@ -122,6 +122,16 @@ final class RollingUpgrade {
         }
     }
 
+    /** A voter whose machine shuts down stays reachable while its singletons move away. */
+    private boolean isAnotherVoterLeaving(QuorumView view, String node) {
+        return view.member(node).filter(QuorumMember::votes).isPresent()
+                && view.voters().stream()
+                        .filter(voter -> !voter.node().equals(node))
+                        .flatMap(voter ->
+                                context.resources().get(Type.NODE, voter.node()).flatMap(Resource::status).stream())
+                        .anyMatch(NodeStatus::stopsMachine);
+    }
+
     private void restart(Step step) throws InterruptedException {
         QuorumMembership quorum = job.quorum();
         await(
@@ -129,7 +139,8 @@ final class RollingUpgrade {
                 "be able to restart without losing quorum",
                 QUORUM_TIMEOUT,
                 () -> Optional.of(quorum.view())
-                        .filter(view -> !view.changing() && UpgradePlanner.mayRestart(view, step.node())));
+                        .filter(view -> !view.changing() && UpgradePlanner.mayRestart(view, step.node()))
+                        .filter(view -> !isAnotherVoterLeaving(view, step.node())));
         CommandPreconditions.unlocked(context.resources());
         if (step.node().equals(quorum.view().self())) {
             handOver(step);
