@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -20,16 +21,22 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three masters and two workers go to a later build of this checkout and back, first together and then node by node,
- * while clients write, download through the VPN and send HTTP requests.
+ * Three masters and two workers go to a later build of this checkout and back, while clients write, download through
+ * the VPN and send HTTP requests.
  */
 @Tag("acceptance")
-@Tag("long")
 final class UpgradeUnderLoadTest {
     @Test
     void anUpgradeUnderLoadLosesNothingAndDropsNoConnection(@TempDir Path folder) {
         TestMachines.needPodman();
-        TestMachines.play(machines -> new Run(machines, folder).play());
+        TestMachines.play(machines -> new Run(machines, folder).play(Run::allNodes));
+    }
+
+    @Test
+    @Tag("long")
+    void soDoesAnUpgradeOfEachNodeByHand(@TempDir Path folder) {
+        TestMachines.needPodman();
+        TestMachines.play(machines -> new Run(machines, folder).play(Run::nodeByNode));
     }
 
     private static final class Run {
@@ -55,7 +62,7 @@ final class UpgradeUnderLoadTest {
             nodes = Stream.concat(masters.stream(), cluster.workers.stream()).toList();
         }
 
-        void play() {
+        void play(BiConsumer<Run, CountingWriter> upgradeAndBack) {
             start();
             CountingWriter writer =
                     new CountingWriter(masters, machines.value(master, "token create writer --role admin"));
@@ -68,18 +75,24 @@ final class UpgradeUnderLoadTest {
             try (TaskRunner tasks = new TaskRunner("writer")) {
                 var _ = tasks.every(Duration.ofMillis(200), writer::step);
                 step("0.1.0", writer, () -> {});
-                cluster.workers.forEach(worker -> worker.run("rm -r /srv/covey-*"));
-                step("0.2.0", writer, () -> lab.runDocumented(master, "--plan"));
-                step("0.1.0", writer, () -> lab.runDocumented(master, "upgrade --back"));
-                cluster.workers.forEach(lab::offerReleases);
-                step("0.2.0", writer, () -> eachNode("upgrade local --from"));
-                step("0.1.0", writer, () -> eachNode("upgrade local --back"));
+                upgradeAndBack.accept(this, writer);
             }
             assertThat(daemons()).as("the daemons' process ids").isEqualTo(daemons);
             verify(traffic);
             lab.install(cluster.client, lab.release("0.0.9", ""));
             assertThat(lab.refused(cluster.client, "covey join " + machines.value(master, "join-info --role worker")))
                     .contains("feature level 1");
+        }
+
+        private void allNodes(CountingWriter writer) {
+            cluster.workers.forEach(worker -> worker.run("rm -r /srv/covey-*"));
+            step("0.2.0", writer, () -> lab.runDocumented(master, "--plan"));
+            step("0.1.0", writer, () -> lab.runDocumented(master, "upgrade --back"));
+        }
+
+        private void nodeByNode(CountingWriter writer) {
+            step("0.2.0", writer, () -> eachNode("upgrade local --from"));
+            step("0.1.0", writer, () -> eachNode("upgrade local --back"));
         }
 
         private void start() {
