@@ -18,6 +18,9 @@ import tools.jackson.databind.JsonNode;
 public final class TrafficLab {
     private static final Duration SHORT = Duration.ofSeconds(20);
 
+    /** An edit that takes Xray's only profile out of the subscription's list. */
+    private static final String FIRST_PROFILE = "s/^\\[//; s/]$//";
+
     /** The slow page names its worker before it waits, so that a failure can be attributed. */
     private static final String IMAGES = """
             cd /root/image && mkdir -p www/cgi-bin
@@ -26,7 +29,10 @@ public final class TrafficLab {
             echo; echo "on <$COVEY_HOST>"; sleep 4; echo done
             END
             chmod +x www/cgi-bin/slow
-            for each in blue green; do echo $each done >www/version; tar -cf /root/$each.tar .; done
+            for each in blue green; do
+                echo $each done >www/version
+                tar --sort=name --mtime=@0 -cf /root/$each.tar .
+            done
             """;
 
     final List<LabHost> workers;
@@ -63,7 +69,7 @@ public final class TrafficLab {
         covey("cluster update web --min-ready 2 --max-client-connections 100");
     }
 
-    /** Imports the site's two versions, "blue" and "green". */
+    /** Imports the site's two versions, "blue" and "green". Their digests are the same each time. */
     public void importImages() {
         LabHost host = master.get();
         PodmanSetup.image(host, "/root/web.tar");
@@ -75,8 +81,23 @@ public final class TrafficLab {
     /** Connects sing-box to the first of these VPN servers, and Xray to the last. */
     public void startApps(List<LabHost> servers) {
         // The latency test of sing-box would add bytes that the web server never sees.
-        startApp("sing-box", "COVEY_SING_BOX", servers.getFirst().name(), "s/urltest/selector/", 2080);
-        startApp("xray", "COVEY_XRAY", servers.getLast().name(), "s/^\\[//; s/]$//", 10808);
+        startApp("sing-box", "sing-box", servers.getFirst().name(), "s/urltest/selector/");
+        awaitConnection("sing-box", 2080, "/1");
+        startApp("xray", "xray", servers.getLast().name(), FIRST_PROFILE);
+        awaitConnection("xray", 10808, "/1");
+    }
+
+    /**
+     * Connects another Xray for a new user. Its traffic goes to a web server of its own, so {@link #bytesServed} and
+     * {@link #bytesCounted} both leave it out.
+     *
+     * @return a shell command for the client's host that downloads that many bytes
+     */
+    public String startSeparateApp(String user, LabHost server, int bytes) {
+        internet.run("mkdir -p /root/www && head -c %d /dev/zero >/root/www/file".formatted(bytes));
+        internet.start("httpd", "busybox httpd -f -p 8081 -h /root/www");
+        startApp("xray", user, server.name(), FIRST_PROFILE + "; s/\"port\": *1080/\"port\":1081/g");
+        return awaitConnection(user, 10818, ":8081/file");
     }
 
     /** Lets a worker reach the internet and run containers. */
@@ -85,19 +106,21 @@ public final class TrafficLab {
         PodmanSetup.prepare(worker);
     }
 
-    private void startApp(String app, String variable, String route, String edit, int socks) {
-        covey("user create %s --route %s --limit 1000GB".formatted(app, route));
-        String fetch = "curl -fsk '%s?format=%s' | sed '%s' | tee /root/%2$s.json"
-                .formatted(machines.value(master.get(), "user link " + app), app, edit);
-        until(app + " has a server", () -> client.run(fetch).contains("vless"));
-        client.start(app, "%s run -c /root/%s.json".formatted(TestMachines.program(app, variable), app));
-        until(
-                app + " connects",
-                () -> client.exitOf(
-                                Duration.ofMinutes(1),
-                                "curl -fs -o /dev/null --socks5 127.0.0.1:%d http://%s/1"
-                                        .formatted(socks, TrafficClient.WEB_SERVER))
-                        == 0);
+    private void startApp(String app, String user, String route, String edit) {
+        covey("user create %s --route %s --limit 1000GB".formatted(user, route));
+        String fetch = "curl -fsk '%s?format=%s' | sed '%s' | tee /root/%s.json"
+                .formatted(machines.value(master.get(), "user link " + user), app, edit, user);
+        until(user + " has a server", () -> client.run(fetch).contains("vless"));
+        String program = TestMachines.program(app, app.equals("xray") ? "COVEY_XRAY" : "COVEY_SING_BOX");
+        client.start(user, "%s run -c /root/%s.json".formatted(program, user));
+    }
+
+    /** Waits until a download through an app succeeds, and returns its command. */
+    private String awaitConnection(String user, int socks, String portAndPath) {
+        String download = "curl -fs -o /dev/null --socks5 127.0.0.1:%d http://%s%s"
+                .formatted(socks, TrafficClient.WEB_SERVER, portAndPath);
+        until(user + " connects", () -> client.exitOf(Duration.ofMinutes(1), download) == 0);
+        return download;
     }
 
     /** Gives the elastic cluster a floating address, and makes the clients use it alone. */

@@ -43,7 +43,7 @@ final class ChaosCluster {
     private static final double LOSS = 0.0005;
 
     private static final Map<String, String> ZONES = Map.of("m1", "a", "w1", "a", "m2", "b", "w2", "b", "m3", "c");
-    private static final Map<String, Integer> DELAY_MILLIS = Map.of("a", 0, "b", 20, "c", 40);
+    private static final Map<String, Integer> DELAY_MILLIS = Map.of("a", 0, "b", 43, "c", 47);
 
     final ChaosClock clock = ChaosClock.start();
     final TestMachines machines;

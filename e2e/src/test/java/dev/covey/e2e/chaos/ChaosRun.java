@@ -34,6 +34,7 @@ final class ChaosRun {
         this.cluster = cluster;
         workloads = List.of(
                 new TrafficWorkload(cluster),
+                new DataLimitWorkload(cluster),
                 new SingletonWorkload(cluster),
                 new VirtualMachineWorkload(cluster),
                 new ApiWorkload(cluster),
@@ -51,7 +52,9 @@ final class ChaosRun {
         recover();
         // A cluster that has never worked would only repeat its first findings.
         boolean started = failures.isEmpty();
-        while (started) {
+        int roundsWithoutRecovery = 0;
+        // The same holds for one that stays broken.
+        while (started && roundsWithoutRecovery < 2) {
             Optional<List<ScheduledStep>> round = rounds.get();
             if (round.isEmpty()) {
                 break;
@@ -60,6 +63,7 @@ final class ChaosRun {
             attempt("schedule", () -> playRound(round.get()));
             cluster.disturbed.clear();
             recover();
+            roundsWithoutRecovery = broken.isEmpty() ? 0 : roundsWithoutRecovery + 1;
         }
         ticking = false;
         tickers.forEach(ChaosRun::join);

@@ -86,8 +86,7 @@ final class FaultSteps {
         LabHost master = step.target();
         master.reboot();
         step.attempt(() -> master.run("""
-                file=$(find /var/lib/covey/store -name db | grep .) &&
-                dd if=/dev/zero of=$file bs=4096 count=64 conv=notrunc,fsync
+                dd if=/dev/zero of=/var/lib/covey/store/etcd/member/snap/db bs=4096 count=64 conv=nocreat,notrunc,fsync
                 """));
         step.cluster.startSystem(master);
     }

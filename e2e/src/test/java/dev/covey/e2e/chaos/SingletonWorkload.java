@@ -42,7 +42,7 @@ final class SingletonWorkload implements ChaosWorkload {
             done
             exit 1
             END
-            chmod +x bin/ledger && tar -cf /root/ledger.tar .
+            chmod +x bin/ledger && tar --sort=name --mtime=@0 -cf /root/ledger.tar .
             """;
 
     private final ChaosCluster cluster;

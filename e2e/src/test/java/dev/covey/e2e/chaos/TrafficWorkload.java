@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Twelve clients of a site behind a floating address, and two VPN apps whose users have data limits. */
 final class TrafficWorkload implements ChaosWorkload {
-    private static final String VPN_SERVER = "w1";
+    static final String VPN_SERVER = "w1";
 
     /** For each cut connection: what was under way, and what the server had not read from its counters yet. */
     private static final long BYTES_PER_CUT = 1_000_000;
