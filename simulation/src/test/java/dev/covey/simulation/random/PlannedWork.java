@@ -25,6 +25,8 @@ final class PlannedWork {
     private static final Duration SETTLE = Duration.ofSeconds(15);
     private static final Pattern SUGGESTED_WORKER = Pattern.compile("--from (\\w+)");
 
+    private static final Pattern SUGGESTED_RECOVERY = Pattern.compile("instance recover (\\S+) --from (\\w+)");
+
     private final ClusterSimulation simulation;
     private final SeededRandom random;
     private final Consumer<Duration> pass;
@@ -61,7 +63,7 @@ final class PlannedWork {
         return breaches;
     }
 
-    /** Restores a backup that the volume may have outgrown, and follows the advice of an alarm. */
+    /** Restores a backup that the volume may have outgrown, and follows the advice of the alarms. */
     List<String> restore(RandomFaults faults) {
         int began = say("back up");
         simulation.rescue().save();
@@ -92,6 +94,10 @@ final class PlannedWork {
                 .matcher(volume().why())
                 .results()
                 .forEach(advice -> ask("volume recover %s from %s".formatted(VOLUME, advice.group(1))));
+        SafetyInvariants.newest(simulation).list(Type.INSTANCE).stream()
+                .flatMap(instance -> instance.status().stream())
+                .flatMap(status -> SUGGESTED_RECOVERY.matcher(status.why()).results())
+                .forEach(advice -> ask("instance recover %s from %s".formatted(advice.group(1), advice.group(2))));
         pass.accept(Duration.ofMinutes(1));
         return check(began);
     }
