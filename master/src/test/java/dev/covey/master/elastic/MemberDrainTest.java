@@ -117,6 +117,23 @@ final class MemberDrainTest {
     }
 
     @Test
+    void aMemberThatIsDrainedOnASilentWorkerStaysThereWhileThatWorkerMayUseIt() {
+        String member = members.getFirst();
+        String worker = instance(member).orElseThrow().status().orElseThrow().node();
+        web.agentless.add(worker);
+        web.lose(worker);
+        web.run(new DeleteInstance(member));
+
+        web.pass(
+                60,
+                () -> assertThat(instance(member).flatMap(Resource::status).map(InstanceStatus::node))
+                        .contains(worker));
+
+        web.restore(worker);
+        assertThat(isInterruptedWithin(member, 3)).isTrue();
+    }
+
+    @Test
     void theLastReportOfARestartingWorkerHidesNoFailure() {
         web.restartAgent(
                 web.bench.resources().list(Type.LOAD_BALANCER).getLast().spec().node());

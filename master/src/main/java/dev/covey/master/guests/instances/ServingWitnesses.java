@@ -43,8 +43,9 @@ record ServingWitnesses(Resources resources, WorkerSilenceTracker silence) {
                         .isPresent();
     }
 
+    /** One that is being drained is not started elsewhere either. Its own worker may still send it requests. */
     private boolean passesChecks(String cluster, String instance) {
-        return checks(cluster, instance).anyMatch(ObservedBalancer.Health.UP::equals);
+        return checks(cluster, instance).anyMatch(health -> health != ObservedBalancer.Health.DOWN);
     }
 
     private Stream<ObservedBalancer.Health> checks(String cluster, String instance) {
