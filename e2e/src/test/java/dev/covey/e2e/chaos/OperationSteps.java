@@ -123,8 +123,8 @@ final class OperationSteps {
 
     static void drain(ChaosCluster cluster, LabHost worker) {
         cluster.covey("node drain " + worker.name());
-        // A migration that a fault has failed is tried again after five minutes.
-        cluster.await(worker.name() + " is drained", Duration.ofMinutes(8), () -> {
+        // A migration that a fault has failed is tried again after a growing pause.
+        cluster.await(worker.name() + " is drained", Duration.ofMinutes(5), () -> {
             assertThat(cluster.list("instances"))
                     .filteredOn(each -> each.at("/status/nodeName").asString("").equals(worker.name()))
                     .extracting(each -> each.path("name").asString())

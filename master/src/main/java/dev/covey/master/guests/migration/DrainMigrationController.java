@@ -27,7 +27,6 @@ import java.util.stream.Stream;
  */
 public final class DrainMigrationController implements Controller {
 
-    private static final Duration RETRY_AFTER = Duration.ofMinutes(5);
     private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(15);
     private static final Duration EVACUATION_RECHECK_INTERVAL = Duration.ofSeconds(1);
 
@@ -89,8 +88,7 @@ public final class DrainMigrationController implements Controller {
         }
         // In a drain, one that fits nowhere gets an operation too, whose failure tells the administrator why.
         return leaving.stream()
-                .filter(instance ->
-                        !moves.hasFailedSince(instance, context.time().minus(RETRY_AFTER)))
+                .filter(instance -> !moves.hasFailedRecently(instance, context.time()))
                 .findFirst()
                 .map(instance -> ReconcilePlan.of(
                         new DueOperation(

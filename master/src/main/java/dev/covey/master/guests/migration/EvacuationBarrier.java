@@ -40,7 +40,7 @@ public record EvacuationBarrier(DispatchContext context) implements DispatchFeat
         Resources resources = moves.resources();
         Instant now = context.dependencies().time().now();
         return Stream.concat(
-                        moves.leaving().stream().filter(instance -> !moves.hasFailedSince(instance, now)),
+                        moves.leaving().stream().filter(instance -> !moves.hasFailedRecently(instance, now)),
                         resources.list(Type.WORKER_INSTANCE).stream()
                                 .filter(instance -> InstanceMigration.active(resources.view(), instance.id())
                                         .filter(migration -> migration.phase() != InstanceMigration.Phase.COPYING)

@@ -16,6 +16,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.WorkerInstanceSpec;
 import dev.covey.runtime.resource.Resources;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -27,6 +28,14 @@ import java.util.stream.Stream;
  * migrations are over. Used for one pass, by one thread.
  */
 record PlannedMoves(Resources resources, Resource<NodeSpec, NodeStatus> node) {
+
+    /** Short, because the usual cause is brief too, such as the restart of the target's agent. */
+    private static final Duration FIRST_PAUSE = Duration.ofSeconds(20);
+
+    /** The longest pause is then a little over five minutes. */
+    private static final int MAX_DOUBLINGS = 4;
+
+    private static final Duration FAILURES_COUNT_FOR = Duration.ofHours(1);
 
     /** Returns whether a node is drained or in maintenance. */
     static boolean isDrained(Resource<NodeSpec, NodeStatus> node) {
@@ -67,7 +76,7 @@ record PlannedMoves(Resources resources, Resource<NodeSpec, NodeStatus> node) {
             return false;
         }
         if (isDrained(node)) {
-            // A failed attempt is repeated only after minutes, so one that is just starting is left for the next pass.
+            // A failed attempt is repeated only after a pause, so one that is just starting is left for the next pass.
             boolean starting = instance.status().orElseThrow().state() == InstanceStatus.State.PENDING;
             return !starting
                     && (singleton || (hasVolumes && spec.options().machine().isPresent()));
@@ -103,22 +112,23 @@ record PlannedMoves(Resources resources, Resource<NodeSpec, NodeStatus> node) {
     }
 
     /**
-     * Returns whether an automatic migration of the instance has failed since a time. During a shutdown only that
-     * shutdown's attempt counts, because there will be no later one.
+     * Returns whether an automatic migration of the instance has failed too recently to be repeated. The pause doubles
+     * with each failure. During a shutdown only that shutdown's attempt counts, because there will be no later one.
      */
-    boolean hasFailedSince(Resource<?, ?> instance, Instant time) {
-        Instant since = isEvacuating() ? node.status().orElseThrow().since() : time;
-        return operations(instance)
+    boolean hasFailedRecently(Resource<?, ?> instance, Instant now) {
+        List<Instant> failures = operations(instance)
                 .filter(operation -> parameters(operation).node().isEmpty()) // it names no target
-                .anyMatch(operation -> operation
-                        .status()
+                .flatMap(operation -> operation.status().stream()
                         .filter(status -> status.state().ended() && status.state() != OperationStatus.State.SUCCEEDED)
                         .map(status -> status.stages().stream()
                                 .flatMap(stage -> stage.endedAt().stream())
                                 .max(Comparator.naturalOrder())
-                                .orElse(operation.meta().createdAt()))
-                        .filter(ended -> !ended.isBefore(since))
-                        .isPresent());
+                                .orElse(operation.meta().createdAt())))
+                .filter(ended -> ended.isAfter(now.minus(FAILURES_COUNT_FOR)))
+                .toList();
+        Duration pause = FIRST_PAUSE.multipliedBy(1L << Math.clamp(failures.size() - 1L, 0, MAX_DOUBLINGS));
+        Instant since = isEvacuating() ? node.status().orElseThrow().since() : now.minus(pause);
+        return failures.stream().anyMatch(ended -> !ended.isBefore(since));
     }
 
     private Stream<Resource<OperationSpec, OperationStatus>> operations(Resource<?, ?> instance) {

@@ -45,6 +45,7 @@ import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -447,6 +448,24 @@ final class GuestPlacementTest {
                 .node()
                 .equals("a");
         assertThat(kind.outcomes().drain()).contains(migrates ? "Migrates" : stays ? "Stays" : "with a new disk");
+    }
+
+    @Test
+    void aDrainRepeatsAFailedMigrationSoonAndThenLessOften() {
+        createAs(InstanceWorkload.KEEP_MACHINE);
+        drain("a");
+        var failed = new OperationStatus(OperationStatus.State.FAILED, 1, List.of(), List.of(), "");
+        List<Integer> attempts = new ArrayList<>();
+        for (int seconds = 1; seconds <= 600; seconds++) {
+            engine.pass(Duration.ofSeconds(1));
+            resources().list(Type.OPERATION).stream()
+                    .filter(operation -> operation.status().isEmpty())
+                    .forEach(operation -> engine.seed.status(Kind.OPERATION, operation.id(), failed));
+            if (seconds == 45 || seconds == 600) {
+                attempts.add(resources().list(Type.OPERATION).size());
+            }
+        }
+        assertThat(attempts).containsExactly(2, 5);
     }
 
     @Test
