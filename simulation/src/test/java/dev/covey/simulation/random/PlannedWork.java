@@ -138,6 +138,8 @@ final class PlannedWork {
         simulation.chronicle().lines().stream()
                 .skip(since)
                 .filter(line -> Stream.of(forbidden).anyMatch(line::contains))
+                // The story's earlier faults may have left cluster time ahead. Each new active master says so.
+                .filter(line -> !line.contains("clock is behind cluster time"))
                 .forEach(line -> breaches.add("during planned work: " + line));
         return breaches;
     }
