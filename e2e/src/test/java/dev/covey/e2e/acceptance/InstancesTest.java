@@ -385,9 +385,9 @@ final class InstancesTest {
             // As after a restore.
             master.run("rm /var/lib/covey/images/"
                     + TestMachines.asked(master, "images/pulled").path("digest").asString());
-            until("the status names it", () -> machines.tried(master, "status").contains("other workers: 'pulled'"));
+            until("the master warns of it", () -> machines.tried(master, "nodes").contains("other workers: 'pulled'"));
             machines.covey(master, pull + login);
-            until("the warning ends", () -> !machines.tried(master, "status").contains("'pulled'"));
+            until("the warning ends", () -> !machines.tried(master, "nodes").contains("'pulled'"));
             assertThat(one.run("podman images")).as("nothing is left").doesNotContain("5000");
         }
 
