@@ -385,7 +385,9 @@ final class InstancesTest {
             // As after a restore.
             master.run("rm /var/lib/covey/images/"
                     + TestMachines.asked(master, "images/pulled").path("digest").asString());
-            until("the master warns of it", () -> machines.tried(master, "nodes").contains("other workers: 'pulled'"));
+            until(
+                    "the master warns of it",
+                    () -> machines.tried(master, "nodes").contains("other workers: 'pulled'"));
             machines.covey(master, pull + login);
             until("the warning ends", () -> !machines.tried(master, "nodes").contains("'pulled'"));
             assertThat(one.run("podman images")).as("nothing is left").doesNotContain("5000");
