@@ -30,7 +30,7 @@ export default function UnblockInstance(props: { item: Instance; onClose(): void
         onChange={setFrom}
         error={fieldError(action.problem, "from")}
       />
-      <p>On {item.status.nodeName} it starts with a new disk. No disk is deleted.</p>
+      <p>If it leaves {item.status.nodeName}, an outdated copy of its disk there is deleted.</p>
     </FormDialog>
   );
 }

@@ -230,7 +230,9 @@ public final class InstanceCommands {
 
     @Command(
             name = "recover",
-            description = {"Chooses a blocked instance's worker after a restore of the cluster.", "No disk is deleted."
+            description = {
+                "Chooses a blocked instance's worker after a restore of the cluster.",
+                "An outdated copy of its disk on its old worker is deleted."
             })
     void recover(
             @Mixin GlobalOptions globalOptions,

@@ -18,7 +18,7 @@ import dev.covey.runtime.resource.TransactionBuilder;
 
 /**
  * Chooses the worker on which an instance continues after a restore of the cluster: the one that has its disk, or its
- * old one with a new disk. No disk is deleted.
+ * old one with a new disk. If it leaves its old worker, an outdated copy of the disk there is deleted.
  *
  * @param instance id or name
  */
