@@ -1406,7 +1406,9 @@ export interface Instance {
         | "guestPanic"
         | "qemuFailed"
         | "leaseExpired"
-        | "workerShutdown";
+        | "workerShutdown"
+        | "workerCrash"
+        | "secretChanged";
       code: number | null;
       message: string;
     };

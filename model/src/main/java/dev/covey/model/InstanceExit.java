@@ -30,11 +30,18 @@ public record InstanceExit(Instant at, ExitReason reason, Optional<Integer> code
         /** A singleton's worker stopped it, because no master had renewed its lease. */
         LEASE_EXPIRED,
         /** It was shut down because its worker rebooted or powered off. */
-        WORKER_SHUTDOWN
+        WORKER_SHUTDOWN,
+        /** Its worker lost power or crashed while it was running. */
+        WORKER_CRASH,
+        /** Its worker restarted it to give it a secret's new value. */
+        SECRET_CHANGED
     }
 
-    /** Returns whether the instance ended without an error, of its own accord or with its worker. */
+    /** Returns whether the instance ended without an error, of its own accord or by a planned stop. */
     public boolean endedCleanly() {
-        return reason == ExitReason.POWERED_OFF || reason == ExitReason.WORKER_SHUTDOWN || code.equals(Optional.of(0));
+        return reason == ExitReason.POWERED_OFF
+                || reason == ExitReason.WORKER_SHUTDOWN
+                || reason == ExitReason.SECRET_CHANGED
+                || code.equals(Optional.of(0));
     }
 }

@@ -36,7 +36,10 @@ final class StatusChecker {
                         || (entry.kind().isFault() && event.text().contains("'" + entry.node() + "'")));
             case "volume_failover" -> steps.anyMatch(entry -> entry.kind().isFault() && !entry.master());
             // No guest of this test exits cleanly by itself.
-            case "instance_exited" -> !event.text().contains("It exited (exit code 0)");
+            case "instance_exited" ->
+                event.text().contains("as in a power cut")
+                        ? timeline.during(0, event.time()).anyMatch(entry -> entry.is(StepKind.POWER_CUT))
+                        : !event.text().contains("It exited (exit code 0)");
             default ->
                 !event.severity().equals("alarm")
                         || steps.anyMatch(entry -> entry.kind().isFault() || entry.is(StepKind.REMOVAL));

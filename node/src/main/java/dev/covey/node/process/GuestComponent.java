@@ -17,6 +17,7 @@ import dev.covey.agent.guests.instances.InstanceTasks;
 import dev.covey.agent.guests.instances.MachineConsoles;
 import dev.covey.agent.guests.instances.NodeTask;
 import dev.covey.agent.guests.instances.RestartRequests;
+import dev.covey.agent.guests.instances.RunRecords;
 import dev.covey.agent.guests.instances.UnassignedGrace;
 import dev.covey.agent.guests.migration.MigrationEngine;
 import dev.covey.agent.guests.migration.MigrationReceiver;
@@ -94,7 +95,8 @@ final class GuestComponent implements AutoCloseable {
         this.desired = desired;
         this.report = report;
         engines = GuestEngines.of(context.directory(), context.node(), context.clock(), context.ids(), context.tasks());
-        exits = new ExitInspector(new OomKillLog(context.clock()), time::millis);
+        var runs = new RunRecords(memory("instance-runs"), RunRecords.currentBoot());
+        exits = new ExitInspector(new OomKillLog(context.clock()), runs, time::millis);
         marks = new InstanceMarks(memory("instance-marks"));
         sampler = new InstanceLoadSampler(new ControlGroups(Path.of("/sys/fs/cgroup")), context.clock());
         transfers = new TransferClient(node -> tls(ExpectedPeer.node(node)), context.clock());
@@ -139,6 +141,7 @@ final class GuestComponent implements AutoCloseable {
                         desired,
                         this::migrationEngine,
                         marks,
+                        exits.runs(),
                         engines.volumes(),
                         transfers,
                         context.tasks(),
@@ -216,6 +219,7 @@ final class GuestComponent implements AutoCloseable {
                         desired,
                         one -> one.hasMachine() ? engines.qemu() : engines.docker(),
                         marks,
+                        exits.runs(),
                         context.tasks(),
                         context.clock())
                 .run();

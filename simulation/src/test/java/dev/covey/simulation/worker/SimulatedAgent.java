@@ -8,6 +8,7 @@ import dev.covey.agent.guests.instances.InstanceLoadSampler;
 import dev.covey.agent.guests.instances.InstanceMarks;
 import dev.covey.agent.guests.instances.InstanceReconciler;
 import dev.covey.agent.guests.instances.RestartRequests;
+import dev.covey.agent.guests.instances.RunRecords;
 import dev.covey.agent.guests.instances.UnassignedGrace;
 import dev.covey.agent.guests.watchdog.SingletonLeases;
 import dev.covey.agent.platform.desired.DesiredState;
@@ -62,6 +63,7 @@ public final class SimulatedAgent {
     private final MasterConnector connector;
     private final SingletonLeases leases;
     private final InstanceMarks marks;
+    private final RunRecords runs;
     private final SimulatedVolumeAgent volumes;
     private final DesiredState desired = new DesiredState();
     private final StatusReporter report = new StatusReporter();
@@ -98,6 +100,8 @@ public final class SimulatedAgent {
         HeartbeatMetrics metrics = new HeartbeatMetrics();
         leases = new SingletonLeases(body.clock()::nanos, body.containers());
         marks = new InstanceMarks(body.disk().shelf("instance-marks"));
+        runs = new RunRecords(
+                body.disk().shelf("instance-runs"), body.containers().boot());
         MasterSessionHandler.Dependencies dependencies = new MasterSessionHandler.Dependencies(
                 new MasterSessionHandler.AgentInfo(
                         "0.1.0", body.ids().id(), List::of, metrics::metrics, body.clock(), body.ids()),
@@ -168,7 +172,7 @@ public final class SimulatedAgent {
                         leases,
                         new InstanceLoadSampler(new ControlGroups(Path.of("/nowhere")), body.clock()),
                         new DiskQuotaEnforcer(desired, body.containers()),
-                        new ExitInspector(new OomKillLog(body.clock()), body.clock()::millis),
+                        new ExitInspector(new OomKillLog(body.clock()), runs, body.clock()::millis),
                         marks,
                         new BootSequence(),
                         () -> {},
@@ -250,6 +254,7 @@ public final class SimulatedAgent {
     }
 
     private void shutDownInstances() {
+        body.containers().running().forEach(runs::shutDown);
         body.containers().running().forEach(instance -> body.containers().stop(instance, 0));
         reconcileInstances.run();
         volumes.replicateAll();

@@ -57,6 +57,7 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
     private final Map<String, Long> until = new HashMap<>();
     private final Map<String, InstanceItem> startedWith = new HashMap<>();
     private Duration delay = Duration.ZERO;
+    private int boots;
 
     /** The containers of a machine, of which there are none yet. */
     public SimulatedContainers(
@@ -82,6 +83,11 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
         return volumes;
     }
 
+    /** A word that changes with each boot. */
+    String boot() {
+        return Integer.toString(boots);
+    }
+
     /** The instances that run here now. */
     public Set<String> running() {
         Set<String> running = new TreeSet<>();
@@ -100,6 +106,7 @@ public final class SimulatedContainers implements InstanceEngine, ImageFetcher, 
 
     /** Everything stops; the disks stay. */
     public void losePower() {
+        boots++;
         running().forEach(instance -> tracker.now(machine, instance, false));
         running().forEach(volumes::close);
         containers.replaceAll((_, _) -> false);

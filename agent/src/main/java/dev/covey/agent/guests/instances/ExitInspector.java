@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
  *
  * @param clusterMillis the cluster's time, in milliseconds since the epoch
  */
-public record ExitInspector(OomKillLog oomKills, LongSupplier clusterMillis) {
+public record ExitInspector(OomKillLog oomKills, RunRecords runs, LongSupplier clusterMillis) {
     /** Shells and container engines report a fatal signal as this plus its number. */
     private static final int SIGNALLED = 128;
 

@@ -31,6 +31,7 @@ public record HostShutdown(
         DesiredState desired,
         Function<InstanceItem, InstanceEngine> engines,
         InstanceMarks marks,
+        RunRecords runs,
         TaskRunner tasks,
         Clock clock) {
 
@@ -98,6 +99,7 @@ public record HostShutdown(
                     .filter(InstanceEngine.Container::running)
                     .isPresent()) {
                 LOG.info("shutting down instance {} before this machine", instance.getName());
+                runs.shutDown(instance.getId());
                 engine.stop(instance.getId(), instance.getShutdownSeconds());
             }
         } catch (InstanceException e) {

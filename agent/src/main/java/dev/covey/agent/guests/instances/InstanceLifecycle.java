@@ -1,6 +1,7 @@
 package dev.covey.agent.guests.instances;
 
 import dev.covey.model.InstanceExit;
+import dev.covey.model.InstanceExit.ExitReason;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.ItemStatus;
 import dev.covey.wire.v1.MigrationItem;
@@ -47,6 +48,9 @@ final class InstanceLifecycle {
     /** Whether it is known never to have run here. It has no data, so masters may move it. */
     private boolean neverStarted;
 
+    /** Whether a restored cluster was looking for its disk at the last step. */
+    private boolean wasSought;
+
     private boolean awaitsImage;
     private boolean awaitsPredecessor;
 
@@ -92,15 +96,23 @@ final class InstanceLifecycle {
             return report(one, work.get().state(), work.get().why());
         }
         if (!marks.tryLock(one.getId())) {
-            return migrating(one);
+            return migrating(one, "");
         }
         try {
             Optional<CompletableFuture<String>> restart =
                     dependencies.restarts().take(one.getId());
-            // A restart is the way out if a restored cluster has forgotten the migration.
-            boolean overruled = restart.isPresent() && one.getMigration().getPhase() == MigrationItem.Phase.ENDED;
-            if (marks.isInDoubt(one) && !overruled) {
-                return migrating(one);
+            // A restart or a recovery is the way out if a restored cluster has forgotten the migration.
+            boolean chosen = wasSought && !one.getNeedsExistingDisk();
+            wasSought = one.getNeedsExistingDisk();
+            boolean overruled =
+                    (restart.isPresent() || chosen) && one.getMigration().getPhase() == MigrationItem.Phase.ENDED;
+            if (overruled && marks.isInDoubt(one)) {
+                marks.clear(one.getId());
+            }
+            if (marks.isInDoubt(one)) {
+                boolean forgotten = one.getMigration().getPhase() == MigrationItem.Phase.ENDED;
+                return migrating(
+                        one, forgotten ? "It may have migrated away. To start it from the disk here, restart it." : "");
             }
             if (restart.isEmpty()
                     && !machineIsStopping.getAsBoolean()
@@ -122,14 +134,17 @@ final class InstanceLifecycle {
             dependencies.boot().settled(one, now);
             return failed(one, why);
         } finally {
+            if (!firstStep || started) {
+                dependencies.exits().runs().set(one.getId(), started || fenced);
+            }
             marks.unlock(one.getId());
         }
     }
 
     /** A migration may stop the instance, which is no crash and no change of state. */
-    private ItemStatus migrating(InstanceItem one) {
+    private ItemStatus migrating(InstanceItem one, String why) {
         started = false;
-        return report(one, lastState, "");
+        return report(one, lastState, why);
     }
 
     private ItemStatus advance(
@@ -162,13 +177,7 @@ final class InstanceLifecycle {
         boolean running = container.filter(InstanceEngine.Container::running).isPresent();
         neverStarted &= !running;
         if (firstStep && !running && one.getRunning() && !marks.hasExited(one.getId())) {
-            // It may have ended while no agent ran, or never have started.
-            fenced = container.isPresent() && hasLapsed(one);
-            lastExit = container
-                    .filter(_ -> !fenced)
-                    .map(_ -> dependencies.exits().inspect(one, listed))
-                    .filter(exit -> exit.reason() == InstanceExit.ExitReason.OUT_OF_MEMORY
-                            || exit.code().orElse(0) > 0);
+            noteEndWithoutAgent(one, container);
         }
         firstStep = false;
         if (!one.getRunning() || restart.isPresent()) {
@@ -188,6 +197,23 @@ final class InstanceLifecycle {
             }
         }
         return running ? keepRunning(one, container, neighbours, now) : bringUp(one, container, neighbours, now);
+    }
+
+    private void noteEndWithoutAgent(InstanceItem one, Optional<InstanceEngine.Container> container)
+            throws InstanceException {
+        switch (dependencies.exits().runs().lastRun(one.getId())) {
+            case ENDED -> {}
+            case IN_EARLIER_BOOT ->
+                noteStop(
+                        ExitReason.WORKER_CRASH,
+                        "Its worker went down without stopping it, as in a power cut or a crash");
+            case IN_THIS_BOOT -> {
+                fenced = container.isPresent() && hasLapsed(one);
+                if (!fenced) {
+                    noteExit(one, container);
+                }
+            }
+        }
     }
 
     private static boolean isSwitched(InstanceItem one) {
@@ -212,14 +238,14 @@ final class InstanceLifecycle {
         Optional<String> overQuota = dependencies.disks().enforce(one);
         if (overQuota.isPresent()) {
             int code = current(one).map(InstanceEngine.Container::exitCode).orElse(-1);
-            lastExit =
-                    Optional.of(dependencies.exits().exit(InstanceExit.ExitReason.DISK_QUOTA, code, overQuota.get()));
+            lastExit = Optional.of(dependencies.exits().exit(ExitReason.DISK_QUOTA, code, overQuota.get()));
             throw new InstanceException(lastExit.get().message());
         }
         awaitsImage = one.hasMachine() && !loadImage(one); // a new ISO is inserted at once
         details = engine.update(one);
         if (details.restart()) {
             dependencies.boot().forget(one.getId());
+            noteStop(ExitReason.SECRET_CHANGED, "It was restarted with a secret's new value");
             EngineCall stop = () -> engine.stop(one.getId(), one.getShutdownSeconds());
             return begin(one, ItemStatus.State.ACTIVE, "Restarting with a secret's new value.", stop, neighbours, now);
         }
@@ -234,22 +260,13 @@ final class InstanceLifecycle {
             throws InstanceException {
         details = InstanceEngine.Details.NONE;
         awaitsPredecessor = false;
-        if (machineIsStopping.getAsBoolean() && one.getRunning() && !marks.hasExited(one.getId())) {
-            return stoppedWithMachine(one);
+        boolean goesDown = machineIsStopping.getAsBoolean() && one.getRunning() && !marks.hasExited(one.getId());
+        noteEnd(one, container, goesDown);
+        if (goesDown && !marks.hasExited(one.getId())) {
+            // Nothing starts on a machine that is going down. An instance that has stopped can still migrate.
+            return report(
+                    one, ItemStatus.State.STOPPED, "Its worker is shutting down. It starts again with the worker.");
         }
-        if (fenced || (started && hasLapsed(one))) {
-            // This is no crash, and it starts again whatever its restart policy.
-            fenced = false;
-            lastExit = Optional.of(dependencies
-                    .exits()
-                    .exit(
-                            InstanceExit.ExitReason.LEASE_EXPIRED,
-                            -1,
-                            "Its worker stopped it, because no master had renewed its lease in time"));
-        } else if (started) {
-            noteExit(one, container);
-        }
-        started = false;
         if (marks.hasExited(one.getId()) && restartsOnlyOnRequest(one)) {
             dependencies.boot().settled(one, now);
             return report(
@@ -290,15 +307,29 @@ final class InstanceLifecycle {
         return one.getSingleton() && dependencies.leases().hasLapsed(one.getId());
     }
 
-    /** Nothing starts on a machine that is going down. An instance that has stopped can still migrate. */
-    private ItemStatus stoppedWithMachine(InstanceItem one) {
+    /** Records why an instance that was running no longer is. Throws if it has crashed and is to start again. */
+    private void noteEnd(InstanceItem one, Optional<InstanceEngine.Container> container, boolean goesDown)
+            throws InstanceException {
+        // What was stopped for the shutdown or for a migration is no longer recorded as running.
+        boolean unexpected = started && dependencies.exits().runs().lastRun(one.getId()) != RunRecords.LastRun.ENDED;
         started = false;
-        if (lastState == ItemStatus.State.ACTIVE) {
-            lastExit = Optional.of(dependencies
-                    .exits()
-                    .exit(InstanceExit.ExitReason.WORKER_SHUTDOWN, -1, "It was shut down with its worker"));
+        if (fenced || (unexpected && hasLapsed(one))) {
+            // This is no crash, and it starts again whatever its restart policy.
+            fenced = false;
+            noteStop(
+                    ExitReason.LEASE_EXPIRED, "Its worker stopped it, because no master had renewed its lease in time");
+        } else if (unexpected) {
+            noteExit(one, container);
+            if (!goesDown && !marks.hasExited(one.getId())) {
+                throw new InstanceException(lastExit.orElseThrow().message() + " It is started again.");
+            }
+        } else if (goesDown && lastState == ItemStatus.State.ACTIVE) {
+            noteStop(ExitReason.WORKER_SHUTDOWN, "It was shut down with its worker");
         }
-        return report(one, ItemStatus.State.STOPPED, "Its worker is shutting down. It starts again with the worker.");
+    }
+
+    private void noteStop(ExitReason reason, String what) {
+        lastExit = Optional.of(dependencies.exits().exit(reason, -1, what));
     }
 
     private ItemStatus start(
@@ -351,17 +382,15 @@ final class InstanceLifecycle {
         return one.getRestartPolicy().equals("once");
     }
 
+    /** Records an end that nobody has asked for, and marks the instance if its restart policy leaves it stopped. */
     private void noteExit(InstanceItem one, Optional<InstanceEngine.Container> container) throws InstanceException {
-        started = false;
         InstanceExit exit = dependencies.exits().inspect(one, container);
         lastExit = Optional.of(exit);
         if (runsOnce(one)
                 || one.getRestartPolicy().equals("never")
                 || (exit.endedCleanly() && restartsOnlyOnRequest(one))) {
             marks.set(one, InstanceMarks.Mark.EXITED);
-            return;
         }
-        throw new InstanceException(exit.message() + " It is started again.");
     }
 
     private static boolean restartsOnlyOnRequest(InstanceItem one) {

@@ -261,6 +261,7 @@ public final class InstanceReconciler implements StepLoop.Step {
         for (String instance : history.known()) {
             if (!assigned.contains(instance)) {
                 dependencies.marks().clear(instance);
+                dependencies.exits().runs().set(instance, false);
                 dependencies.boot().forget(instance);
             }
         }

@@ -5,6 +5,7 @@ import dev.covey.agent.guests.instances.InstanceMarks;
 import dev.covey.agent.guests.instances.InstanceReconciler;
 import dev.covey.agent.guests.instances.NodeReplyStream;
 import dev.covey.agent.guests.instances.NodeTask;
+import dev.covey.agent.guests.instances.RunRecords;
 import dev.covey.agent.guests.transfer.TransferClient;
 import dev.covey.agent.guests.volumes.VolumeStore;
 import dev.covey.agent.platform.desired.DesiredState;
@@ -32,6 +33,7 @@ public record MigrationSender(
         DesiredState desired,
         Function<InstanceItem, MigrationEngine> engines,
         InstanceMarks marks,
+        RunRecords runs,
         VolumeStore volumes,
         TransferClient client,
         TaskRunner tasks,
@@ -51,6 +53,7 @@ public record MigrationSender(
                 "The instance is busy on its worker.",
                 () -> Optional.of(id).filter(marks::tryLock));
         try (VolumeStore.Locks _ = volumes.lock(instance.getVolumesList())) {
+            runs.expectEnd(id);
             wake.run();
             send(instance, request.getMigration(), reply);
             return 0;

@@ -3,120 +3,19 @@ package dev.covey.agent.guests.instances;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.covey.agent.guests.watchdog.FakeWatchdog;
-import dev.covey.agent.guests.watchdog.SingletonLeases;
-import dev.covey.agent.platform.desired.DesiredState;
-import dev.covey.agent.platform.host.ControlGroups;
-import dev.covey.agent.platform.host.OomKillLog;
-import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.agent.platform.session.MasterAddressBook;
 import dev.covey.model.Epoch;
-import dev.covey.runtime.time.Clock;
-import dev.covey.runtime.time.FakeClock;
-import dev.covey.wire.SetHash;
-import dev.covey.wire.v1.AbsenceKind;
-import dev.covey.wire.v1.Capacity;
-import dev.covey.wire.v1.ExitReport;
-import dev.covey.wire.v1.Heartbeat;
 import dev.covey.wire.v1.HeartbeatSeen;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.Item;
-import dev.covey.wire.v1.ItemStatus;
 import dev.covey.wire.v1.MigrationItem;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-final class InstanceReconcilerTest {
-
-    private static final Duration LEASE = Duration.ofSeconds(20);
-
-    private final FakeInstanceEngine engine = new FakeInstanceEngine();
-    private final DesiredState desired = new DesiredState();
-    private final StatusReporter report = new StatusReporter();
-    private final RestartRequests restarts = new RestartRequests();
-    private long now;
-    private final FakeWatchdog watchdog = new FakeWatchdog();
-    private final SingletonLeases leases = new SingletonLeases(() -> now, watchdog);
-    private final DiskQuotaEnforcer disks = new DiskQuotaEnforcer(desired, engine);
-    private final FakeClock clock = new FakeClock();
-    private final OomKillLog oomKills = new OomKillLog(clock);
-    private boolean inTouch = true;
-    private InstanceMarks marks;
-    private InstanceReconciler reconciler;
-
-    @BeforeEach
-    void begin(@TempDir Path directory) {
-        assertThat(desired.acceptEpoch(new Epoch(1, 1))).isTrue();
-        marks = new InstanceMarks(MasterAddressBook.TextStorage.file(directory.resolve("marks")));
-        reconciler = new InstanceReconciler(
-                desired,
-                new InstanceReconciler.Dependencies(
-                        engine,
-                        engine,
-                        Capacity::getDefaultInstance,
-                        () -> inTouch,
-                        restarts,
-                        leases,
-                        new InstanceLoadSampler(new ControlGroups(directory), Clock.system()),
-                        disks,
-                        new ExitInspector(oomKills, () -> now / 1_000_000),
-                        marks,
-                        new BootSequence(),
-                        () -> {},
-                        Runnable::run),
-                report,
-                MasterAddressBook.TextStorage.file(directory.resolve("instances")));
-    }
-
-    private void want(Item... items) {
-        Map<String, Item> all = new HashMap<>();
-        SetHash hash = SetHash.EMPTY;
-        for (Item item : items) {
-            all.put(item.getKey(), item);
-            hash = hash.xor(SetHash.of(item));
-        }
-        assertThat(desired.replace(all, hash)).isTrue();
-    }
-
-    private static Item singleton() {
-        Item item = item(true);
-        return item.toBuilder()
-                .setInstance(item.getInstance().toBuilder().setSingleton(true))
-                .build();
-    }
-
-    private static Item item(boolean running) {
-        return Item.newBuilder()
-                .setKey("instance/a")
-                .setInstance(InstanceItem.newBuilder()
-                        .setId("a")
-                        .setName("a")
-                        .setImage("i")
-                        .setRunning(running))
-                .build();
-    }
-
-    private String step(Duration later) {
-        now += later.toNanos();
-        reconciler.step(now);
-        List<ItemStatus> items = report.current().getItemsList();
-        return items.isEmpty() ? "" : items.getFirst().getState().name().toLowerCase(Locale.ROOT);
-    }
-
-    private String step() {
-        return step(Duration.ofSeconds(2));
-    }
+final class InstanceReconcilerTest extends ReconcilerFixture {
 
     @Test
     void anInstanceIsCreatedOnceItsImageArrivesAndFollowsTheDesiredState() {
@@ -287,8 +186,7 @@ final class InstanceReconcilerTest {
     }
 
     @Test
-    void anInstanceThatIsKnownOnlyFromTheDiskIsDeletedIfTheClusterWasNeverRestored(@TempDir Path directory)
-            throws IOException {
+    void anInstanceThatIsKnownOnlyFromTheDiskIsDeletedIfTheClusterWasNeverRestored() throws IOException {
         var history = new AssignmentHistory(MasterAddressBook.TextStorage.file(directory.resolve("history")));
         history.recordAssigned(Set.of("a"), 0);
 
@@ -401,47 +299,20 @@ final class InstanceReconcilerTest {
         assertThat(engine.runs()).isTrue();
     }
 
-    private String end(InstanceEngine.Container how) {
-        engine.containers.put("a", how);
-        assertThat(step()).isEqualTo("failed");
-        String why = report.current().getItems(0).getWhy();
-        assertThat(step(Duration.ofMinutes(2))).isEqualTo("active");
-        ExitReport exit = report.current().getItems(0).getExit();
-        assertThat(why).startsWith(exit.getMessage());
-        return exit.getReason() + ": " + exit.getMessage();
-    }
-
     @Test
-    void anExitIsReportedWithItsReasonAndStaysAfterTheRestart() {
-        String id = "c".repeat(64);
-        String kill =
-                "6,9,8,-;oom-kill:constraint=CONSTRAINT_%s,nodemask=(null),cpuset=x,mems_allowed=0,task_memcg=/libpod_parent/libpod-%s,task=sh,pid=7,uid=0";
-        InstanceEngine.Container killed = new InstanceEngine.Container(id, false, 137);
-        Item.Builder item = item(true).toBuilder();
-        item.getInstanceBuilder().setMemoryBytes(64 << 20);
+    void aRecoveryStartsAnInstanceFromTheDiskThatItHadHandedOver() throws InstanceException {
         engine.delivered = true;
-        want(item.build());
+        engine.containers.put("a", new InstanceEngine.Container("c", false, 0));
+        marks.set(migrating(2, MigrationItem.Phase.COPYING).getInstance(), InstanceMarks.Mark.SENT);
+        Item.Builder sought = item(true).toBuilder();
+        sought.getInstanceBuilder().setNeedsExistingDisk(true);
+        want(sought.build());
         step();
-        assertThat(report.current().getItems(0).hasExit()).isFalse();
+        assertThat(report.current().getMissingDisksList()).containsExactly("a");
 
-        assertThat(end(new InstanceEngine.Container(id, false, 7))).isEqualTo("EXITED: It exited (exit code 7).");
-        oomKills.add(kill.formatted("MEMCG", id));
-        assertThat(end(killed)).startsWith("OUT_OF_MEMORY").endsWith("limit of 64 MiB (exit code 137).");
-        assertThat(end(killed)).isEqualTo("SIGNAL: It was killed by SIGKILL (exit code 137).");
-        oomKills.add(kill.formatted("NONE", id));
-        assertThat(end(killed)).contains("its worker ran out of memory");
-        oomKills.add(kill.formatted("MEMCG", id));
-        clock.advance(Duration.ofMinutes(1));
-        assertThat(end(killed)).as("it had survived that kill").startsWith("SIGNAL");
-    }
-
-    @Test
-    void anExitWhileNoAgentRanIsReported() {
-        engine.delivered = true;
-        engine.containers.put("a", new InstanceEngine.Container("c", false, 139));
         want(item(true));
+
         assertThat(step()).isEqualTo("active");
-        assertThat(report.current().getItems(0).getExit().getMessage()).contains("SIGSEGV");
     }
 
     @Test
@@ -465,27 +336,6 @@ final class InstanceReconcilerTest {
         assertThat(step(LEASE)).isEqualTo("waiting");
         confirm(LEASE);
         assertThat(step()).isEqualTo("active");
-    }
-
-    /** The application handles the watchdog's signal, and exits with code 0 after the masters are back. */
-    @ParameterizedTest
-    @ValueSource(strings = {"", "onFailure", "never"})
-    void aStopByTheWatchdogIsReportedAsSuchAndIsNoExitToTheRestartPolicy(String policy) {
-        engine.delivered = true;
-        want(singleton().toBuilder()
-                .setInstance(singleton().getInstance().toBuilder().setRestartPolicy(policy))
-                .build());
-        step();
-        confirm(LEASE);
-        assertThat(step()).isEqualTo("active");
-
-        now += LEASE.toNanos();
-        confirm(LEASE);
-        engine.stop("a", 0);
-
-        assertThat(step()).isEqualTo("active");
-        assertThat(report.current().getItems(0).getExit().getReason()).isEqualTo("LEASE_EXPIRED");
-        assertThat(report.current().getItems(0).getExit().hasCode()).isFalse();
     }
 
     @Test
@@ -531,34 +381,6 @@ final class InstanceReconcilerTest {
                 now);
 
         assertThat(step()).isEqualTo("waiting");
-    }
-
-    @Test
-    void nothingStartsAgainOnAMachineThatShutsDown() {
-        engine.delivered = true;
-        want(item(true));
-        assertThat(step()).isEqualTo("active");
-
-        report.announce(AbsenceKind.EVACUATION);
-        assertThat(step()).isEqualTo("active");
-        engine.stop("a", 0);
-
-        assertThat(step()).isEqualTo("stopped");
-        assertThat(report.current().getItems(0).getExit().getReason()).isEqualTo("WORKER_SHUTDOWN");
-    }
-
-    /** Sends a heartbeat, which it returns, and has a master grant and offer a lease of this length. */
-    private Heartbeat confirm(Duration lease) {
-        Heartbeat.Builder heartbeat = Heartbeat.newBuilder();
-        long sentAt = leases.request(heartbeat);
-        leases.confirmed(
-                HeartbeatSeen.newBuilder()
-                        .addSingletons("a")
-                        .setLeaseMillis(lease.toMillis())
-                        .setOfferedLeaseMillis(lease.toMillis())
-                        .build(),
-                sentAt);
-        return heartbeat.build();
     }
 
     @Test

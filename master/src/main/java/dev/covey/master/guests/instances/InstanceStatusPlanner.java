@@ -165,7 +165,10 @@ record InstanceStatusPlanner(
         Optional<String> chosen = disks.choice(instance.id());
         if (chosen.isEmpty()) {
             return disks.whyBlocked(instance, before.node())
-                    .map(why -> new InstanceStatus(InstanceStatus.State.BLOCKED, before.node(), why, before.before()));
+                    .map(why -> new InstanceStatus(InstanceStatus.State.BLOCKED, before.node(), why, before.before()))
+                    .or(() -> Optional.of(before)
+                            .filter(_ -> before.state() == InstanceStatus.State.BLOCKED
+                                    && disks.awaitsReport(instance.id(), before.node())));
         }
         InstanceStatus next = rescheduler.followData(
                 instance, before, chosen.get(), "Its disk is on another worker than the restored backup says.");

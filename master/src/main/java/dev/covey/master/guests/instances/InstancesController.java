@@ -221,7 +221,10 @@ public final class InstancesController implements Controller {
                     new EventSpec(severity, "instance_moved", instance.key().toString(), text));
         }
         if (now.state() == State.BLOCKED
-                && instance.status().filter(old -> old.state() == State.BLOCKED).isEmpty()) {
+                && instance.status()
+                        .filter(old -> old.state() == State.BLOCKED && old.why().equals(now.why()))
+                        .isEmpty()) {
+            // The advice changes when another worker reports the disk.
             String text = "Instance '%s' is blocked. %s".formatted(instance.name(), now.why());
             context.event(
                     builder,

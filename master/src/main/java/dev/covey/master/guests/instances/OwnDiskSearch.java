@@ -101,16 +101,12 @@ public final class OwnDiskSearch {
                 .toList();
         boolean missing =
                 reports.containsKey(node) && reports.get(node).missing().contains(instance.id());
-        boolean gone = resources
-                .get(Type.NODE, node)
-                .flatMap(Resource::status)
-                .filter(NodeStatus::hasCurrentReports)
-                .isEmpty();
-        if (isOn(instance.id(), node) || !(missing || (gone && !holders.isEmpty()))) {
+
+        if (isOn(instance.id(), node) || !(missing || (isGone(node) && !holders.isEmpty()))) {
             return Optional.empty();
         }
         String advice = switch (holders.size()) {
-            case 0 -> "No other worker has reported it so far. To start with a new disk";
+            case 0 -> "No other worker has reported it so far. To start with a new or outdated disk";
             case 1 -> "Worker '%s' has a disk of it. To continue there".formatted(holders.getFirst());
             default -> "These workers have a disk of it: %s. To choose one".formatted(String.join(", ", holders));
         };
@@ -124,6 +120,21 @@ public final class OwnDiskSearch {
                                 advice,
                                 ShellWords.quote(instance.name()),
                                 ShellWords.quote(from)));
+    }
+
+    /**
+     * Returns whether a worker that is not known to have the disk can still report it, as one that has just returned.
+     */
+    boolean awaitsReport(String instance, String node) {
+        return !isOn(instance, node) && !isGone(node);
+    }
+
+    private boolean isGone(String node) {
+        return resources
+                .get(Type.NODE, node)
+                .flatMap(Resource::status)
+                .filter(NodeStatus::hasCurrentReports)
+                .isEmpty();
     }
 
     /** Records in the next status whether the search has ended, and deletes a choice that has been carried out. */

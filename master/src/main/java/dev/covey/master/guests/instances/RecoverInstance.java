@@ -18,7 +18,7 @@ import dev.covey.runtime.resource.TransactionBuilder;
 
 /**
  * Chooses the worker on which an instance continues after a restore of the cluster: the one that has its disk, or its
- * old one with a new disk. If it leaves its old worker, an outdated copy of the disk there is deleted.
+ * old one with a new or outdated disk. If it leaves its old worker, an outdated copy of the disk there is deleted.
  *
  * @param instance id or name
  */
@@ -27,7 +27,7 @@ public record RecoverInstance(String instance, RecoverInstanceRequest request) i
     /**
      * The request to choose a worker.
      *
-     * @param from The worker that has the instance's disk, or its own worker to start it with a new disk.
+     * @param from The worker that has the instance's disk, or its own worker to start it with a new or outdated disk.
      */
     public record RecoverInstanceRequest(String from) {}
 
