@@ -179,13 +179,17 @@ record InstanceRescheduler(
             Resource<WorkerInstanceSpec, InstanceStatus> instance,
             InstanceStatus before,
             InstanceStatus reportedStatus) {
-        if (reportedStatus.state() == State.FAILED) {
-            failures.note(instance.id(), before.node(), neverStarted(instance.id(), before.node()), silence.now());
-        }
         WorkerInstanceSpec spec = instance.spec();
+        boolean singleton = spec.kind() == InstanceClass.SINGLETON;
+        boolean failed = reportedStatus.state() == State.FAILED;
+        boolean neverStarted = neverStarted(instance.id(), before.node());
+        if (singleton && !neverStarted && (failed || reportedStatus.state() == State.RUNNING)) {
+            failures.forget(instance.id(), before.node()); // once it has run, it stays with its disk
+        } else if (failed) {
+            failures.note(instance.id(), before.node(), neverStarted, silence.now());
+        }
         ResourceRequirements requirements = workers.need(spec).failedOn(failures.of(instance.id()));
         String why = whyNotHere(instance, before.node(), requirements);
-        boolean singleton = spec.kind() == InstanceClass.SINGLETON;
         boolean moving = before.state() == State.MOVING;
         if (why.isEmpty()) {
             return Optional.empty();

@@ -49,7 +49,7 @@ final class StartFailureTracker {
         return before != null && before.node().equals(node) ? before.since() : now;
     }
 
-    /** Discards what was noted on a worker that fell silent: the instance may have started since. */
+    /** Discards what was noted on a worker on which the instance may have started since. */
     void forget(String instance, String node) {
         trials.remove(instance);
         Optional.ofNullable(failed.get(instance)).ifPresent(on -> on.remove(node));

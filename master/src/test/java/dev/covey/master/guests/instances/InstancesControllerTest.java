@@ -284,13 +284,29 @@ final class InstancesControllerTest {
     }
 
     @Test
-    void aFailingSingletonMovesOnlyAfterTheLongestLeaseThatItsWorkerHasHad() {
+    void aFailingSingletonThatHasRunStaysWithItsDisk() {
+        worker("w");
+        instance("one", InstanceClass.SINGLETON);
+        put(new ObservedInstance("w", ReportedState.UNSTARTABLE, "Its port is taken.").put("one"));
+        pass(35, "w");
+        put(new ObservedInstance("w", ReportedState.FAILED, "It ended.").put("one"));
+        worker("v");
+
+        pass(180, "w", "v");
+
+        assertThat(status("one"))
+                .extracting(InstanceStatus::node, InstanceStatus::state)
+                .containsExactly("w", State.FAILED);
+    }
+
+    @Test
+    void aSingletonThatCannotStartMovesOnlyAfterTheLongestLeaseThatItsWorkerHasHad() {
         worker("w");
         instance("one", InstanceClass.SINGLETON);
         worker("v");
         put(new RecordedLease(60_000).write("w"));
-        put(new ObservedInstance("w", ReportedState.FAILED, "It ended.").put("one"));
-        pass(75, "w", "v");
+        put(new ObservedInstance("w", ReportedState.UNSTARTABLE, "Its port is taken.").put("one"));
+        pass(35, "w", "v");
         assertThat(status("one").state()).isEqualTo(State.MOVING);
 
         put(new RecordedLease(8_000).write("w"));
