@@ -28,7 +28,7 @@ public record VolumeStatus(
         /** It has no worker yet, or its worker is creating it. */
         PENDING,
         READY,
-        /** It can be used, but it has lost the replica that it should have. */
+        /** It can be used, but the replica that it should have is lost or too old. */
         DEGRADED,
         FAILED,
         /** Its worker is not responding. */

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
@@ -45,9 +46,12 @@ public final class VolumeReplicator {
     private final LongSupplier clusterMillis;
     private final TaskRunner tasks;
     private final Map<Schedule, Long> due = new ConcurrentHashMap<>();
-    private final Map<Schedule, String> failures = new ConcurrentHashMap<>();
+    private final Map<Schedule, Failure> failures = new ConcurrentHashMap<>();
     private final Set<String> sending = ConcurrentHashMap.newKeySet();
     private final Map<String, TransferChannel> receiving = new ConcurrentHashMap<>();
+
+    /** Why the last replication failed, and whether the other worker had accepted it. */
+    private record Failure(String why, boolean accepted) {}
 
     private record Schedule(String copy, ReplicationItem replication) {
         static Schedule of(VolumeItem volume) {
@@ -127,7 +131,9 @@ public final class VolumeReplicator {
 
     /** Returns why a volume's last replication failed; empty if it did not. */
     String failure(VolumeItem volume) {
-        return failures.getOrDefault(Schedule.of(volume), "");
+        return Optional.ofNullable(failures.get(Schedule.of(volume)))
+                .map(Failure::why)
+                .orElse("");
     }
 
     /** Updates a volume's replica now, after a replication that is in progress. Blocks. */
@@ -149,6 +155,7 @@ public final class VolumeReplicator {
                 start
                         + Duration.ofSeconds(volume.getReplication().getIntervalSeconds())
                                 .toNanos());
+        boolean accepted = false;
         // Connecting first spares the guest a snapshot while the other worker is away.
         try (TransferChannel channel = client.open(
                         volume.getReplication().getTarget(),
@@ -157,11 +164,14 @@ public final class VolumeReplicator {
                                 .setSubject(volume.getId())
                                 .setFirmwareVariables(ByteString.copyFrom(store.firmwareVariables(volume))));
                 VolumeStore.TemporarySnapshot snapshot = store.temporarySnapshot(List.of(volume))) {
+            accepted = true;
+            // A first copy can take hours, and must not show a connection error meanwhile.
+            failures.computeIfPresent(schedule, (_, last) -> last.accepted() ? last : null);
             channel.readTimeout(STALL_TIMEOUT);
             BlockSync.send(snapshot.path(volume), volume.getSize(), channel, (_, _) -> {});
             failures.remove(schedule);
         } catch (IOException e) {
-            failures.put(schedule, "Replication failed. " + InstanceException.reason(e));
+            failures.put(schedule, new Failure("Replication failed. " + InstanceException.reason(e), accepted));
             due.put(schedule, client.clock().nanos() + RETRY_INTERVAL.toNanos());
             throw e;
         } finally {

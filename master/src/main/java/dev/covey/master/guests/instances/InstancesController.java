@@ -8,6 +8,7 @@ import dev.covey.master.guests.groups.ObservedStack;
 import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.guests.placement.ObservedCopies;
 import dev.covey.master.guests.placement.ObservedVolume;
+import dev.covey.master.guests.placement.ReplicaLagTracker;
 import dev.covey.master.guests.placement.VolumeDecision;
 import dev.covey.master.guests.placement.VolumeStatusPlanner;
 import dev.covey.master.guests.scheduler.SpreadPlacer;
@@ -65,6 +66,7 @@ public final class InstancesController implements Controller {
     private final MigrationPolicy migrations;
     private final LeaseRevocationTracker tracker = new LeaseRevocationTracker();
     private final StartFailureTracker failures = new StartFailureTracker();
+    private final ReplicaLagTracker lag = new ReplicaLagTracker();
     private final Map<String, Long> cutOff = new HashMap<>();
 
     /** Creates a controller that detects lost workers by their heartbeats. */
@@ -141,7 +143,7 @@ public final class InstancesController implements Controller {
                 workers,
                 placer);
         TransactionBuilder builder = context.newTransaction();
-        VolumeStatusPlanner volumes = new VolumeStatusPlanner(resources, context, builder);
+        VolumeStatusPlanner volumes = new VolumeStatusPlanner(resources, context, builder, lag);
         var planner = new InstanceStatusPlanner(
                 rescheduler, migrations, volumes, new OwnDiskSearch(resources), builder, context.time());
         Set<String> watched = new HashSet<>();
@@ -180,7 +182,9 @@ public final class InstancesController implements Controller {
         tracker.keepOnly(moving);
         failures.keepOnly(all.stream().map(Resource::id).collect(toSet()), context.nanos());
         return withRecheck(
-                ReconcilePlan.of(builder, changed + " instances"), migrating || !moving.isEmpty(), watched, silence);
+                ReconcilePlan.of(builder, changed + " instances"),
+                migrating || !moving.isEmpty(),
+                Stream.concat(watched.stream().map(silence::next), volumes.finish().stream()));
     }
 
     private static boolean isFull(TransactionBuilder builder) {
@@ -188,13 +192,11 @@ public final class InstancesController implements Controller {
     }
 
     /** Schedules the next pass, since missed heartbeats cause no store change. */
-    private ReconcilePlan withRecheck(
-            ReconcilePlan plan, boolean moving, Set<String> watched, WorkerSilenceTracker silence) {
+    private ReconcilePlan withRecheck(ReconcilePlan plan, boolean moving, Stream<Duration> due) {
         if (moving) {
             return plan.withRequeueAfter(MOVING);
         }
-        return Stream.concat(
-                        watched.stream().map(silence::next), failures.isEmpty() ? Stream.empty() : Stream.of(FAILING))
+        return Stream.concat(due, failures.isEmpty() ? Stream.empty() : Stream.of(FAILING))
                 .min(Comparator.naturalOrder())
                 .map(plan::withRequeueAfter)
                 .orElse(plan);

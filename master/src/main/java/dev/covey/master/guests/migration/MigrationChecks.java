@@ -19,6 +19,7 @@ import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.WorkerInstanceSpec;
 import dev.covey.runtime.resource.Resources;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -47,8 +48,13 @@ record MigrationChecks(Resources resources, Resource<WorkerInstanceSpec, Instanc
                     .filter(node ->
                             node.equals(source) || incompatibility(source, node).isPresent())
                     .collect(Collectors.toSet());
+            // On the worker of its replica, a volume would have no second copy until the source has become one.
+            Set<String> avoided = new HashSet<>(unfit);
+            PlacedVolume.attachedTo(resources, spec)
+                    .forEach(volume -> volume.replicaNode().ifPresent(avoided::add));
             return workers.scheduler()
-                    .place(need.failedOn(unfit))
+                    .place(need.failedOn(avoided))
+                    .or(() -> workers.scheduler().place(need.failedOn(unfit)))
                     .map(CandidateNode::id)
                     .orElseThrow(() -> refusal("no other worker can take it. Name one to see why"));
         }

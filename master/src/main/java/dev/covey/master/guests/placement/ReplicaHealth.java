@@ -7,25 +7,94 @@ import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.ShellWords;
 import dev.covey.model.Type;
+import dev.covey.model.VolumeSpec;
 import dev.covey.model.VolumeStatus;
+import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.resource.Resources;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * Says whether a volume has the replica that it should have. Covey never chooses another worker by itself, because the
  * user decides who gets the data.
+ *
+ * @param lagging whether the replica has been behind for too long
  */
-record ReplicaHealth(Resources resources, PlacedVolume volume) {
+record ReplicaHealth(Resources resources, PlacedVolume volume, boolean lagging) {
     /** The note about a worker that is drained. That is planned, and the replica stays current, so it is no fault. */
     static final String OUT_OF_SERVICE = "Its replica's worker is out of service, so nothing can fail over to it.";
 
+    /** The note that replaces the error of a replication to a worker that has announced its absence. */
+    private static final String RESTARTING = "Its replica's worker is restarting.";
+
+    /**
+     * Judges a volume's replica. It is behind if it is older than the limit on data loss and than two intervals, or if
+     * the first replication fails.
+     *
+     * @param failing whether the volume's worker reports an error
+     */
+    static ReplicaHealth of(ReconcileContext context, PlacedVolume volume, boolean failing, ReplicaLagTracker tracker) {
+        Resources resources = context.untrackedResources();
+        boolean behind = volume.replica(resources.view())
+                .map(replica -> replica.dataFrom()
+                        .map(at -> at.plus(maxAge(volume)).isBefore(context.time()))
+                        .orElse(failing))
+                .orElse(false);
+        boolean bothReady = isReady(resources, volume.location().node())
+                && volume.replicaNode().filter(node -> isReady(resources, node)).isPresent();
+        boolean lasted = tracker.hasLasted(volume.id(), behind && bothReady, context.nanos());
+        return new ReplicaHealth(resources, volume, lasted || (behind && wasDegraded(volume)));
+    }
+
+    private static Duration maxAge(PlacedVolume volume) {
+        VolumeSpec.Replication replication = volume.spec().replication().orElseThrow();
+        return Collections.max(List.of(replication.maxLoss(), Duration.ofMinutes(2L * replication.everyMinutes())));
+    }
+
+    private static boolean isReady(Resources resources, String node) {
+        return resources
+                .get(Type.NODE, node)
+                .flatMap(Resource::status)
+                .filter(status -> status.state() == NodeStatus.State.READY)
+                .isPresent();
+    }
+
     /** A volume is degraded from the loss of its replica until a replica has all its data again. */
     boolean isDegraded() {
-        return problem().isPresent() || isRebuilding();
+        return problem().isPresent() || lagging || isRebuilding();
+    }
+
+    /**
+     * Returns what a user should know about the replica of a volume that is in order itself.
+     *
+     * @param error of the last replication; empty if it succeeded
+     */
+    Optional<String> why(String error) {
+        boolean restarting =
+                worker().flatMap(Resource::status).flatMap(NodeStatus::absence).isPresent();
+        String cause = restarting && !error.isEmpty() ? RESTARTING : error;
+        if (problem().isPresent()) {
+            return problem();
+        }
+        if (lagging) {
+            return Optional.of((lag() + " " + cause).strip());
+        }
+        return cause.isEmpty() ? note() : Optional.of(cause);
+    }
+
+    private String lag() {
+        return volume.replica(resources.view())
+                        .flatMap(VolumeStatus.Replica::dataFrom)
+                        .isPresent()
+                ? "Its replica is more than %d min old, so nothing fails over to it by itself."
+                        .formatted(maxAge(volume).toMinutes())
+                : "It has no complete replica.";
     }
 
     /** Returns why the volume cannot be replicated, with the command that repairs it. */
-    Optional<String> problem() {
+    private Optional<String> problem() {
         return volume.replicaNode()
                 .flatMap(this::problemOf)
                 .map(cause ->
@@ -33,8 +102,7 @@ record ReplicaHealth(Resources resources, PlacedVolume volume) {
                                 .formatted(cause, ShellWords.lastArgument(volume.name())));
     }
 
-    /** Returns what else a user should know about the replica. */
-    Optional<String> note() {
+    private Optional<String> note() {
         if (isRebuilding()) {
             return Optional.of("Its new replica is not complete yet.");
         }
@@ -46,10 +114,16 @@ record ReplicaHealth(Resources resources, PlacedVolume volume) {
     Optional<EventSpec> event(VolumeStatus now) {
         String subject = volume.resource().key().toString();
         if (now.state() == VolumeStatus.State.READY
-                && wasDegraded()
+                && wasDegraded(volume)
                 && volume.replicaNode().isPresent()) {
             String text = "Volume '%s' has a replica again.".formatted(volume.name());
             return Optional.of(new EventSpec(EventSpec.Severity.NOTICE, "volume_recovered", subject, text));
+        }
+        String degraded = "Volume '%s' is degraded. %s".formatted(volume.name(), now.why());
+        if (now.state() == VolumeStatus.State.DEGRADED
+                && !wasDegraded(volume)
+                && problem().isEmpty()) {
+            return Optional.of(new EventSpec(EventSpec.Severity.ALARM, "volume_degraded", subject, degraded));
         }
         // A lost worker has an alarm of its own, and may return.
         EventSpec.Severity severity = worker().isEmpty() ? EventSpec.Severity.ALARM : EventSpec.Severity.WARNING;
@@ -57,11 +131,7 @@ record ReplicaHealth(Resources resources, PlacedVolume volume) {
                 .filter(now.why()::equals)
                 .filter(why ->
                         !volume.resource().status().map(VolumeStatus::why).equals(Optional.of(why)))
-                .map(why -> new EventSpec(
-                        severity,
-                        "volume_degraded",
-                        subject,
-                        "Volume '%s' is degraded. %s".formatted(volume.name(), why)));
+                .map(_ -> new EventSpec(severity, "volume_degraded", subject, degraded));
     }
 
     private Optional<String> problemOf(String id) {
@@ -83,13 +153,13 @@ record ReplicaHealth(Resources resources, PlacedVolume volume) {
     }
 
     private boolean isRebuilding() {
-        return wasDegraded()
+        return wasDegraded(volume)
                 && volume.replica(resources.view())
                         .filter(replica -> replica.dataFrom().isEmpty())
                         .isPresent();
     }
 
-    private boolean wasDegraded() {
+    private static boolean wasDegraded(PlacedVolume volume) {
         return volume.resource()
                 .status()
                 .filter(status -> status.state() == VolumeStatus.State.DEGRADED)

@@ -15,6 +15,7 @@ import dev.covey.model.WorkerInstanceSpec;
 import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
@@ -34,16 +35,20 @@ public final class VolumeStatusPlanner {
     private final Resources resources;
     private final ReconcileContext context;
     private final TransactionBuilder builder;
+    private final ReplicaLagTracker lag;
     private final Set<String> planned = new HashSet<>();
     private final Map<String, Instant> writesEnded = new HashMap<>();
     private final Map<String, String> obstacles = new HashMap<>();
     private final Set<String> blocked = new HashSet<>();
+    private final Set<String> replicated = new HashSet<>();
 
     /** Creates a planner that adds its changes to {@code builder}. */
-    public VolumeStatusPlanner(Resources resources, ReconcileContext context, TransactionBuilder builder) {
+    public VolumeStatusPlanner(
+            Resources resources, ReconcileContext context, TransactionBuilder builder, ReplicaLagTracker lag) {
         this.resources = resources;
         this.context = context;
         this.builder = builder;
+        this.lag = lag;
     }
 
     /**
@@ -146,6 +151,12 @@ public final class VolumeStatusPlanner {
                 .forEach(row -> builder.delete(row.key()));
     }
 
+    /** Ends a pass that has planned all volumes, and returns after how long the next one is due, if one is. */
+    public Optional<Duration> finish() {
+        lag.keepOnly(replicated);
+        return Optional.of(ReplicaLagTracker.POLL_INTERVAL).filter(_ -> !replicated.isEmpty());
+    }
+
     private void verifyAndWrite(PlacedVolume volume) {
         if (!volume.isUnverified(resources.view())) {
             write(volume);
@@ -245,10 +256,13 @@ public final class VolumeStatusPlanner {
                 old.failovers(),
                 old.moves(),
                 unverified ? old.incarnation() : resources.view().incarnation()));
-        VolumeStatus.State state = state(volume, report);
+        volume.replicaNode().ifPresent(_ -> replicated.add(volume.id()));
+        String error = report.map(ObservedVolume::why).orElse("");
+        ReplicaHealth replica = ReplicaHealth.of(context, volume, !error.isEmpty(), lag);
+        VolumeStatus.State state = state(volume, report, replica);
         VolumeStatus status = new VolumeStatus(
                 state,
-                obstacles.getOrDefault(volume.id(), why(volume, state, report)),
+                obstacles.getOrDefault(volume.id(), why(volume, state, error, replica)),
                 report.map(ObservedVolume::generation).orElse(0L),
                 volume.location(),
                 volume.replica(resources.view()),
@@ -262,7 +276,7 @@ public final class VolumeStatusPlanner {
         if (!volume.resource().status().equals(Optional.of(status))) {
             builder.status(volume.resource().key(), status);
             warnOfNewProblem(volume, status, report);
-            new ReplicaHealth(resources, volume).event(status).ifPresent(event -> context.event(builder, event));
+            replica.event(status).ifPresent(event -> context.event(builder, event));
         }
     }
 
@@ -317,7 +331,7 @@ public final class VolumeStatusPlanner {
                 volume.location().copy());
     }
 
-    private VolumeStatus.State state(PlacedVolume volume, Optional<ObservedVolume> report) {
+    private VolumeStatus.State state(PlacedVolume volume, Optional<ObservedVolume> report, ReplicaHealth replica) {
         String node = volume.location().node();
         if (volume.spec().deleting()) {
             return VolumeStatus.State.DELETING;
@@ -336,30 +350,26 @@ public final class VolumeStatusPlanner {
             return VolumeStatus.State.UNREACHABLE;
         }
         return switch (report.map(ObservedVolume::state).orElse(ReportedState.PREPARING)) {
-            case ACTIVE ->
-                new ReplicaHealth(resources, volume).isDegraded()
-                        ? VolumeStatus.State.DEGRADED
-                        : VolumeStatus.State.READY;
+            case ACTIVE -> replica.isDegraded() ? VolumeStatus.State.DEGRADED : VolumeStatus.State.READY;
             case PREPARING -> VolumeStatus.State.PENDING;
             case FAILED, WAITING, STOPPED, UNSTARTABLE, REFUSED, DRAINING, DELETED -> VolumeStatus.State.FAILED;
         };
     }
 
-    private String why(PlacedVolume volume, VolumeStatus.State state, Optional<ObservedVolume> report) {
+    private String why(PlacedVolume volume, VolumeStatus.State state, String error, ReplicaHealth replica) {
         if (volume.location().node().isEmpty()) {
             return "It is created on the worker of the first instance that uses it.";
         }
-        ReplicaHealth replica = new ReplicaHealth(resources, volume);
-        return state == VolumeStatus.State.UNREACHABLE
-                ? "Its worker is not responding."
-                : replica.problem()
-                        .filter(_ -> state == VolumeStatus.State.DEGRADED)
-                        .or(() -> report.map(ObservedVolume::why).filter(why -> !why.isEmpty()))
-                        .or(replica::note)
-                        .orElseGet(() -> blocksFailover(volume)
-                                ? "Its instance cannot fail over, because this"
-                                        + " volume has no replica beside the others."
-                                : "");
+        if (state == VolumeStatus.State.UNREACHABLE) {
+            return "Its worker is not responding.";
+        }
+        if (!state.isUsable()) {
+            return error;
+        }
+        return replica.why(error)
+                .orElseGet(() -> blocksFailover(volume)
+                        ? "Its instance cannot fail over, because this volume has no replica beside the others."
+                        : "");
     }
 
     /** An instance needs all its volumes on one worker. */

@@ -3,18 +3,13 @@ package dev.covey.master.guests.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.covey.master.cluster.membership.ChangeNode;
-import dev.covey.master.cluster.membership.NodeInput;
 import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.guests.instances.InstanceWorkload;
-import dev.covey.master.guests.instances.InstancesController;
-import dev.covey.master.guests.instances.ObservedInstance;
 import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.guests.placement.ObservedVolume;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.command.CommandContext;
-import dev.covey.master.platform.metrics.NodeLiveness;
 import dev.covey.model.AccessRole;
 import dev.covey.model.FlavorSpec;
 import dev.covey.model.ImageSpec;
@@ -23,143 +18,31 @@ import dev.covey.model.InstanceOptions;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.Kind;
 import dev.covey.model.LaunchSettings;
-import dev.covey.model.MachineSettings;
 import dev.covey.model.NodePurpose;
-import dev.covey.model.NodeRole;
-import dev.covey.model.NodeSpec;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.OperationStatus;
 import dev.covey.model.PoolSpec;
 import dev.covey.model.ReportedState;
-import dev.covey.model.Resource;
 import dev.covey.model.Type;
-import dev.covey.model.VolumeMount;
 import dev.covey.model.VolumeSpec;
 import dev.covey.model.VolumeStatus;
 import dev.covey.model.WorkerInstanceSpec;
-import dev.covey.model.json.Json;
-import dev.covey.runtime.control.EngineFixture;
 import dev.covey.runtime.ids.SeededIdGenerator;
-import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Who owns a guest and its volumes through migrations, drains and the loss of workers. */
-final class GuestPlacementTest {
-
-    private static final long GIBIBYTE = 1L << 30;
-    private static final ObservedNode.Machines USUAL =
-            new ObservedNode.Machines("kvm", "8.2", "x86-64-v3", true, List.of("vmbr0"));
-
-    private final Map<String, Long> lost = new HashMap<>();
-    private final EngineFixture engine = new EngineFixture(
-            new InstancesController(new Heartbeats(), new MigrationArbiter()), new DrainMigrationController());
-
-    private final class Heartbeats implements NodeLiveness {
-        @Override
-        public long since() {
-            return 0;
-        }
-
-        @Override
-        public Optional<Long> lastHeard(String node) {
-            return Optional.of(lost.getOrDefault(node, engine.clock.nanos()));
-        }
-
-        @Override
-        public Optional<Long> lastTwoWayContact(String node) {
-            return lastHeard(node);
-        }
-
-        @Override
-        public Optional<Duration> clockOffset(String node) {
-            return Optional.empty();
-        }
-    }
-
-    @BeforeEach
-    void createWorkers() {
-        for (String node : List.of("a", "b", "c")) {
-            engine.seed
-                    .node(node, NodeRole.WORKER)
-                    .status(
-                            Kind.NODE,
-                            node,
-                            new NodeStatus(NodeStatus.State.READY, engine.clock.instant(), "", "1", List.of()));
-            offer(node, USUAL);
-        }
-    }
-
-    private void offer(String node, ObservedNode.Machines machines) {
-        var capacity = new ObservedNode.Capacity(
-                4000, 8 * GIBIBYTE, 100 * GIBIBYTE, true, true, false, "", Optional.of(machines), Optional.empty());
-        put(ObservedNode.row(node), new ObservedNode("1", List.of(), Optional.of(capacity)));
-    }
-
-    private void put(String row, Record value) {
-        engine.seed.commit(new TransactionBuilder(engine.store.view()).put(row, Json.bytes(value)));
-        engine.settle();
-    }
-
-    private Resources resources() {
-        return new Resources(engine.store.view());
-    }
-
-    /** Creates the singleton "vm" with the root volume "root", running on "a". */
-    private void createGuest(String pool, Optional<VolumeSpec.Replication> replication) {
-        var hardware = new MachineSettings(MachineSettings.Firmware.BIOS, "x86-64-v3", List.of("vmbr0"));
-        var options = new InstanceOptions(
-                Optional.of(new FlavorSpec(1000, GIBIBYTE, 0)),
-                InstanceOptions.RestartPolicy.ALWAYS,
-                0,
-                0,
-                0,
-                List.of(new VolumeMount("root", VolumeMount.ROOT)),
-                "",
-                Optional.of(hardware));
-        engine.seed.create(
-                "root",
-                VolumeSpec.of(GIBIBYTE, pool, new VolumeSpec.Origin("a", "", ""))
-                        .withReplication(replication)
-                        .attachedTo("vm"));
-        engine.seed.create(
-                "vm",
-                new WorkerInstanceSpec(
-                        "",
-                        "",
-                        true,
-                        List.of(),
-                        Map.of(),
-                        List.of(),
-                        InstanceSpec.Placement.NONE,
-                        InstanceClass.SINGLETON,
-                        Optional.empty(),
-                        LaunchSettings.NONE,
-                        options));
-        put(
-                ObservedVolume.PREFIX + "root",
-                new ObservedVolume("a", "root-0", 1, ReportedState.ACTIVE, "", true, Optional.empty()));
-        report("a", ReportedState.ACTIVE, 0);
-    }
-
-    private void report(String node, ReportedState state, long migration) {
-        put(
-                ObservedInstance.row("vm"),
-                new ObservedInstance(node, state, "", Optional.empty(), Optional.of(migration), Optional.empty()));
-    }
+final class GuestPlacementTest extends PlacementFixture {
 
     private void advance(InstanceMigration.Phase phase) {
         if (resources().get(Type.OPERATION, "operation").isEmpty()) {
@@ -339,68 +222,6 @@ final class GuestPlacementTest {
                 .contains(new VolumeSpec.Origin("a", "", "root-0"));
     }
 
-    private void replicatedTo(String node) {
-        put(
-                ObservedVolume.REPLICA_PREFIX + "root",
-                new ObservedVolume(
-                        node, "root-r0", 1, ReportedState.ACTIVE, "", false, Optional.of(engine.clock.instant())));
-    }
-
-    private void assertVolume(VolumeStatus.State state, String why) {
-        engine.settle();
-        VolumeStatus status = resources().require(Type.VOLUME, "root").status().orElseThrow();
-        assertThat(status.state()).isEqualTo(state);
-        assertThat(status.why()).contains(why);
-    }
-
-    private List<String> volumeEvents() {
-        return resources().list(Type.EVENT).stream()
-                .map(Resource::spec)
-                .filter(event -> event.reason().startsWith("volume_"))
-                .map(event -> event.reason() + " " + event.severity())
-                .toList();
-    }
-
-    @ParameterizedTest
-    @CsvSource({"was removed, ALARM", "is lost, WARNING", "no longer serves instances, WARNING"})
-    void aVolumeIsDegradedFromTheLossOfItsReplicaUntilANewOneIsComplete(String cause, String severity) {
-        createGuest("", Optional.of(new VolumeSpec.Replication("c", 5)));
-        assertVolume(VolumeStatus.State.READY, "");
-        replicatedTo("c");
-        switch (cause) {
-            case "was removed" -> engine.seed.delete(Type.NODE, "c");
-            case "is lost" ->
-                engine.seed.status(
-                        Kind.NODE,
-                        "c",
-                        new NodeStatus(NodeStatus.State.LOST, engine.clock.instant(), "", "1", List.of()));
-            default -> engine.seed.change(Type.NODE, "c", spec -> spec.withPurposes(Set.of(NodePurpose.VPN)));
-        }
-        assertVolume(
-                VolumeStatus.State.DEGRADED,
-                cause + ". For a new replica, run 'covey volume update --replicate-to NODE root'.");
-        assertThat(new MigrationChecks(resources(), resources().require(Type.WORKER_INSTANCE, "vm")).target("b"))
-                .as("a degraded volume can still move")
-                .isEqualTo("b");
-
-        engine.seed.change(
-                Type.VOLUME, "root", spec -> spec.withReplication(Optional.of(new VolumeSpec.Replication("b", 5))));
-        assertVolume(VolumeStatus.State.DEGRADED, "not complete yet");
-        replicatedTo("b");
-        assertVolume(VolumeStatus.State.READY, "");
-        assertThat(volumeEvents()).containsExactlyInAnyOrder("volume_degraded " + severity, "volume_recovered NOTICE");
-    }
-
-    private void drain(String node) {
-        engine.seed.commit(new ChangeNode(node, NodeInput.of(NodeSpec.Availability.DRAINED))
-                .plan(new CommandContext(
-                        resources(),
-                        engine.clock.instant(),
-                        new SeededIdGenerator(1),
-                        new CommandActor("anna", AccessRole.ADMIN)))
-                .builder());
-    }
-
     /** Creates "vm" on "a" as an instance of this kind. */
     private void createAs(InstanceWorkload kind) {
         createGuest("", Optional.empty());
@@ -466,15 +287,6 @@ final class GuestPlacementTest {
             }
         }
         assertThat(attempts).containsExactly(2, 5);
-    }
-
-    @Test
-    void aReplicaOnADrainedWorkerIsPointedOutWithoutAnEvent() {
-        createGuest("", Optional.of(new VolumeSpec.Replication("c", 5)));
-        replicatedTo("c");
-        drain("c");
-        assertVolume(VolumeStatus.State.READY, "out of service");
-        assertThat(volumeEvents()).isEmpty();
     }
 
     @Test

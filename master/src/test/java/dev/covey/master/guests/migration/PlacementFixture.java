@@ -1,0 +1,152 @@
+package dev.covey.master.guests.migration;
+
+import dev.covey.master.cluster.membership.ChangeNode;
+import dev.covey.master.cluster.membership.NodeInput;
+import dev.covey.master.cluster.membership.ObservedNode;
+import dev.covey.master.guests.instances.InstancesController;
+import dev.covey.master.guests.instances.ObservedInstance;
+import dev.covey.master.guests.placement.ObservedVolume;
+import dev.covey.master.platform.command.CommandActor;
+import dev.covey.master.platform.command.CommandContext;
+import dev.covey.master.platform.metrics.NodeLiveness;
+import dev.covey.model.AccessRole;
+import dev.covey.model.FlavorSpec;
+import dev.covey.model.InstanceClass;
+import dev.covey.model.InstanceOptions;
+import dev.covey.model.InstanceSpec;
+import dev.covey.model.Kind;
+import dev.covey.model.LaunchSettings;
+import dev.covey.model.MachineSettings;
+import dev.covey.model.NodeRole;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.ReportedState;
+import dev.covey.model.VolumeMount;
+import dev.covey.model.VolumeSpec;
+import dev.covey.model.WorkerInstanceSpec;
+import dev.covey.model.json.Json;
+import dev.covey.runtime.control.EngineFixture;
+import dev.covey.runtime.ids.SeededIdGenerator;
+import dev.covey.runtime.resource.Resources;
+import dev.covey.runtime.resource.TransactionBuilder;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+
+/** Three workers and the controllers that place a guest and its volumes. The test sends the reports. */
+abstract class PlacementFixture {
+
+    static final long GIBIBYTE = 1L << 30;
+    static final ObservedNode.Machines USUAL =
+            new ObservedNode.Machines("kvm", "8.2", "x86-64-v3", true, List.of("vmbr0"));
+
+    final Map<String, Long> lost = new HashMap<>();
+    final EngineFixture engine = new EngineFixture(
+            new InstancesController(new Heartbeats(), new MigrationArbiter()), new DrainMigrationController());
+
+    private final class Heartbeats implements NodeLiveness {
+        @Override
+        public long since() {
+            return 0;
+        }
+
+        @Override
+        public Optional<Long> lastHeard(String node) {
+            return Optional.of(lost.getOrDefault(node, engine.clock.nanos()));
+        }
+
+        @Override
+        public Optional<Long> lastTwoWayContact(String node) {
+            return lastHeard(node);
+        }
+
+        @Override
+        public Optional<Duration> clockOffset(String node) {
+            return Optional.empty();
+        }
+    }
+
+    @BeforeEach
+    void createWorkers() {
+        for (String node : List.of("a", "b", "c")) {
+            engine.seed
+                    .node(node, NodeRole.WORKER)
+                    .status(
+                            Kind.NODE,
+                            node,
+                            new NodeStatus(NodeStatus.State.READY, engine.clock.instant(), "", "1", List.of()));
+            offer(node, USUAL);
+        }
+    }
+
+    void offer(String node, ObservedNode.Machines machines) {
+        var capacity = new ObservedNode.Capacity(
+                4000, 8 * GIBIBYTE, 100 * GIBIBYTE, true, true, false, "", Optional.of(machines), Optional.empty());
+        put(ObservedNode.row(node), new ObservedNode("1", List.of(), Optional.of(capacity)));
+    }
+
+    void put(String row, Record value) {
+        engine.seed.commit(new TransactionBuilder(engine.store.view()).put(row, Json.bytes(value)));
+        engine.settle();
+    }
+
+    Resources resources() {
+        return new Resources(engine.store.view());
+    }
+
+    /** Creates the singleton "vm" with the root volume "root", running on "a". */
+    void createGuest(String pool, Optional<VolumeSpec.Replication> replication) {
+        var hardware = new MachineSettings(MachineSettings.Firmware.BIOS, "x86-64-v3", List.of("vmbr0"));
+        var options = new InstanceOptions(
+                Optional.of(new FlavorSpec(1000, GIBIBYTE, 0)),
+                InstanceOptions.RestartPolicy.ALWAYS,
+                0,
+                0,
+                0,
+                List.of(new VolumeMount("root", VolumeMount.ROOT)),
+                "",
+                Optional.of(hardware));
+        engine.seed.create(
+                "root",
+                VolumeSpec.of(GIBIBYTE, pool, new VolumeSpec.Origin("a", "", ""))
+                        .withReplication(replication)
+                        .attachedTo("vm"));
+        engine.seed.create(
+                "vm",
+                new WorkerInstanceSpec(
+                        "",
+                        "",
+                        true,
+                        List.of(),
+                        Map.of(),
+                        List.of(),
+                        InstanceSpec.Placement.NONE,
+                        InstanceClass.SINGLETON,
+                        Optional.empty(),
+                        LaunchSettings.NONE,
+                        options));
+        put(
+                ObservedVolume.PREFIX + "root",
+                new ObservedVolume("a", "root-0", 1, ReportedState.ACTIVE, "", true, Optional.empty()));
+        report("a", ReportedState.ACTIVE, 0);
+    }
+
+    void report(String node, ReportedState state, long migration) {
+        put(
+                ObservedInstance.row("vm"),
+                new ObservedInstance(node, state, "", Optional.empty(), Optional.of(migration), Optional.empty()));
+    }
+
+    void drain(String node) {
+        engine.seed.commit(new ChangeNode(node, NodeInput.of(NodeSpec.Availability.DRAINED))
+                .plan(new CommandContext(
+                        resources(),
+                        engine.clock.instant(),
+                        new SeededIdGenerator(1),
+                        new CommandActor("anna", AccessRole.ADMIN)))
+                .builder());
+    }
+}

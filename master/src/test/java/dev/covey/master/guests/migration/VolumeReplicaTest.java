@@ -1,0 +1,156 @@
+package dev.covey.master.guests.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.covey.master.guests.placement.ObservedVolume;
+import dev.covey.model.Kind;
+import dev.covey.model.NodePurpose;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.PlannedAbsence;
+import dev.covey.model.ReportedState;
+import dev.covey.model.Resource;
+import dev.covey.model.Type;
+import dev.covey.model.VolumeSpec;
+import dev.covey.model.VolumeStatus;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A volume shows whether it has a current replica, and planned work does not take it away. */
+final class VolumeReplicaTest extends PlacementFixture {
+
+    private void replicatedTo(String node) {
+        put(
+                ObservedVolume.REPLICA_PREFIX + "root",
+                new ObservedVolume(
+                        node, "root-r0", 1, ReportedState.ACTIVE, "", false, Optional.of(engine.clock.instant())));
+    }
+
+    private void assertVolume(VolumeStatus.State state, String why) {
+        engine.settle();
+        VolumeStatus status = resources().require(Type.VOLUME, "root").status().orElseThrow();
+        assertThat(status.state()).isEqualTo(state);
+        assertThat(status.why()).contains(why);
+    }
+
+    private List<String> volumeEvents() {
+        return resources().list(Type.EVENT).stream()
+                .map(Resource::spec)
+                .filter(event -> event.reason().startsWith("volume_"))
+                .map(event -> event.reason() + " " + event.severity())
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"was removed, ALARM", "is lost, WARNING", "no longer serves instances, WARNING"})
+    void aVolumeIsDegradedFromTheLossOfItsReplicaUntilANewOneIsComplete(String cause, String severity) {
+        createGuest("", Optional.of(new VolumeSpec.Replication("c", 5)));
+        assertVolume(VolumeStatus.State.READY, "");
+        replicatedTo("c");
+        switch (cause) {
+            case "was removed" -> engine.seed.delete(Type.NODE, "c");
+            case "is lost" ->
+                engine.seed.status(
+                        Kind.NODE,
+                        "c",
+                        new NodeStatus(NodeStatus.State.LOST, engine.clock.instant(), "", "1", List.of()));
+            default -> engine.seed.change(Type.NODE, "c", spec -> spec.withPurposes(Set.of(NodePurpose.VPN)));
+        }
+        assertVolume(
+                VolumeStatus.State.DEGRADED,
+                cause + ". For a new replica, run 'covey volume update --replicate-to NODE root'.");
+        assertThat(new MigrationChecks(resources(), resources().require(Type.WORKER_INSTANCE, "vm")).target("b"))
+                .as("a degraded volume can still move")
+                .isEqualTo("b");
+
+        engine.seed.change(
+                Type.VOLUME, "root", spec -> spec.withReplication(Optional.of(new VolumeSpec.Replication("b", 5))));
+        assertVolume(VolumeStatus.State.DEGRADED, "not complete yet");
+        replicatedTo("b");
+        assertVolume(VolumeStatus.State.READY, "");
+        assertThat(volumeEvents()).containsExactlyInAnyOrder("volume_degraded " + severity, "volume_recovered NOTICE");
+    }
+
+    private void failReplication() {
+        put(
+                ObservedVolume.PREFIX + "root",
+                new ObservedVolume("a", "root-0", 1, ReportedState.ACTIVE, "No space.", true, Optional.empty()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true, false, Its replica is more than 2 min old",
+        "true, true, so nothing fails over to it by itself. No space.",
+        "false, true, It has no complete replica. No space."
+    })
+    void aVolumeIsDegradedWhileItsReplicaIsBehind(boolean complete, boolean failing, String why) {
+        createGuest("", Optional.of(new VolumeSpec.Replication("c", 1)));
+        if (complete) {
+            replicatedTo("c");
+        }
+        if (failing) {
+            failReplication();
+        }
+        engine.pass(Duration.ofMinutes(1));
+        assertVolume(VolumeStatus.State.READY, "");
+
+        engine.pass(Duration.ofMinutes(4));
+        assertVolume(VolumeStatus.State.DEGRADED, why);
+        replicatedTo("c");
+
+        assertVolume(VolumeStatus.State.READY, "");
+        assertThat(volumeEvents()).containsOnlyOnce("volume_degraded ALARM", "volume_recovered NOTICE");
+    }
+
+    @Test
+    void aRestartOfTheReplicasWorkerCausesNoWarning() {
+        createGuest("", Optional.of(new VolumeSpec.Replication("c", 1)));
+        replicatedTo("c");
+        engine.seed.status(
+                Kind.NODE,
+                "c",
+                new NodeStatus(
+                        NodeStatus.State.RESTARTING,
+                        engine.clock.instant(),
+                        "",
+                        "1",
+                        List.of(),
+                        Optional.of(PlannedAbsence.AGENT_RESTART)));
+        failReplication();
+        engine.pass(Duration.ofMinutes(4));
+        assertVolume(VolumeStatus.State.READY, "Its replica's worker is restarting.");
+
+        engine.seed.status(
+                Kind.NODE, "c", new NodeStatus(NodeStatus.State.READY, engine.clock.instant(), "", "1", List.of()));
+        engine.pass(Duration.ofSeconds(40));
+
+        assertThat(volumeEvents()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"b, c", "c, b"})
+    void aMigrationSparesTheWorkerOfTheReplicaIfAnotherFits(String replica, String other) {
+        createGuest("", Optional.of(new VolumeSpec.Replication(replica, 5)));
+        Supplier<String> target =
+                () -> new MigrationChecks(resources(), resources().require(Type.WORKER_INSTANCE, "vm")).target("");
+        assertThat(target.get()).isEqualTo(other);
+
+        drain(other);
+
+        assertThat(target.get()).isEqualTo(replica);
+    }
+
+    @Test
+    void aReplicaOnADrainedWorkerIsPointedOutWithoutAnEvent() {
+        createGuest("", Optional.of(new VolumeSpec.Replication("c", 5)));
+        replicatedTo("c");
+        drain("c");
+        assertVolume(VolumeStatus.State.READY, "out of service");
+        assertThat(volumeEvents()).isEmpty();
+    }
+}
