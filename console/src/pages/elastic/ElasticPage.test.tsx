@@ -251,14 +251,7 @@ test("the logs of all instances are merged, searched and narrowed to one", async
   await expect(page.getByText("No line matches.")).toBeVisible();
 });
 
-test("a snapshot of an instance is rolled out, first to one instance", async ({
-  page,
-  enter,
-  cluster,
-}) => {
-  // Simulated workers report nothing of clients in the network, so a drain takes its full time.
-  const { id } = await new Guests(cluster).elastic("shop");
-  await cluster.api("PATCH", `/v1/clusters/shop/${id}`, { drainSeconds: 2 });
+test("a snapshot of an instance is rolled out, first to one instance", async ({ page, enter }) => {
   await enter(SHOP);
   await open(page, "Update from a snapshot…");
   await page.getByLabel("Name of the image").fill("patched");

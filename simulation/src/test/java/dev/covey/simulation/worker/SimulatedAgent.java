@@ -37,6 +37,7 @@ import dev.covey.simulation.time.SimulatedProcess;
 import dev.covey.simulation.trace.SimulationTrace;
 import dev.covey.wire.client.MasterDialer;
 import dev.covey.wire.v1.Capacity;
+import dev.covey.wire.v1.Metrics;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -52,6 +53,9 @@ import java.util.function.Function;
 public final class SimulatedAgent {
 
     private static final String UNDIALLED = "no master dialled yet";
+
+    /** The share of its processors that an instance uses. It makes no cluster grow or shrink. */
+    private static final double LOAD = 0.5;
 
     /** How long the program takes to see that it shall end. */
     private static final Duration NOTICED = Duration.ofMillis(100);
@@ -104,7 +108,12 @@ public final class SimulatedAgent {
                 body.disk().shelf("instance-runs"), body.containers().boot());
         MasterSessionHandler.Dependencies dependencies = new MasterSessionHandler.Dependencies(
                 new MasterSessionHandler.AgentInfo(
-                        "0.1.0", body.ids().id(), List::of, metrics::metrics, body.clock(), body.ids()),
+                        "0.1.0",
+                        body.ids().id(),
+                        List::of,
+                        () -> withLoads(metrics.metrics()),
+                        body.clock(),
+                        body.ids()),
                 desired,
                 report,
                 journal,
@@ -158,6 +167,20 @@ public final class SimulatedAgent {
             report.items("hypervisor", hypervisor.statuses(desired));
             return Duration.ofMillis(100);
         });
+    }
+
+    /** A drain in a private network waits for a sample that shows no clients. */
+    private Metrics withLoads(Metrics host) {
+        Metrics.Builder all = host.toBuilder();
+        for (String instance : body.containers().running()) {
+            desired.get(InstanceReconciler.PREFIX + instance)
+                    .filter(item -> item.getInstance().hasNetwork())
+                    .ifPresent(_ -> all.addInstancesBuilder()
+                            .setId(instance)
+                            .setCpu(LOAD)
+                            .setCpuDemand(LOAD));
+        }
+        return all.build();
     }
 
     private InstanceReconciler keeper() {
