@@ -6,8 +6,8 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A VPN user who reaches a data limit in every round. The user must be cut off then and not before, and must be served
- * again when the limit is raised.
+ * A VPN user who reaches a data limit in every round. The user must be cut off then, and must be served again when the
+ * limit is raised.
  */
 final class DataLimitWorkload implements ChaosWorkload {
 
@@ -47,6 +47,8 @@ final class DataLimitWorkload implements ChaosWorkload {
     public void assertHealthy(double since) {
         JsonNode user = cluster.api("users/" + USER);
         assertThat(user.at("/status/state").asString()).as("%s", user).isEqualTo("limited");
+        assertThat(user.path("usedBytes").asLong())
+                .isGreaterThanOrEqualTo(user.path("dataLimitBytes").asLong());
         assertThat(refusedAt).as("the time of the last refusal").isGreaterThan(Math.max(since, servedAt));
     }
 

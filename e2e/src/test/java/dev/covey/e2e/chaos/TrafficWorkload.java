@@ -24,6 +24,11 @@ final class TrafficWorkload implements ChaosWorkload {
     private @Nullable RunningProcess clients;
     private double markTime = -1;
     private int mark;
+    private double roundStart;
+    private long servedBeforeRound;
+
+    /** What was served in rounds with a restore, which loses what was counted since its backup. */
+    private long servedDuringRestores;
 
     TrafficWorkload(ChaosCluster cluster) {
         this.cluster = cluster;
@@ -69,6 +74,17 @@ final class TrafficWorkload implements ChaosWorkload {
     }
 
     @Override
+    public void afterRecovery(ChaosTimeline timeline) {
+        long served = lab.bytesServed();
+        double now = cluster.clock.now();
+        if (timeline.during(roundStart, now).anyMatch(entry -> entry.is(StepKind.RESTORE))) {
+            servedDuringRestores += served - servedBeforeRound + BYTES_PER_CUT;
+        }
+        roundStart = now;
+        servedBeforeRound = served;
+    }
+
+    @Override
     public void finish(ChaosTimeline timeline) {
         try {
             lab.stop(Objects.requireNonNull(clients));
@@ -79,7 +95,7 @@ final class TrafficWorkload implements ChaosWorkload {
         }
     }
 
-    /** The counts are exact unless a connection was cut. A restore loses what was counted since its backup. */
+    /** The counts are exact unless a connection was cut or the cluster was restored. */
     private void checkByteCounts(ChaosTimeline timeline) {
         long served = lab.bytesServed();
         long cuts = failures().stream().filter(TrafficChecker.Failure::vpn).count();
@@ -89,11 +105,11 @@ final class TrafficWorkload implements ChaosWorkload {
                         * Math.min(
                                 cuts,
                                 4 * timeline.during(0, cluster.clock.now()).count());
-        boolean restored = timeline.during(0, cluster.clock.now()).anyMatch(entry -> entry.is(StepKind.RESTORE));
+
         cluster.await(
                 "all bytes are counted once",
                 Duration.ofSeconds(45),
-                () -> assertThat(lab.bytesCounted()).isBetween(restored ? 0 : served - slack, served + slack));
+                () -> assertThat(lab.bytesCounted()).isBetween(served - slack - servedDuringRestores, served + slack));
         cluster.log("%,d requests and downloads, of which %d failed; %,d bytes served, %,d counted"
                 .formatted(output().lines().count(), failures().size(), served, lab.bytesCounted()));
     }
