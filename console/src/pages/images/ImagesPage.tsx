@@ -58,6 +58,7 @@ function RemoveImage(props: { item: Image; onClose(): void }) {
       title={`Delete image ${item.name}`}
       submit="Delete image"
       path={apiPath("images/{image}", item.id)}
+      holdsData
       onClose={onClose}
     >
       <p>This deletes the image from all masters. Make sure that you can import it again.</p>

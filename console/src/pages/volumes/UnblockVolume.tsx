@@ -23,7 +23,7 @@ export default function UnblockVolume(props: Props) {
 
 function AcceptLoss({ item, onClose }: Props) {
   const action = useAction(
-    sender("POST", apiPath("instances/{instance}:failover", item.instance)),
+    sender("POST", apiPath("instances/{instance}:failover", item.instance), { destroyData: true }),
     onClose,
   );
   return (

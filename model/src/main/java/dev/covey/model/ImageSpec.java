@@ -1,5 +1,7 @@
 package dev.covey.model;
 
+import java.util.Optional;
+
 /**
  * An image from which instances are created. Its content is stored on the masters' disks, not in the database.
  *
@@ -7,8 +9,11 @@ package dev.covey.model;
  * @param bytes size of the content
  * @param layout the file format
  * @param complete whether the upload is complete
+ * @param snapshotOf the name of the instance whose disk it was made from; absent for other images
  */
-public record ImageSpec(String digest, long bytes, Layout layout, boolean complete) implements ResourceSpec {
+@OmitsAbsentFields
+public record ImageSpec(String digest, long bytes, Layout layout, boolean complete, Optional<String> snapshotOf)
+        implements ResourceSpec {
 
     /** Maximum image size: 64 GiB. */
     public static final long MAX_BYTES = 64L << 30;
@@ -42,8 +47,13 @@ public record ImageSpec(String digest, long bytes, Layout layout, boolean comple
         FieldChecks.range("bytes", bytes, 1, MAX_BYTES);
     }
 
+    /** Creates an image that is no snapshot. */
+    public ImageSpec(String digest, long bytes, Layout layout, boolean complete) {
+        this(digest, bytes, layout, complete, Optional.empty());
+    }
+
     /** Returns a copy marked as completely uploaded. */
     public ImageSpec asUploaded() {
-        return new ImageSpec(digest, bytes, layout, true);
+        return new ImageSpec(digest, bytes, layout, true, snapshotOf);
     }
 }

@@ -25,6 +25,10 @@ public record RepositorySchedule(
     /** The schedule of a new repository: on demand only. */
     public static final RepositorySchedule DEFAULT = new RepositorySchedule(0, 0, List.of(), 3, 0, 7, 4, 6);
 
+    /** The schedule of a repository that already had backups when it was added: they stay until a user decides. */
+    public static final RepositorySchedule KEEP_ALL =
+            new RepositorySchedule(0, 0, List.of(), BackupSchedule.MAX_KEPT, 0, 7, 4, 6);
+
     /** The most instances that a schedule or a request can name. */
     public static final int MAX_INSTANCES = 200;
 

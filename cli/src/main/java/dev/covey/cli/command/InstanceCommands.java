@@ -217,12 +217,11 @@ public final class InstanceCommands {
             @Mixin GlobalOptions globalOptions,
             @Mixin ConfirmOption confirm,
             @Parameters(paramLabel = "INSTANCE", description = "The instance's name or id.") String name) {
-        confirm.ask("Start instance '%s' without the writes that its replicas lack".formatted(name));
+
         globalOptions
                 .output()
                 .done(
-                        globalOptions
-                                .client()
+                        confirm.client(globalOptions)
                                 .post(ApiRequests.of(ALL, name) + ":failover", Json.object())
                                 .json(),
                         "Instance '%s' may start from its replicas. See 'covey instance list'.".formatted(name));

@@ -5,6 +5,7 @@ import dev.covey.master.cluster.workloads.NodeWorkloads;
 import dev.covey.master.cluster.workloads.WorkloadKind;
 import dev.covey.master.elastic.ElasticWorkload;
 import dev.covey.master.guests.backups.RepositoryDataLoss;
+import dev.covey.master.guests.backups.RepositoryWorkload;
 import dev.covey.master.guests.instances.InstanceDataLoss;
 import dev.covey.master.guests.instances.InstanceWorkload;
 import dev.covey.master.guests.volumes.VolumeDataLoss;
@@ -26,6 +27,7 @@ final class WorkloadWiring {
         List<WorkloadKind> kinds = new ArrayList<>(List.of(new InboundWorkload(metrics), new HopWorkload()));
         kinds.addAll(List.of(InstanceWorkload.values()));
         kinds.addAll(List.of(VolumeWorkload.values()));
+        kinds.add(new RepositoryWorkload());
         kinds.addAll(List.of(ElasticWorkload.values()));
         return new NodeWorkloads(List.copyOf(kinds));
     }

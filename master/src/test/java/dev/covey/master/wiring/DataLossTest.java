@@ -8,11 +8,13 @@ import dev.covey.model.ImageSpec;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Kind;
+import dev.covey.model.NodeStatus;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.OperationStatus;
 import dev.covey.model.PoolSpec;
 import dev.covey.model.PublishedPort;
 import dev.covey.model.Type;
+import dev.covey.model.VolumeMount;
 import dev.covey.model.VolumeSpec;
 import dev.covey.model.VolumeStatus;
 import dev.covey.runtime.resource.Resources;
@@ -24,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -58,9 +61,15 @@ final class DataLossTest {
             POST nodes/w2:resume | node resume w2 | instance 'guest' is deleted, because
             PATCH instances/idle {'running': true} | instance start idle --no-wait | 'idle' is deleted, because
             PATCH instances/pinned {'node': ''} | instance update pinned --node= --no-wait | 'pinned' is deleted
-            DELETE backup-repositories/vault/backups/b1 | backup instance delete b1 --no-wait | Backup b1 is deleted
+            DELETE backup-repositories/vault/backups/b1 | backup instance delete b1 --repository vault --no-wait | b1 is
             PATCH backup-repositories/vault {'keepDaily': 1} | backup repository schedule vault --keep-daily 1 | shorter
             PATCH backups {'keep': 1} | backup schedule --keep 1 | but the newest 1
+            PATCH backup-repositories/found {'keepLast': 3} | backup repository schedule found --keep-last 3 | shorter
+            DELETE nodes/w3 | node remove w3 | backups in repository 'found' leave the cluster
+            DELETE nodes/w3 | node remove w3 | Volume 'stale' loses its replica
+            POST instances/db:failover | instance failover db | Volume 'stale' continues without its writes since
+            PATCH instances/db {'node': ''} | instance update db --node= --no-wait | 'db' is deleted, because
+            PATCH instances/off {'running': true} | instance start off --no-wait | 'off' is deleted, because
             """;
 
     @TempDir
@@ -99,8 +108,31 @@ final class DataLossTest {
         cluster.local.fixture.worker.says = _ -> List.of(NodeReply.newBuilder()
                 .setArchive(ArchiveReply.newBuilder()
                         .addBackups(StoredBackup.newBuilder().setId("b1"))));
+        cluster.write(
+                "POST backup-repositories {'name': 'found', 'to': '/srv/c', 'passphrase': '12345678', 'node': 'w3'}");
+        cluster.seed.create(
+                "saved", new ImageSpec("d".repeat(64), 1, ImageSpec.Layout.ARCHIVE, true, Optional.of("gone")));
+        loseAWorker();
         cluster.write("PATCH backups {'to': '/srv/b', 'passphrase': 'an iron, often'}");
         operation("backup", BackupSchedule.OPERATION, Map.of(), OperationStatus.State.SUCCEEDED);
+    }
+
+    /** Adds the lost worker w4, with a pinned singleton whose replica is too old and a stopped one. */
+    private void loseAWorker() {
+        cluster.addWorker("w4");
+        cluster.volume("stale", "w4", "w3", VolumeStatus.State.BLOCKED);
+        cluster.instance("db", "w4", "'image': 'web', 'class': 'singleton', 'node': 'w4'");
+        cluster.instance("off", "w4", "'image': 'web', 'class': 'singleton', 'running': false");
+        String db = new Resources(cluster.local.fixture.store.view())
+                .find(Type.INSTANCE, "db")
+                .id();
+        cluster.seed
+                .change(
+                        Type.WORKER_INSTANCE,
+                        db,
+                        spec -> spec.with(spec.options().withVolumes(List.of(new VolumeMount("stale", "/data")))))
+                .change(Type.VOLUME, "stale", spec -> spec.attachedTo(db))
+                .status(Kind.NODE, "w4", new NodeStatus(NodeStatus.State.LOST, cluster.now(), "", "1", List.of()));
     }
 
     private void operation(String id, String type, Map<String, String> parameters, OperationStatus.State state) {
@@ -150,6 +182,7 @@ final class DataLossTest {
 
     @Test
     void otherChangesAreNeitherMarkedNorRefused() {
+        cluster.seed.create("pulled", new ImageSpec("e".repeat(64), 1, ImageSpec.Layout.ROOT, true));
         cluster.write("POST flavors {'name': 'small', 'memoryBytes': 268435456}");
         cluster.write("POST /v1/clusters {'name': 'shop', 'image': 'web', 'flavor': 'small', 'port': 80}");
         cluster.write("POST volumes {'name': 'unused', 'bytes': 8388608}");
@@ -170,6 +203,7 @@ final class DataLossTest {
                 "POST nodes/w3:drain",
                 "POST nodes/w2:maintenance",
                 "DELETE volumes/unused",
+                "DELETE images/pulled",
                 "DELETE instances/member",
                 "DELETE backup-repositories/vault",
                 "PATCH /v1/clusters/shop/" + shop.id() + " {'image': 'next'}",
@@ -178,6 +212,13 @@ final class DataLossTest {
             TestApiClient.Answer answer = cluster.send(request, "");
             assertThat(answer.status()).as(request + answer.text()).isBetween(200, 204);
         }
+    }
+
+    @Test
+    void deletingTheSnapshotOfAnInstanceNeedsAConfirmation() {
+        assertThat(plannedLosses("DELETE images/saved")).contains("a snapshot of instance 'gone'");
+        assertThat(cluster.send("DELETE images/saved", "").code()).isEqualTo("destroys_data");
+        cluster.covey("image delete saved --yes").succeeded();
     }
 
     @Test
@@ -217,7 +258,7 @@ final class DataLossTest {
             {kind: instance, name: blog, image: next, keypair: ops} | --resend | 'blog' is replaced
             {kind: instance, name: idle, running: true} | --resend | 'idle' is deleted
             {kind: instance, name: blog} | --prune | 'vm-root' is deleted
-            {kind: volume, name: copied} | --prune | 'data' is deleted
+            {kind: volume, name: copied}, {kind: volume, name: stale} | --prune | 'data' is deleted
             """)
     void applyMarksTheChangeAndWritesNothingWithoutAConfirmation(String document, String option, String loss)
             throws IOException {

@@ -34,13 +34,15 @@ final class GuestCluster implements AutoCloseable {
         local = new LocalCluster(directory);
         seed = local.seed;
         root = new TestApiClient("http://127.0.0.1:" + local.api.port()).root();
+        List.of("w1", "w2", "w3").forEach(this::addWorker);
+    }
+
+    void addWorker(String node) {
         var room = new ObservedNode.Capacity(
                 8000, 1L << 35, 1L << 40, true, true, true, "", Optional.empty(), Optional.empty());
-        for (String node : List.of("w1", "w2", "w3")) {
-            seed.node(node, NodeRole.WORKER)
-                    .status(Kind.NODE, node, new NodeStatus(NodeStatus.State.READY, now(), "", "1", List.of()));
-            put(ObservedNode.row(node), new ObservedNode("1", List.of(), Optional.of(room)));
-        }
+        seed.node(node, NodeRole.WORKER)
+                .status(Kind.NODE, node, new NodeStatus(NodeStatus.State.READY, now(), "", "1", List.of()));
+        put(ObservedNode.row(node), new ObservedNode("1", List.of(), Optional.of(room)));
     }
 
     Instant now() {

@@ -30,8 +30,8 @@ import tools.jackson.databind.JsonNode;
 final class WorkloadPlansTest {
     /** The one workload of each kind on the worker "w1". */
     private static final List<String> NAMES = List.of(
-            "entry", "chain", "blog", "vm", "cache", "db", "lock", "pinned", "data", "shared", "copied", "member",
-            "shop");
+            "entry", "chain", "blog", "vm", "cache", "db", "lock", "pinned", "data", "shared", "copied", "vault",
+            "member", "shop");
 
     @TempDir
     Path directory;
@@ -54,6 +54,8 @@ final class WorkloadPlansTest {
         cluster.seed
                 .create("nas", new PoolSpec(PoolSpec.Driver.SHARED, "/mnt/nas", List.of("w1")))
                 .create("shared", VolumeSpec.of(1L << 30, "nas", new VolumeSpec.Origin("w1", "", "shared-0")));
+        cluster.write(
+                "POST backup-repositories {'name': 'vault', 'to': '/srv/a', 'passphrase': '12345678', 'node': 'w1'}");
         cluster.write("POST flavors {'name': 'small', 'memoryBytes': 268435456}");
         cluster.write("POST /v1/clusters {'name': 'shop', 'image': 'web', 'flavor': 'small', 'port': 80}");
         Resources resources = new Resources(cluster.local.fixture.store.view());

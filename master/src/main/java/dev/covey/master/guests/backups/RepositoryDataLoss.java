@@ -16,7 +16,8 @@ public final class RepositoryDataLoss {
     /** The rules, for the API's command runner. */
     public static final List<DataLossRule> RULES = List.of(
             StartOperation.destroying(RepositoryJob.Action.DELETE.type, RepositoryDataLoss::ofDeletion),
-            new DataLossRule(Kind.REPOSITORY, RepositoryDataLoss::ofRetention));
+            new DataLossRule(Kind.REPOSITORY, RepositoryDataLoss::ofRetention),
+            new DataLossRule(Kind.NODE, RepositoryDataLoss::ofNode));
 
     private RepositoryDataLoss() {}
 
@@ -26,7 +27,17 @@ public final class RepositoryDataLoss {
                 .formatted(asked.backup().orElseThrow(), asked.repository());
     }
 
-    /** Only a worker can list the backups, so a repository counts as empty while no operation has saved to it. */
+    private static Stream<String> ofNode(String id, Resources before, Resources after) {
+        return before.stream(Type.REPOSITORY)
+                .filter(repository -> repository.spec().node().equals(id)
+                        && repository.spec().bucket().isEmpty()
+                        && after.get(Type.NODE, id).isEmpty())
+                .map(repository ->
+                        "The backups in repository '%s' leave the cluster with this worker, which has them in %s."
+                                .formatted(repository.name(), repository.spec().to()))
+                .sorted();
+    }
+
     private static Stream<String> ofRetention(String id, Resources before, Resources after) {
         return before.get(Type.REPOSITORY, id).stream()
                 .map(BackupRepository::of)
@@ -34,12 +45,19 @@ public final class RepositoryDataLoss {
                         .filter(next ->
                                 keepsFewer(next.spec().schedule(), old.spec().schedule()))
                         .isPresent())
-                .filter(old -> old.history(before, each -> each.spec().type().equals(RepositoryJob.Action.SAVE.type))
-                        .newest()
-                        .isPresent())
+                .filter(old -> mayHaveBackups(old, before))
                 .map(old ->
                         "The next backup to repository '%s' deletes the backups that the shorter retention does not keep."
                                 .formatted(old.name()));
+    }
+
+    /** Only a worker can list the backups. Old operations are pruned, so they alone do not tell either. */
+    private static boolean mayHaveBackups(BackupRepository repository, Resources resources) {
+        return !repository.spec().schedule().equals(RepositorySchedule.DEFAULT)
+                || repository
+                        .history(resources, each -> each.spec().type().equals(RepositoryJob.Action.SAVE.type))
+                        .newest()
+                        .isPresent();
     }
 
     private static boolean keepsFewer(RepositorySchedule next, RepositorySchedule old) {

@@ -165,7 +165,8 @@ public record RepositoryEndpoints(
     }
 
     /** Stores a repository that a worker has opened. */
-    private record CreateRepository(BackupRepository repository, LabelPatch labels) implements Command {
+    private record CreateRepository(BackupRepository repository, RepositorySchedule schedule, LabelPatch labels)
+            implements Command {
         @Override
         public Kind kind() {
             return Kind.REPOSITORY;
@@ -187,7 +188,7 @@ public record RepositoryEndpoints(
                     .expectUnchanged(Key.specPrefix(Kind.REPOSITORY))
                     .create(
                             labels.of(ResourceMeta.first(repository.key().id(), repository.name(), context.now())),
-                            repository.with(RepositorySchedule.DEFAULT, context.resources(), context.now()));
+                            repository.with(schedule, context.resources(), context.now()));
             return CommandPlan.of(builder, repository.key(), "name " + repository.name());
         }
     }
@@ -219,7 +220,7 @@ public record RepositoryEndpoints(
         var body = call.body(AddRepositoryRequest.class);
         Resources resources = executor.reader().local();
         BackupRepository repository = describe(resources, body);
-        var command = new CreateRepository(repository, new LabelPatch(body.labels()));
+        var command = new CreateRepository(repository, RepositorySchedule.DEFAULT, new LabelPatch(body.labels()));
         // Opening a repository creates it, so a dry run cannot check that.
         if (resources.named(Type.REPOSITORY, body.name()).isEmpty() && !call.isDryRun()) {
             CommandPlan _ = executor.dryRun(call, call.caller().actor(), command::plan);
@@ -229,6 +230,9 @@ public record RepositoryEndpoints(
                     .close();
             if (body.shared().orElse(false) && repository.spec().bucket().isEmpty()) {
                 requireShared(resources, repository);
+            }
+            if (!repository.backups(resources, broker, seals).isEmpty()) {
+                command = new CreateRepository(repository, RepositorySchedule.KEEP_ALL, command.labels());
             }
         }
         return executor.create(call, command);

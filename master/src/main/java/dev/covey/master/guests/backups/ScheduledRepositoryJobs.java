@@ -4,6 +4,10 @@ import dev.covey.master.platform.operations.DueOperation;
 import dev.covey.master.platform.operations.RecurringOperation;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
+import dev.covey.model.NodePurpose;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.control.ReconcileContext;
 import dev.covey.runtime.resource.Resources;
@@ -25,7 +29,7 @@ public final class ScheduledRepositoryJobs implements RecurringOperation {
 
     @Override
     public Set<String> inputs() {
-        return Set.of(Key.specPrefix(Kind.REPOSITORY));
+        return Set.of(Key.specPrefix(Kind.REPOSITORY), Key.statusPrefix(Kind.NODE));
     }
 
     @Override
@@ -41,12 +45,19 @@ public final class ScheduledRepositoryJobs implements RecurringOperation {
         return context.resources()
                 .get(Type.REPOSITORY, key)
                 .map(BackupRepository::of)
+                .filter(_ -> resources.stream(Type.NODE).noneMatch(ScheduledRepositoryJobs::isRestartingWorker))
                 .filter(repository ->
                         repository.unfinished(resources, _ -> true).isEmpty())
                 // If both are due at the same time, the backup goes first.
                 .flatMap(repository -> Stream.of(RepositoryJob.Action.SAVE, RepositoryJob.Action.VERIFY)
                         .flatMap(action -> run(repository, action, resources).stream())
                         .reduce((save, verify) -> verify.at().isBefore(save.at()) ? verify : save));
+    }
+
+    /** A run would fail without the worker of the repository or of an instance, so it waits for the restart to end. */
+    private static boolean isRestartingWorker(Resource<NodeSpec, NodeStatus> node) {
+        return node.spec().serves(NodePurpose.INSTANCES)
+                && node.status().flatMap(NodeStatus::absence).isPresent();
     }
 
     private static Optional<Run> run(BackupRepository repository, RepositoryJob.Action action, Resources resources) {

@@ -16,6 +16,7 @@ import dev.covey.wire.v1.NodeRequest;
 import dev.covey.wire.v1.Pull;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Pulls an image from a registry through one worker, so that all workers run the same copy. */
@@ -51,7 +52,13 @@ public record ImagePullJob(ImageReceiver receiver, SecretUnsealer unsealer) impl
                     .setPassword(
                             unsealer.open(login.key().specRow(), login.spec().value()));
         }
-        receiver.fetch(context, worker, NodeRequest.newBuilder().setPull(pull), name, ImageSpec.Layout.ARCHIVE);
+        receiver.fetch(
+                context,
+                worker,
+                NodeRequest.newBuilder().setPull(pull),
+                name,
+                ImageSpec.Layout.ARCHIVE,
+                Optional.empty());
         return "image " + name;
     }
 

@@ -25,12 +25,22 @@ public record ImageReceiver(NodeRequestBroker broker, JobCommandRunner steps, Bl
     static final String STAGE = "Upload it to the masters";
 
     /** Asks a worker to produce an image and stores it under {@code name}. */
-    void fetch(JobContext context, String node, NodeRequest.Builder request, String name, ImageSpec.Layout layout)
+    void fetch(
+            JobContext context,
+            String node,
+            NodeRequest.Builder request,
+            String name,
+            ImageSpec.Layout layout,
+            Optional<String> snapshotOf)
             throws InterruptedException, IOException {
         try (JobRequest worker = broker.start(context, "image", node, request)) {
             Content content = worker.next().getContent();
             context.stage(STAGE);
-            store(context, worker, name, new ImageSpec(content.getDigest(), content.getLength(), layout, false));
+            store(
+                    context,
+                    worker,
+                    name,
+                    new ImageSpec(content.getDigest(), content.getLength(), layout, false, snapshotOf));
         }
     }
 

@@ -4,23 +4,34 @@ import dev.covey.master.platform.command.DataLossRule;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Kind;
 import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.WorkerInstanceSpec;
 import dev.covey.runtime.resource.Resources;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The changes that destroy an instance's own disk, which is everything that it has written outside its volumes. The
- * instances of elastic clusters are disposable, so nothing that happens to them counts.
+ * The changes that destroy an instance's own disk, which is everything that it has written outside its volumes, or a
+ * snapshot of it. The instances of elastic clusters are disposable, so nothing that happens to them counts.
  */
 public final class InstanceDataLoss {
     /** The rules, for the API's command runner. */
     public static final List<DataLossRule> RULES = List.of(
             new DataLossRule(Kind.INSTANCE, InstanceDataLoss::ofInstance),
-            new DataLossRule(Kind.NODE, InstanceDataLoss::ofNode));
+            new DataLossRule(Kind.NODE, InstanceDataLoss::ofNode),
+            new DataLossRule(Kind.IMAGE, InstanceDataLoss::ofImage));
+
+    /** Why an instance is created anew on another worker. */
+    private enum RecreationReason {
+        DRAINED,
+        PREFERS_ANOTHER,
+        LOST
+    }
 
     private InstanceDataLoss() {}
 
@@ -35,6 +46,16 @@ public final class InstanceDataLoss {
         return before.list(Type.WORKER_INSTANCE).stream()
                 .flatMap(old -> loss(old, before, after).stream())
                 .sorted();
+    }
+
+    /** Other images can be fetched again. */
+    private static Stream<String> ofImage(String id, Resources before, Resources after) {
+        return before.get(Type.IMAGE, id).stream()
+                .filter(image ->
+                        image.spec().complete() && after.get(Type.IMAGE, id).isEmpty())
+                .flatMap(image -> image.spec().snapshotOf().stream()
+                        .map(instance -> "Image '%s', a snapshot of instance '%s', is deleted."
+                                .formatted(image.name(), instance)));
     }
 
     private static Optional<String> loss(
@@ -58,17 +79,36 @@ public final class InstanceDataLoss {
         if (availability(after, node).isEmpty()) {
             return Optional.of(disk + "is lost with its worker.");
         }
-        return isRecreated(next.get(), node, after) && !isRecreated(old.spec(), node, before)
+        return !reasonsToRecreate(old.spec(), node, before).containsAll(reasonsToRecreate(next.get(), node, after))
                 ? Optional.of(disk + "is deleted, because the instance is created anew on another worker.")
                 : Optional.empty();
     }
 
-    /** Returns whether {@link InstanceRescheduler} moves it off a healthy worker as soon as another has room. */
-    private static boolean isRecreated(WorkerInstanceSpec instance, String node, Resources resources) {
+    /** Returns why {@link InstanceRescheduler} moves it without its disk as soon as another worker has room. */
+    private static Set<RecreationReason> reasonsToRecreate(
+            WorkerInstanceSpec instance, String node, Resources resources) {
+        Set<RecreationReason> reasons = EnumSet.noneOf(RecreationReason.class);
+        if (!instance.running()
+                || !instance.kind().moves()
+                || !instance.placement().node().isEmpty()) {
+            return reasons;
+        }
+        boolean replica = InstanceWorkload.of(instance) == InstanceWorkload.REPLICA;
         String preferred = instance.placement().prefer();
-        return InstanceWorkload.of(instance) == InstanceWorkload.REPLICA
-                && instance.running()
-                && (!isActive(resources, node) || (!preferred.equals(node) && isActive(resources, preferred)));
+        if (replica && !isActive(resources, node)) {
+            reasons.add(RecreationReason.DRAINED);
+        }
+        if (replica && !preferred.equals(node) && isActive(resources, preferred)) {
+            reasons.add(RecreationReason.PREFERS_ANOTHER);
+        }
+        if (resources
+                .get(Type.NODE, node)
+                .flatMap(Resource::status)
+                .map(NodeStatus::state)
+                .equals(Optional.of(NodeStatus.State.LOST))) {
+            reasons.add(RecreationReason.LOST);
+        }
+        return reasons;
     }
 
     private static boolean isActive(Resources resources, String node) {

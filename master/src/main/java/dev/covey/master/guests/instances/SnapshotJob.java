@@ -60,7 +60,13 @@ public record SnapshotJob(ImageReceiver receiver, Consumer<Duration> pause) impl
                 .onWorker()
                 .filter(spec -> InstanceShape.isMachine(context.resources(), spec))
                 .isPresent();
-        receiver.fetch(context, node, request, name, machine ? ImageSpec.Layout.QCOW2 : ImageSpec.Layout.ARCHIVE);
+        receiver.fetch(
+                context,
+                node,
+                request,
+                name,
+                machine ? ImageSpec.Layout.QCOW2 : ImageSpec.Layout.ARCHIVE,
+                Optional.of(instance.name()));
         if (machine) {
             context.log("SSH keys, user data and the machine id are removed from ext2, ext3 and ext4 partitions."
                     + " Others, such as XFS, Btrfs and LVM, are copied as they are.");

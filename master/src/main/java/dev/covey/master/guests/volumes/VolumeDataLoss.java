@@ -1,6 +1,7 @@
 package dev.covey.master.guests.volumes;
 
 import dev.covey.master.guests.placement.PlacedVolume;
+import dev.covey.master.guests.placement.VolumeDecision;
 import dev.covey.master.platform.command.DataLossRule;
 import dev.covey.master.platform.operations.OperationParameters;
 import dev.covey.master.platform.operations.StartOperation;
@@ -22,6 +23,7 @@ public final class VolumeDataLoss {
     public static final List<DataLossRule> RULES = List.of(
             new DataLossRule(Kind.VOLUME, VolumeDataLoss::ofVolume),
             new DataLossRule(Kind.NODE, VolumeDataLoss::ofNode),
+            new DataLossRule(VolumeDecision.PREFIX, VolumeDataLoss::ofDecision),
             StartOperation.destroying(
                     VolumeAction.ROLL_BACK.type(),
                     operation -> "Everything that was written to volume '%s' since snapshot '%s' is discarded."
@@ -51,6 +53,17 @@ public final class VolumeDataLoss {
                 .sorted();
     }
 
+    /** The choice of a copy after a restore destroys nothing, because the other copies become volumes. */
+    private static Stream<String> ofDecision(String id, Resources before, Resources after) {
+        return before.get(Type.VOLUME, id).stream()
+                .map(volume -> PlacedVolume.of(before, volume))
+                .filter(volume -> !volume.isUnverified(before.view())
+                        && after.view().get(VolumeDecision.PREFIX + id).isPresent())
+                .flatMap(volume -> replicatedAt(volume, before).stream()
+                        .map(at -> "Volume '%s' continues without its writes since %s. Only its lost worker has them."
+                                .formatted(volume.name(), at.truncatedTo(ChronoUnit.SECONDS))));
+    }
+
     private static Optional<String> loss(PlacedVolume old, Resources before, Resources after) {
         if (!old.spec().holdsData() || old.spec().deleting()) {
             return Optional.empty();
@@ -70,15 +83,15 @@ public final class VolumeDataLoss {
                             .formatted(old.name(), at.truncatedTo(ChronoUnit.SECONDS)))
                     .orElse("Volume '%s' is lost, because this worker has its only copy.".formatted(old.name())));
         }
-        boolean unreachable = old.resource()
+        boolean unusable = old.resource()
                 .status()
-                .filter(status -> status.state() == VolumeStatus.State.UNREACHABLE)
+                .filter(status -> !status.state().isUsable())
                 .isPresent();
-        return unreachable
+        return unusable
                         && replicatedAt(old, before).isPresent()
                         && replicatedAt(next.get(), after).isEmpty()
-                ? Optional.of("Volume '%s' loses its replica, which is its only copy that can be reached."
-                        .formatted(old.name()))
+                ? Optional.of(
+                        "Volume '%s' loses its replica, which is its only copy that can be used.".formatted(old.name()))
                 : Optional.empty();
     }
 

@@ -1,6 +1,5 @@
 package dev.covey.master.platform.command;
 
-import dev.covey.model.Key;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.resource.Resources;
@@ -22,7 +21,7 @@ public record DataLossGuard(List<DataLossRule> rules, boolean confirmed) {
     public List<String> losses(Resources before, List<RowMutation> changes) {
         List<String> losses = new ArrayList<>();
         for (DataLossRule rule : rules) {
-            String prefix = Key.specPrefix(rule.kind());
+            String prefix = rule.prefix();
             for (RowMutation change : changes) {
                 if (change.key().startsWith(prefix)) {
                     rule.finder()

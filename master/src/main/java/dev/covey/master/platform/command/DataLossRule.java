@@ -1,5 +1,6 @@
 package dev.covey.master.platform.command;
 
+import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.runtime.resource.Resources;
 import java.util.stream.Stream;
@@ -8,9 +9,14 @@ import java.util.stream.Stream;
  * Recognizes the changes that destroy users' data. A rule sees only the rows before and after a change, so it holds for
  * every command that makes this change. Each feature that stores users' data declares its rules.
  *
- * @param kind the rule is asked about each resource of this kind whose specification is written or deleted
+ * @param prefix the rule is asked about each row with this prefix that is written or deleted
  */
-public record DataLossRule(Kind kind, Finder finder) {
+public record DataLossRule(String prefix, Finder finder) {
+
+    /** Creates a rule about the specifications of one kind of resource. */
+    public DataLossRule(Kind kind, Finder finder) {
+        this(Key.specPrefix(kind), finder);
+    }
     /** Finds the losses of one change. It must be pure and thread-safe. */
     @FunctionalInterface
     public interface Finder {

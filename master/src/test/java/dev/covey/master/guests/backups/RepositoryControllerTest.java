@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.platform.operations.OperationScheduler;
 import dev.covey.model.Kind;
+import dev.covey.model.NodeRole;
+import dev.covey.model.NodeStatus;
 import dev.covey.model.OperationSpec;
 import dev.covey.model.OperationStatus;
+import dev.covey.model.PlannedAbsence;
 import dev.covey.model.RepositorySchedule;
 import dev.covey.model.RepositorySpec;
 import dev.covey.model.Resource;
@@ -73,6 +76,26 @@ final class RepositoryControllerTest {
         schedule(4, 6);
         assertThat(run(8, OperationStatus.State.SUCCEEDED))
                 .containsExactly("0 " + BACKUP, "0 " + CHECK, "4 " + BACKUP, "6 " + CHECK, "8 " + BACKUP);
+    }
+
+    @Test
+    void aBackupWaitsForAWorkerThatIsRestarting() {
+        var ready = new NodeStatus(NodeStatus.State.READY, engine.clock.instant(), "", "1", List.of());
+        var restarting = new NodeStatus(
+                NodeStatus.State.RESTARTING,
+                ready.since(),
+                "",
+                "1",
+                List.of(),
+                Optional.of(PlannedAbsence.AGENT_RESTART));
+        engine.seed.node("w", NodeRole.WORKER).status(Kind.NODE, "w", restarting);
+        schedule(24, 0);
+        assertThat(unfinished()).isEmpty();
+
+        engine.seed.status(Kind.NODE, "w", ready);
+        engine.settle();
+
+        assertThat(unfinished()).isPresent();
     }
 
     @Test
