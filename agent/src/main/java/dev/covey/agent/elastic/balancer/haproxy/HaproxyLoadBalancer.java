@@ -14,6 +14,7 @@ import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,11 +33,18 @@ final class HaproxyLoadBalancer implements AutoCloseable {
     static final Duration FIRST_CHECKS = Duration.ofSeconds(2);
     static final Duration POLL = Duration.ofMillis(100);
 
+    /** How long the requests to a server may go on that has left the members without a drain. */
+    private static final Duration LATE_DRAIN = Duration.ofMinutes(1);
+
     private final HaproxyProcess process;
+    private final Clock clock;
     private final String backend;
     private final HaproxyRuntimeApi api;
     private final BackendMetrics metrics;
     private final BackendTraffic totals;
+
+    /** Since when such servers have been drained, in monotonic nanoseconds. */
+    private final Map<String, Long> drainedLate = new HashMap<>();
 
     /** What this agent was told first. It may come from a disk that is behind the process. */
     private @Nullable BalancerItem initial;
@@ -49,6 +57,7 @@ final class HaproxyLoadBalancer implements AutoCloseable {
 
     HaproxyLoadBalancer(HaproxyProcess process, String backend, Clock clock) {
         this.process = process;
+        this.clock = clock;
         this.backend = backend;
         this.api = process.api();
         this.metrics = new BackendMetrics(clock);
@@ -148,10 +157,25 @@ final class HaproxyLoadBalancer implements AutoCloseable {
             int weight = member.getLeaving() && hasSuccessor ? 0 : 1;
             syncMembers(member, weight, unlisted.remove(member.getInstance()), options);
         }
+        drainedLate.keySet().retainAll(unlisted.keySet());
         if (updated) {
-            for (String instance : unlisted.keySet()) {
-                remove(instance);
+            for (HaproxyRuntimeApi.Server server : unlisted.values()) {
+                retire(server);
             }
+        }
+    }
+
+    /** The masters drain a member before they drop it, but a restored cluster does not know the newest members. */
+    private void retire(HaproxyRuntimeApi.Server server) throws IOException {
+        Long since = drainedLate.get(server.name());
+        if (server.isUp() && !server.drains()) {
+            drainedLate.put(server.name(), clock.nanos());
+            sendCommand("set weight %s 0", server.name());
+        } else if (since == null
+                || !server.isUp()
+                || server.isIdle()
+                || clock.since(since).compareTo(LATE_DRAIN) >= 0) {
+            remove(server.name());
         }
     }
 
@@ -210,7 +234,7 @@ final class HaproxyLoadBalancer implements AutoCloseable {
         LOG.debug("add {}: {}", instance, answer);
     }
 
-    /** Closes remaining connections: the masters have already allowed time to drain. */
+    /** Closes remaining connections, which have had their time to finish. */
     private void remove(String instance) throws IOException {
         sendCommand("set server %s state maint", instance);
         sendCommand("shutdown sessions server %s", instance);

@@ -47,6 +47,7 @@ final class HaproxyDriverTest {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final HttpClient client = HttpClient.newHttpClient();
     private final CountDownLatch slow = new CountDownLatch(1);
+    private final CountDownLatch arrived = new CountDownLatch(1);
     private int port;
     private HaproxyDriver haproxy;
 
@@ -97,6 +98,7 @@ final class HaproxyDriverTest {
     }
 
     private void hold() {
+        arrived.countDown();
         try {
             slow.await();
         } catch (InterruptedException e) {
@@ -159,6 +161,21 @@ final class HaproxyDriverTest {
 
         assertThat(haproxy.serve(balancer(two))).hasSize(1);
         assertThat(answers()).containsExactly("two");
+    }
+
+    @Test
+    void aMemberThatIsDroppedWithoutADrainFinishesItsRequests() throws Exception {
+        until(balancer(member("new")), "new", MemberStatus.newBuilder().setUp(true));
+        Future<String> last = threads.submit(() -> get("/slow"));
+        assertThat(arrived.await(BOUND.toSeconds(), TimeUnit.SECONDS)).isTrue();
+
+        BalancerItem restored = balancer(member("old"));
+        until(restored, "old", MemberStatus.newBuilder().setUp(true));
+        assertThat(haproxy.serve(restored)).hasSize(1);
+
+        assertThat(answers()).containsExactly("old");
+        slow.countDown();
+        assertThat(last.get(BOUND.toSeconds(), TimeUnit.SECONDS)).isEqualTo("new");
     }
 
     @Test
