@@ -15,6 +15,9 @@ import java.util.stream.Collectors;
  */
 public final class AssignmentHistory {
 
+    /** Stands for all incarnations. It is higher than any real one. */
+    private static final long EVERY = 999_999_999_999_999_999L;
+
     private final MasterAddressBook.TextStorage storage;
     private final Map<String, Long> incarnations = new TreeMap<>();
 
@@ -47,6 +50,11 @@ public final class AssignmentHistory {
         write(now);
     }
 
+    /** Records instances that count as deleted whenever they are not assigned, even after a restore. */
+    void recordDisposable(Set<String> instances) throws IOException {
+        recordAssigned(instances, EVERY);
+    }
+
     /** Forgets all instances except the given ones. */
     public void keepOnly(Set<String> instances) throws IOException {
         Map<String, Long> now = new TreeMap<>(incarnations);
@@ -56,7 +64,8 @@ public final class AssignmentHistory {
 
     /** Returns whether an unassigned instance was deleted, rather than lost in a restore. */
     public boolean wasDeleted(String instance, long incarnation) {
-        return incarnation > 0 && incarnations.getOrDefault(instance, 0L) == incarnation;
+        long assignedIn = incarnations.getOrDefault(instance, 0L);
+        return incarnation > 0 && (assignedIn == incarnation || assignedIn == EVERY);
     }
 
     private void write(Map<String, Long> now) throws IOException {

@@ -132,7 +132,7 @@ public final class InstanceReconciler implements StepLoop.Step {
         }
         Map<String, ItemStatus> statuses = new TreeMap<>();
         try {
-            remember(toRecord(assigned.keySet(), wanted.keySet()), section.incarnation());
+            remember(assigned.keySet(), wanted, section.incarnation());
             Map<String, InstanceEngine.Container> containers = engine.containers();
             unwatch(assigned, containers.keySet());
             dependencies.sampler().watch(engine.workload(), wanted, containers);
@@ -212,9 +212,18 @@ public final class InstanceReconciler implements StepLoop.Step {
         report.disks(source, disks);
     }
 
-    private void remember(Set<String> assigned, long incarnation) throws InstanceException {
+    private void remember(Set<String> assigned, Map<String, InstanceItem> owned, long incarnation)
+            throws InstanceException {
+        // The end of an assignment stops a singleton, which is no exit if a restored cluster assigns it again.
+        history.known().stream()
+                .filter(id -> !owned.containsKey(id))
+                .forEach(dependencies.exits().runs()::expectEnd);
         try {
-            history.recordAssigned(assigned, incarnation);
+            history.recordDisposable(owned.values().stream()
+                    .filter(InstanceItem::getDisposable)
+                    .map(InstanceItem::getId)
+                    .collect(Collectors.toSet()));
+            history.recordAssigned(toRecord(assigned, owned.keySet()), incarnation);
         } catch (IOException e) {
             throw new InstanceException("Disk error on this worker: " + e.getMessage(), e);
         }
@@ -261,7 +270,7 @@ public final class InstanceReconciler implements StepLoop.Step {
         for (String instance : history.known()) {
             if (!assigned.contains(instance)) {
                 dependencies.marks().clear(instance);
-                dependencies.exits().runs().set(instance, false);
+
                 dependencies.boot().forget(instance);
             }
         }

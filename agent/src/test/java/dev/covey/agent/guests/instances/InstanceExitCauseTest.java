@@ -135,4 +135,21 @@ final class InstanceExitCauseTest extends ReconcilerFixture {
         assertThat(step()).isEqualTo("active");
         assertThat(report.current().getItems(0).hasExit()).isFalse();
     }
+
+    @Test
+    void aSingletonThatWasStoppedWithItsAssignmentHasNotCrashed() {
+        engine.delivered = true;
+        want(singleton());
+        step();
+        confirm(LEASE);
+        assertThat(step()).isEqualTo("active");
+
+        want();
+        step();
+        engine.containers.put("a", new InstanceEngine.Container("c", false, 137));
+        want(singleton());
+        step();
+
+        assertThat(report.current().getItems(0).hasExit()).isFalse();
+    }
 }

@@ -165,6 +165,24 @@ final class InstanceReconcilerTest extends ReconcilerFixture {
     }
 
     @Test
+    void aDisposableInstanceUnknownToARestoredClusterIsDeleted() {
+        Item.Builder member = item(true).toBuilder();
+        member.getInstanceBuilder().setDisposable(true);
+        engine.delivered = true;
+        want(member.build());
+        step();
+
+        assertThat(desired.acceptEpoch(new Epoch(2, 1))).isTrue();
+        want();
+        for (int i = 0; i < 8; i++) {
+            step();
+        }
+
+        assertThat(engine.containers).isEmpty();
+        assertThat(report.current().getWarningsList()).isEmpty();
+    }
+
+    @Test
     void aDiskSurvivesARestoredClusterThatAbandonsItsCompletedMigration() {
         engine.delivered = true;
         want(item(true));

@@ -184,6 +184,7 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
                 .setName(instance.name())
                 .setSingleton(spec.kind() == InstanceClass.SINGLETON)
                 .setNeedsExistingDisk(OwnDiskSearch.isInDoubt(resources, instance))
+                .setDisposable(isDisposable(resources, spec))
                 .setNode(MemberRequests.isNode(resources, spec));
         if (InstanceShape.isMachine(resources, spec)) {
             item.setMachine(
@@ -341,5 +342,12 @@ public record GuestItemBuilder(Resources resources, SecretUnsealer unsealer) {
                 : resources.require(Type.KEYPAIR, setting.keypair()).spec().publicKey();
         item.setAuthorizedKey((keypair + "\n" + spec.options().sshKey()).strip());
         setting.userData().ifPresent(data -> item.setUserData(unsealer.open(sealedFor, data)));
+    }
+
+    /** A release command must not be interrupted, and a member that is a node may hold data of its own. */
+    private static boolean isDisposable(Resources resources, WorkerInstanceSpec instance) {
+        return instance.owner().filter(owner -> !owner.isRelease()).isPresent()
+                && instance.options().volumes().isEmpty()
+                && !MemberRequests.isNode(resources, instance);
     }
 }
