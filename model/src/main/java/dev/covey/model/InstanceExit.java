@@ -44,4 +44,9 @@ public record InstanceExit(Instant at, ExitReason reason, Optional<Integer> code
                 || reason == ExitReason.SECRET_CHANGED
                 || code.equals(Optional.of(0));
     }
+
+    /** Returns whether a fault of the worker or of its connection has ended the run, so that it is no crash loop. */
+    public boolean isCausedByWorker() {
+        return reason == ExitReason.LEASE_EXPIRED || reason == ExitReason.WORKER_CRASH;
+    }
 }

@@ -51,6 +51,9 @@ final class InstanceLifecycle {
     /** Whether a restored cluster was looking for its disk at the last step. */
     private boolean wasSought;
 
+    /** The generation of its assignment when it was last seen running. */
+    private long ranGeneration;
+
     private boolean awaitsImage;
     private boolean awaitsPredecessor;
 
@@ -134,6 +137,7 @@ final class InstanceLifecycle {
             dependencies.boot().settled(one, now);
             return failed(one, why);
         } finally {
+            ranGeneration = started ? one.getGeneration() : ranGeneration;
             if (!firstStep || started) {
                 dependencies.exits().runs().set(one.getId(), started || fenced);
             }
@@ -320,7 +324,8 @@ final class InstanceLifecycle {
                     ExitReason.LEASE_EXPIRED, "Its worker stopped it, because no master had renewed its lease in time");
         } else if (unexpected) {
             noteExit(one, container);
-            if (!goesDown && !marks.hasExited(one.getId())) {
+            // A new generation may be the cure, so it is tried at once and has not failed yet.
+            if (!goesDown && !marks.hasExited(one.getId()) && ranGeneration == one.getGeneration()) {
                 throw new InstanceException(lastExit.orElseThrow().message() + " It is started again.");
             }
         } else if (goesDown && lastState == ItemStatus.State.ACTIVE) {

@@ -152,4 +152,18 @@ final class InstanceExitCauseTest extends ReconcilerFixture {
 
         assertThat(report.current().getItems(0).hasExit()).isFalse();
     }
+
+    @Test
+    void aCrashBeforeAnUpdateIsNotTheFailureOfTheNewSettings() {
+        engine.delivered = true;
+        want(item(true));
+        step();
+        engine.containers.put("a", new InstanceEngine.Container("c", false, 1));
+        Item.Builder updated = item(true).toBuilder();
+        updated.getInstanceBuilder().setGeneration(2);
+        want(updated.build());
+
+        assertThat(step()).isEqualTo("active");
+        assertThat(report.current().getItems(0).getExit().getCode()).isOne();
+    }
 }

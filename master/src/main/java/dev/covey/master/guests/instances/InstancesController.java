@@ -249,7 +249,8 @@ public final class InstancesController implements Controller {
                     "instance_exited",
                     instance.key().toString(),
                     "Instance '%s' has ended. %s".formatted(instance.name(), exit.message()));
-            if (!RepeatedExits.isRepeat(event, context.untrackedResources(), context.time())) {
+            if (exit.isCausedByWorker()
+                    || !RepeatedExits.isRepeat(event, context.untrackedResources(), context.time())) {
                 context.event(builder, event);
             }
         }

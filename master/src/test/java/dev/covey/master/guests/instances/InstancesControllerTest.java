@@ -183,6 +183,21 @@ final class InstancesControllerTest {
     }
 
     @Test
+    void eachStopForALapsedLeaseRaisesAnEvent() {
+        worker("w");
+        instance("a");
+        for (int minute = 0; minute < 3; minute++) {
+            var exit = new InstanceExit(bench.time.now(), InstanceExit.ExitReason.LEASE_EXPIRED, Optional.empty(), "");
+            put(new ObservedInstance(
+                            "w", ReportedState.ACTIVE, "", Optional.empty(), Optional.empty(), Optional.of(exit))
+                    .put("a"));
+            bench.pass(Duration.ofMinutes(1));
+        }
+
+        assertThat(bench.resources().list(Type.EVENT)).hasSize(3);
+    }
+
+    @Test
     void aCrashIsReportedAgainAfterACleanExitOfTheSameInstance() {
         worker("w");
         instance("a");
