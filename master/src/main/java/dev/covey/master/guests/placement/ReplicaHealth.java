@@ -20,32 +20,28 @@ import java.util.Optional;
  * Says whether a volume has the replica that it should have. Covey never chooses another worker by itself, because the
  * user decides who gets the data.
  *
+ * @param error of the last replication; empty if it succeeded
  * @param lagging whether the replica has been behind for too long
  */
-record ReplicaHealth(Resources resources, PlacedVolume volume, boolean lagging) {
+record ReplicaHealth(Resources resources, PlacedVolume volume, String error, boolean lagging) {
     /** The note about a worker that is drained. That is planned, and the replica stays current, so it is no fault. */
     static final String OUT_OF_SERVICE = "Its replica's worker is out of service, so nothing can fail over to it.";
 
     /** The note that replaces the error of a replication to a worker that has announced its absence. */
     private static final String RESTARTING = "Its replica's worker is restarting.";
 
-    /**
-     * Judges a volume's replica. It is behind if it is older than the limit on data loss and than two intervals, or if
-     * the first replication fails.
-     *
-     * @param failing whether the volume's worker reports an error
-     */
-    static ReplicaHealth of(ReconcileContext context, PlacedVolume volume, boolean failing, ReplicaLagTracker tracker) {
+    /** Judges a replica. It is behind if it is incomplete, or older than the limit on data loss and two intervals. */
+    static ReplicaHealth of(ReconcileContext context, PlacedVolume volume, String error, ReplicaLagTracker tracker) {
         Resources resources = context.untrackedResources();
         boolean behind = volume.replica(resources.view())
                 .map(replica -> replica.dataFrom()
                         .map(at -> at.plus(maxAge(volume)).isBefore(context.time()))
-                        .orElse(failing))
+                        .orElse(true))
                 .orElse(false);
         boolean bothReady = isReady(resources, volume.location().node())
                 && volume.replicaNode().filter(node -> isReady(resources, node)).isPresent();
         boolean lasted = tracker.hasLasted(volume.id(), behind && bothReady, context.nanos());
-        return new ReplicaHealth(resources, volume, lasted || (behind && wasDegraded(volume)));
+        return new ReplicaHealth(resources, volume, error, lasted || (behind && wasDegraded(volume)));
     }
 
     private static Duration maxAge(PlacedVolume volume) {
@@ -63,15 +59,11 @@ record ReplicaHealth(Resources resources, PlacedVolume volume, boolean lagging) 
 
     /** A volume is degraded from the loss of its replica until a replica has all its data again. */
     boolean isDegraded() {
-        return problem().isPresent() || lagging || isRebuilding();
+        return problem().isPresent() || lagging;
     }
 
-    /**
-     * Returns what a user should know about the replica of a volume that is in order itself.
-     *
-     * @param error of the last replication; empty if it succeeded
-     */
-    Optional<String> why(String error) {
+    /** Returns what a user should know about the replica of a volume that is in order itself. */
+    Optional<String> why() {
         boolean restarting =
                 worker().flatMap(Resource::status).flatMap(NodeStatus::absence).isPresent();
         String cause = restarting && !error.isEmpty() ? RESTARTING : error;
@@ -85,12 +77,10 @@ record ReplicaHealth(Resources resources, PlacedVolume volume, boolean lagging) 
     }
 
     private String lag() {
-        return volume.replica(resources.view())
-                        .flatMap(VolumeStatus.Replica::dataFrom)
-                        .isPresent()
+        return isComplete()
                 ? "Its replica is more than %d min old, so nothing fails over to it by itself."
                         .formatted(maxAge(volume).toMinutes())
-                : "It has no complete replica.";
+                : "Its new replica is not complete yet.";
     }
 
     /** Returns why the volume cannot be replicated, with the command that repairs it. */
@@ -103,9 +93,7 @@ record ReplicaHealth(Resources resources, PlacedVolume volume, boolean lagging) 
     }
 
     private Optional<String> note() {
-        if (isRebuilding()) {
-            return Optional.of("Its new replica is not complete yet.");
-        }
+
         return worker().filter(node -> node.spec().availability() != NodeSpec.Availability.ACTIVE)
                 .map(_ -> OUT_OF_SERVICE);
     }
@@ -123,7 +111,10 @@ record ReplicaHealth(Resources resources, PlacedVolume volume, boolean lagging) 
         if (now.state() == VolumeStatus.State.DEGRADED
                 && !wasDegraded(volume)
                 && problem().isEmpty()) {
-            return Optional.of(new EventSpec(EventSpec.Severity.ALARM, "volume_degraded", subject, degraded));
+            // The first copy of a large volume takes long without any fault.
+            EventSpec.Severity level =
+                    isComplete() || !error.isEmpty() ? EventSpec.Severity.ALARM : EventSpec.Severity.WARNING;
+            return Optional.of(new EventSpec(level, "volume_degraded", subject, degraded));
         }
         // A lost worker has an alarm of its own, and may return.
         EventSpec.Severity severity = worker().isEmpty() ? EventSpec.Severity.ALARM : EventSpec.Severity.WARNING;
@@ -152,11 +143,10 @@ record ReplicaHealth(Resources resources, PlacedVolume volume, boolean lagging) 
         return volume.replicaNode().flatMap(id -> resources.get(Type.NODE, id));
     }
 
-    private boolean isRebuilding() {
-        return wasDegraded(volume)
-                && volume.replica(resources.view())
-                        .filter(replica -> replica.dataFrom().isEmpty())
-                        .isPresent();
+    private boolean isComplete() {
+        return volume.replica(resources.view())
+                .flatMap(VolumeStatus.Replica::dataFrom)
+                .isPresent();
     }
 
     private static boolean wasDegraded(PlacedVolume volume) {

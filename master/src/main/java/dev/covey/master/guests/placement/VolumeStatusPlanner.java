@@ -258,11 +258,11 @@ public final class VolumeStatusPlanner {
                 unverified ? old.incarnation() : resources.view().incarnation()));
         volume.replicaNode().ifPresent(_ -> replicated.add(volume.id()));
         String error = report.map(ObservedVolume::why).orElse("");
-        ReplicaHealth replica = ReplicaHealth.of(context, volume, !error.isEmpty(), lag);
+        ReplicaHealth replica = ReplicaHealth.of(context, volume, error, lag);
         VolumeStatus.State state = state(volume, report, replica);
         VolumeStatus status = new VolumeStatus(
                 state,
-                obstacles.getOrDefault(volume.id(), why(volume, state, error, replica)),
+                obstacles.getOrDefault(volume.id(), why(volume, state, replica)),
                 report.map(ObservedVolume::generation).orElse(0L),
                 volume.location(),
                 volume.replica(resources.view()),
@@ -356,7 +356,7 @@ public final class VolumeStatusPlanner {
         };
     }
 
-    private String why(PlacedVolume volume, VolumeStatus.State state, String error, ReplicaHealth replica) {
+    private String why(PlacedVolume volume, VolumeStatus.State state, ReplicaHealth replica) {
         if (volume.location().node().isEmpty()) {
             return "It is created on the worker of the first instance that uses it.";
         }
@@ -364,9 +364,9 @@ public final class VolumeStatusPlanner {
             return "Its worker is not responding.";
         }
         if (!state.isUsable()) {
-            return error;
+            return replica.error();
         }
-        return replica.why(error)
+        return replica.why()
                 .orElseGet(() -> blocksFailover(volume)
                         ? "Its instance cannot fail over, because this volume has no replica beside the others."
                         : "");

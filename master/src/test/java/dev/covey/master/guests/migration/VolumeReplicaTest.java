@@ -84,11 +84,12 @@ final class VolumeReplicaTest extends PlacementFixture {
 
     @ParameterizedTest
     @CsvSource({
-        "true, false, Its replica is more than 2 min old",
-        "true, true, so nothing fails over to it by itself. No space.",
-        "false, true, It has no complete replica. No space."
+        "true, false, Its replica is more than 2 min old, ALARM",
+        "true, true, so nothing fails over to it by itself. No space., ALARM",
+        "false, true, Its new replica is not complete yet. No space., ALARM",
+        "false, false, Its new replica is not complete yet., WARNING"
     })
-    void aVolumeIsDegradedWhileItsReplicaIsBehind(boolean complete, boolean failing, String why) {
+    void aVolumeIsDegradedWhileItsReplicaIsBehind(boolean complete, boolean failing, String why, String severity) {
         createGuest("", Optional.of(new VolumeSpec.Replication("c", 1)));
         if (complete) {
             replicatedTo("c");
@@ -104,7 +105,7 @@ final class VolumeReplicaTest extends PlacementFixture {
         replicatedTo("c");
 
         assertVolume(VolumeStatus.State.READY, "");
-        assertThat(volumeEvents()).containsOnlyOnce("volume_degraded ALARM", "volume_recovered NOTICE");
+        assertThat(volumeEvents()).containsOnlyOnce("volume_degraded " + severity, "volume_recovered NOTICE");
     }
 
     @Test
