@@ -68,6 +68,8 @@ final class DataLossTest {
             DELETE nodes/w3 | node remove w3 | backups in repository 'found' leave the cluster
             DELETE nodes/w3 | node remove w3 | Volume 'stale' loses its replica
             POST instances/db:failover | instance failover db | Volume 'stale' continues without its writes since
+            PATCH volumes/stale {'maxDataLossMinutes': 90} | volume update stale --max-data-loss 90m --no-wait | since
+            PATCH volumes/stale {'replicateEveryMinutes': 60} | volume update stale --every 1h --no-wait | since
             PATCH instances/db {'node': ''} | instance update db --node= --no-wait | 'db' is deleted, because
             PATCH instances/off {'running': true} | instance start off --no-wait | 'off' is deleted, because
             """;
@@ -202,6 +204,7 @@ final class DataLossTest {
                 "PATCH backup-repositories/vault {'keepDaily': 30}",
                 "POST nodes/w3:drain",
                 "POST nodes/w2:maintenance",
+                "PATCH volumes/stale {'maxDataLossMinutes': 30}",
                 "DELETE volumes/unused",
                 "DELETE images/pulled",
                 "DELETE instances/member",

@@ -78,6 +78,9 @@ final class GuestCluster implements AutoCloseable {
     /** Creates a volume with data and the snapshot "old"; {@code replica} is empty for none. */
     void volume(String name, String node, String replica, VolumeStatus.State state) {
         var replication = Optional.of(new VolumeSpec.Replication(replica, 5)).filter(_ -> !replica.isEmpty());
+        // A blocked volume has had writes for an hour after its replica's.
+        Optional<Instant> writesEnded =
+                Optional.of(now().plusSeconds(3600)).filter(_ -> state == VolumeStatus.State.BLOCKED);
         var location = new VolumeStatus.Location(node, name + "-0", true, false, "", 0, 0, 1);
         seed.create(
                         name,
@@ -87,7 +90,7 @@ final class GuestCluster implements AutoCloseable {
                 .status(
                         Kind.VOLUME,
                         name,
-                        new VolumeStatus(state, "", 1, location, Optional.empty(), Optional.empty(), Optional.empty()));
+                        new VolumeStatus(state, "", 1, location, Optional.empty(), Optional.empty(), writesEnded));
         put(
                 ObservedVolume.REPLICA_PREFIX + name,
                 new ObservedVolume(replica, name + "-r0", 1, ReportedState.ACTIVE, "", false, Optional.of(now())));

@@ -59,9 +59,23 @@ public final class VolumeDataLoss {
                 .map(volume -> PlacedVolume.of(before, volume))
                 .filter(volume -> !volume.isUnverified(before.view())
                         && after.view().get(VolumeDecision.PREFIX + id).isPresent())
-                .flatMap(volume -> replicatedAt(volume, before).stream()
-                        .map(at -> "Volume '%s' continues without its writes since %s. Only its lost worker has them."
-                                .formatted(volume.name(), at.truncatedTo(ChronoUnit.SECONDS))));
+                .flatMap(volume -> failoverLoss(volume, before).stream());
+    }
+
+    private static Optional<String> failoverLoss(PlacedVolume volume, Resources resources) {
+        return replicatedAt(volume, resources)
+                .map(at -> "Volume '%s' continues without its writes since %s. Only its lost worker has them."
+                        .formatted(volume.name(), at.truncatedTo(ChronoUnit.SECONDS)));
+    }
+
+    /** Returns whether only the limit on data loss keeps the volume from failing over. */
+    private static boolean isHeldByLimit(PlacedVolume volume, Resources resources) {
+        return volume.resource()
+                .status()
+                .filter(status -> !status.state().isUsable())
+                .flatMap(VolumeStatus::writesEnded)
+                .flatMap(ended -> volume.whyNoFailover(resources, ended))
+                .isPresent();
     }
 
     private static Optional<String> loss(PlacedVolume old, Resources before, Resources after) {
@@ -82,6 +96,11 @@ public final class VolumeDataLoss {
                     .map(at -> "Volume '%s' loses its snapshots, and all writes since its replica of %s."
                             .formatted(old.name(), at.truncatedTo(ChronoUnit.SECONDS)))
                     .orElse("Volume '%s' is lost, because this worker has its only copy.".formatted(old.name())));
+        }
+        if (isHeldByLimit(old, before)
+                && !isHeldByLimit(next.get(), after)
+                && replicatedAt(next.get(), after).isPresent()) {
+            return failoverLoss(old, before);
         }
         boolean unusable = old.resource()
                 .status()
