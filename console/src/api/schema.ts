@@ -2940,6 +2940,7 @@ export interface WebhookAnswer {
 export interface Workload {
   kind: string;
   names: string[];
+  leaving: string[];
   outcomes: {
     agentRestart: string;
     reboot: string;

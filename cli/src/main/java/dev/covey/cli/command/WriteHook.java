@@ -25,6 +25,7 @@ interface WriteHook {
                     case "instance create" -> new InstanceWrites.Create(clock);
                     case "instance update" -> new InstanceWrites.Update(clock);
                     case "instance delete" -> new InstanceDeletion();
+                    case "node drain", "node maintenance" -> new DrainWaiter(clock);
                     case "secret create" -> new SecretWrites.Create();
                     case "secret update" -> new SecretWrites.Update();
                     case "secret rotate" -> new SecretWrites.Rotate();

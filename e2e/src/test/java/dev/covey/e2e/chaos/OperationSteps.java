@@ -122,7 +122,7 @@ final class OperationSteps {
     }
 
     static void drain(ChaosCluster cluster, LabHost worker) {
-        cluster.covey("node drain " + worker.name());
+        cluster.covey("node drain --no-wait " + worker.name());
         // A migration that a fault has failed is tried again after a growing pause.
         cluster.await(worker.name() + " is drained", Duration.ofMinutes(5), () -> {
             assertThat(cluster.list("instances"))

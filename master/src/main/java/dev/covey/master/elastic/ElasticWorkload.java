@@ -66,6 +66,11 @@ public enum ElasticWorkload implements WorkloadKind {
         };
     }
 
+    @Override
+    public Stream<String> leaving(Resources resources, String node) {
+        return namesOn(resources, node);
+    }
+
     /** A load balancer is known by the elastic cluster or the single instance that it serves. */
     private static String siteName(Resources resources, String id) {
         return resources

@@ -55,9 +55,9 @@ final class DataLossTest {
             DELETE nodes/w1?compromised=true | node remove w1 --compromised --no-wait | 'blog' is lost with its worker
             DELETE nodes/w1?compromised=true | node remove w1 --compromised --no-wait | has its only copy
             DELETE nodes/w2?compromised=true | node remove w2 --compromised --no-wait | all writes since its replica
-            POST nodes/w1:drain | node drain w1 | instance 'cache' is deleted, because
-            POST nodes/w1:maintenance | node maintenance w1 | instance 'cache' is deleted, because
-            PATCH nodes/w1 {'availability': 'drained'} | node drain w1 | 'cache' is deleted
+            POST nodes/w1:drain | node drain w1 --no-wait | instance 'cache' is deleted, because
+            POST nodes/w1:maintenance | node maintenance w1 --no-wait | instance 'cache' is deleted, because
+            PATCH nodes/w1 {'availability': 'drained'} | node drain w1 --no-wait | 'cache' is deleted
             POST nodes/w2:resume | node resume w2 | instance 'guest' is deleted, because
             PATCH instances/idle {'running': true} | instance start idle --no-wait | 'idle' is deleted, because
             PATCH instances/pinned {'node': ''} | instance update pinned --node= --no-wait | 'pinned' is deleted

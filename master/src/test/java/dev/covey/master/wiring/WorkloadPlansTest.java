@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.covey.master.cluster.workloads.WorkloadKind;
 import dev.covey.master.cluster.workloads.WorkloadOutcomes;
 import dev.covey.master.platform.metrics.ClusterMetrics;
+import dev.covey.master.wiring.ApplyCommandTest.Ended;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Kind;
@@ -18,6 +19,7 @@ import dev.covey.runtime.resource.Resources;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -100,6 +102,26 @@ final class WorkloadPlansTest {
                     .containsAll(lines(WorkloadOutcomes::removal));
         }
         assertThat(cluster.covey("node resume w1 --plan").succeeded()).doesNotContain("'blog'");
+    }
+
+    @Test
+    void aDrainSucceedsOnlyWhenAllThatCanMoveHasLeft() {
+        assertThat(cluster.covey("node drain w1 --yes --no-wait").succeeded())
+                .contains("still has", "'vm'", "'cache'", "'db'", "'lock'", "'member'", "'shop'")
+                .doesNotContain("'blog'", "'pinned'", "'data'");
+        AtomicLong seconds = new AtomicLong();
+        Ended late = cluster.local.covey(
+                () -> cluster.now().plusSeconds(seconds.getAndIncrement()), "node", "drain", "w1", "--timeout=2s");
+        assertThat(late.exit()).isNotZero();
+        assertThat(late.err()).contains("Waiting for", "The drain goes on");
+        assertThat(cluster.covey("node maintenance w2").succeeded()).contains("is in maintenance");
+
+        cluster.covey("node drain w3").succeeded();
+        cluster.covey("node drain master-1").succeeded();
+
+        Ended stuck = cluster.covey("node drain w1");
+        assertThat(stuck.exit()).isOne();
+        assertThat(stuck.err()).contains("until another worker is in service");
     }
 
     @Test

@@ -15,11 +15,8 @@ public record NodeWorkloads(List<WorkloadKind> kinds) {
         return kinds.stream()
                 .map(kind -> new WorkloadView(
                         kind.title(),
-                        nodes.stream()
-                                .flatMap(node -> kind.namesOn(resources, node))
-                                .distinct()
-                                .sorted()
-                                .toList(),
+                        names(nodes, node -> kind.namesOn(resources, node)),
+                        names(nodes, node -> kind.leaving(resources, node)),
                         kind.outcomes()))
                 .filter(workload -> !workload.names().isEmpty())
                 .toList();
@@ -43,6 +40,10 @@ public record NodeWorkloads(List<WorkloadKind> kinds) {
                         describe(resources, List.of(node), WorkloadOutcomes::removal).stream(),
                         kinds.stream().flatMap(kind -> kind.removalEffects(resources, node).stream()))
                 .toList();
+    }
+
+    private static List<String> names(List<String> nodes, Function<String, Stream<String>> namesOn) {
+        return nodes.stream().flatMap(namesOn).distinct().sorted().toList();
     }
 
     private static String listed(List<String> names) {

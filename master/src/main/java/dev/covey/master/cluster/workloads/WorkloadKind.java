@@ -18,6 +18,11 @@ public interface WorkloadKind {
     /** Returns the names of those on the node with this id. */
     Stream<String> namesOn(Resources resources, String node);
 
+    /** Returns the names of those on the node that a drain moves away. */
+    default Stream<String> leaving(Resources resources, String node) {
+        return Stream.empty();
+    }
+
     /** Returns sentences about what else the removal of this node causes, such as a route that becomes empty. */
     default List<String> removalEffects(Resources resources, String node) {
         return List.of();

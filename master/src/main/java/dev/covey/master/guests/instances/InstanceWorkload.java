@@ -2,6 +2,7 @@ package dev.covey.master.guests.instances;
 
 import dev.covey.master.cluster.workloads.WorkloadKind;
 import dev.covey.master.cluster.workloads.WorkloadOutcomes;
+import dev.covey.model.InstanceStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.model.WorkerInstanceSpec;
@@ -96,12 +97,27 @@ public enum InstanceWorkload implements WorkloadKind {
 
     @Override
     public Stream<String> namesOn(Resources resources, String node) {
+        return on(resources, node).map(Resource::name);
+    }
+
+    @Override
+    public Stream<String> leaving(Resources resources, String node) {
+        return on(resources, node)
+                .filter(instance -> switch (this) {
+                    case KEEP_MACHINE -> !instance.spec().options().volumes().isEmpty();
+                    case SINGLETON_WITH_VOLUMES, SINGLETON_WITHOUT_VOLUMES -> true;
+                    case REPLICA -> instance.spec().running();
+                    case KEEP_CONTAINER, PINNED -> false;
+                })
+                .map(Resource::name);
+    }
+
+    private Stream<Resource<WorkerInstanceSpec, InstanceStatus>> on(Resources resources, String node) {
         return resources.list(Type.WORKER_INSTANCE).stream()
                 .filter(instance -> instance.status()
                         .filter(status -> status.node().equals(node))
                         .isPresent())
-                .filter(instance -> instance.spec().owner().isEmpty() && of(instance.spec()) == this)
-                .map(Resource::name);
+                .filter(instance -> instance.spec().owner().isEmpty() && of(instance.spec()) == this);
     }
 
     /** Returns the kind of an instance that has no owner. */
