@@ -131,6 +131,11 @@ public final class ManifestExporter {
         if (manifest.path("vm").asBoolean(false)) {
             manifest.remove("maxProcesses");
         }
+        // The default limit must go on following the interval.
+        if (manifest.path("maxDataLossMinutes").asLong(-1)
+                == 2 * manifest.path("replicateEveryMinutes").asLong(0)) {
+            manifest.remove("maxDataLossMinutes");
+        }
         if (manifest.has("vpnRoute")) {
             manifest.remove("command");
         }

@@ -123,8 +123,8 @@ final class SettingOptions {
             case MINUTES -> {
                 Duration time = text.equals("0") ? Duration.ZERO : ApiRequests.parseDuration(text);
                 long minutes = time.toMinutes();
-                if (minutes == 0 && !time.isZero()) {
-                    throw new CliException(ExitCode.USAGE, option.name() + " must be at least 1m.");
+                if (!time.equals(Duration.ofMinutes(minutes))) {
+                    throw new CliException(ExitCode.USAGE, option.name() + " counts in minutes, such as 1m or 2m.");
                 }
                 yield nodes.numberNode(minutes);
             }

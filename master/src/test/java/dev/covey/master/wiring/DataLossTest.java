@@ -295,6 +295,15 @@ final class DataLossTest {
     }
 
     @Test
+    void anExportDoesNotFixTheDefaultLimitOnDataLoss() {
+        cluster.write("PATCH volumes/copied {'maxDataLossMinutes': 7}");
+
+        assertThat(cluster.covey("export volume").succeeded())
+                .containsOnlyOnce("maxDataLossMinutes")
+                .contains("maxDataLossMinutes: 7");
+    }
+
+    @Test
     void removingTheWorkerOfAReplicaIsPlannedAndShown() {
         assertThat(cluster.covey("node remove w3 --plan").succeeded()).containsPattern("'copied'.* degraded");
         cluster.write("DELETE nodes/w3");

@@ -31,7 +31,9 @@ public record PlanView(
         @OmittedIfEmpty Optional<PlanRefusal> refusal) {
 
     private static final Set<Kind> BOOKKEEPING = Set.of(Kind.AUDIT, Kind.EVENT, Kind.SESSION);
-    private static final Set<String> COUNTERS = Set.of("generation", "revision");
+
+    /** The fields that differ between two views without having been changed. */
+    private static final Set<String> VOLATILE = Set.of("generation", "revision", "live");
 
     /** A resource that would be created or removed. */
     public record PlannedResource(String kind, String id, String name) {}
@@ -112,7 +114,7 @@ public record PlanView(
         Set<String> fields = new LinkedHashSet<>(before.propertyNames());
         fields.addAll(after.propertyNames());
         return fields.stream()
-                .filter(field -> !COUNTERS.contains(field))
+                .filter(field -> !VOLATILE.contains(field))
                 .map(field -> new FieldChange(field, text(before, field), text(after, field)))
                 .filter(change -> !change.from().equals(change.to()))
                 .toList();
