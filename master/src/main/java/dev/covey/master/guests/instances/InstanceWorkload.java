@@ -2,6 +2,7 @@ package dev.covey.master.guests.instances;
 
 import dev.covey.master.cluster.workloads.WorkloadKind;
 import dev.covey.master.cluster.workloads.WorkloadOutcomes;
+import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
@@ -112,11 +113,15 @@ public enum InstanceWorkload implements WorkloadKind {
                 .map(Resource::name);
     }
 
+    /** Both ends of a migration count, because the source takes back what the target refuses. */
     private Stream<Resource<WorkerInstanceSpec, InstanceStatus>> on(Resources resources, String node) {
         return resources.list(Type.WORKER_INSTANCE).stream()
                 .filter(instance -> instance.status()
-                        .filter(status -> status.node().equals(node))
-                        .isPresent())
+                                .filter(status -> status.node().equals(node))
+                                .isPresent()
+                        || InstanceMigration.active(resources.view(), instance.id())
+                                .filter(migration -> migration.standby().equals(node))
+                                .isPresent())
                 .filter(instance -> instance.spec().owner().isEmpty() && of(instance.spec()) == this);
     }
 
