@@ -1,9 +1,9 @@
 package dev.covey.master.guests.instances;
 
+import dev.covey.master.guests.placement.NewestCopy;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceStatus;
-import dev.covey.model.NodeStatus;
 import dev.covey.model.Resource;
 import dev.covey.model.ShellWords;
 import dev.covey.model.Type;
@@ -101,8 +101,7 @@ public final class OwnDiskSearch {
                 .toList();
         boolean missing =
                 reports.containsKey(node) && reports.get(node).missing().contains(instance.id());
-
-        if (isOn(instance.id(), node) || !(missing || (isGone(node) && !holders.isEmpty()))) {
+        if (isOn(instance.id(), node) || !(missing || (NewestCopy.isGone(resources, node) && !holders.isEmpty()))) {
             return Optional.empty();
         }
         String advice = switch (holders.size()) {
@@ -126,15 +125,7 @@ public final class OwnDiskSearch {
      * Returns whether a worker that is not known to have the disk can still report it, as one that has just returned.
      */
     boolean awaitsReport(String instance, String node) {
-        return !isOn(instance, node) && !isGone(node);
-    }
-
-    private boolean isGone(String node) {
-        return resources
-                .get(Type.NODE, node)
-                .flatMap(Resource::status)
-                .filter(NodeStatus::hasCurrentReports)
-                .isEmpty();
+        return !isOn(instance, node) && !NewestCopy.isGone(resources, node);
     }
 
     /** Records in the next status whether the search has ended, and deletes a choice that has been carried out. */

@@ -91,7 +91,7 @@ public final class NewestCopy {
         if (chosen.isPresent()) {
             return use(chosen.get(), missing.isEmpty() && chosen.equals(newest));
         }
-        if (missing.stream().anyMatch(node -> !isGone(node))) {
+        if (missing.stream().anyMatch(node -> !isGone(resources, node))) {
             return new AwaitCopy(
                     "The cluster was restored, and waits for its workers to report their copies of volume '%s'."
                             .formatted(volume.name()),
@@ -140,7 +140,8 @@ public final class NewestCopy {
         return Stream.concat(successors.stream(), others);
     }
 
-    private boolean isGone(String node) {
+    /** Returns whether a worker is lost or removed, so that it cannot report which data it has. */
+    public static boolean isGone(Resources resources, String node) {
         return resources
                 .get(Type.NODE, node)
                 .flatMap(Resource::status)
