@@ -12,7 +12,9 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Mixin;
 import tools.jackson.databind.JsonNode;
 
-/** Waits until all that a drain moves has left the node, so that the machine can be turned off afterwards. */
+/**
+ * Waits until the workloads that a drain moves have left the node. Pinned instances and containers of class keep stay.
+ */
 final class DrainWaiter implements WriteHook {
     private static final String NODES = "nodes";
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);

@@ -217,7 +217,6 @@ public final class InstanceCommands {
             @Mixin GlobalOptions globalOptions,
             @Mixin ConfirmOption confirm,
             @Parameters(paramLabel = "INSTANCE", description = "The instance's name or id.") String name) {
-
         globalOptions
                 .output()
                 .done(

@@ -19,7 +19,7 @@ public enum ElasticWorkload implements WorkloadKind {
                     "Is replaced on another worker first, and then finishes its requests.",
                     "Prevents the removal until a drain has replaced it. On a compromised node, it is replaced.",
                     "Is replaced on another worker.",
-                    "Keeps serving, if the backup has it. Otherwise it gets no new requests, and is deleted. The cluster then returns to its desired size.")),
+                    "Keeps serving, if the backup has it. Otherwise it gets no new requests, and is deleted unless it has a volume or is a node. The cluster then returns to its desired size.")),
     LOAD_BALANCER(
             "Load balancer",
             new WorkloadOutcomes(

@@ -270,7 +270,6 @@ public final class InstanceReconciler implements StepLoop.Step {
         for (String instance : history.known()) {
             if (!assigned.contains(instance)) {
                 dependencies.marks().clear(instance);
-
                 dependencies.boot().forget(instance);
             }
         }

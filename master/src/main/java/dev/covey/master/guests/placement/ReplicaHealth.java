@@ -93,7 +93,6 @@ record ReplicaHealth(Resources resources, PlacedVolume volume, String error, boo
     }
 
     private Optional<String> note() {
-
         return worker().filter(node -> node.spec().availability() != NodeSpec.Availability.ACTIVE)
                 .map(_ -> OUT_OF_SERVICE);
     }

@@ -33,7 +33,7 @@ final class HaproxyLoadBalancer implements AutoCloseable {
     static final Duration FIRST_CHECKS = Duration.ofSeconds(2);
     static final Duration POLL = Duration.ofMillis(100);
 
-    /** How long the requests to a server may go on that has left the members without a drain. */
+    /** The drain timeout for a server that the masters have dropped without draining it first. */
     private static final Duration LATE_DRAIN = Duration.ofMinutes(1);
 
     private final HaproxyProcess process;
