@@ -1,6 +1,6 @@
 package dev.covey.node.demo;
 
-import dev.covey.agent.guests.network.HostPrograms;
+import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.cli.client.CliException;
 import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
@@ -42,7 +42,7 @@ final class DemoSite {
 
     /** Returns what an isolated demo lacks to run the site, as a sentence. */
     static Optional<String> obstacle() {
-        HostPrograms programs = new HostPrograms(System.getenv().getOrDefault("PATH", ""));
+        HostPrograms programs = HostPrograms.system();
         List<String> missing = Stream.of("podman", "haproxy", "busybox")
                 .filter(name -> programs.find(name).isEmpty())
                 .toList();

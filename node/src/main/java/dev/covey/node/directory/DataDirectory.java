@@ -1,7 +1,7 @@
 package dev.covey.node.directory;
 
 import dev.covey.agent.cluster.firewall.HostFirewall;
-import dev.covey.agent.guests.network.HostPrograms;
+import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.process.ManagedDaemon;
 import dev.covey.agent.vpn.xray.XrayDriver;
 import dev.covey.model.Problem;
@@ -100,8 +100,7 @@ public final class DataDirectory {
 
     /** Returns the node's firewall, which stays in force when the node and its daemons stop. */
     public HostFirewall firewall() {
-        return new HostFirewall(
-                root.resolve("firewall"), new HostPrograms(System.getenv().getOrDefault("PATH", "")));
+        return new HostFirewall(root.resolve("firewall"), HostPrograms.system());
     }
 
     /** The contents of images. */

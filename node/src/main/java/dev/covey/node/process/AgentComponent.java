@@ -6,7 +6,6 @@ import dev.covey.agent.elastic.balancer.floating.FloatingAddressDriver;
 import dev.covey.agent.elastic.balancer.haproxy.HaproxyDriver;
 import dev.covey.agent.guests.instances.NodeRequestHandler;
 import dev.covey.agent.guests.instances.NodeTask;
-import dev.covey.agent.guests.network.HostPrograms;
 import dev.covey.agent.guests.network.HostsFiles;
 import dev.covey.agent.guests.network.MemberPortGuard;
 import dev.covey.agent.guests.network.NetworkReconciler;
@@ -20,6 +19,7 @@ import dev.covey.agent.platform.health.HostMonitor;
 import dev.covey.agent.platform.host.BootClock;
 import dev.covey.agent.platform.host.HostMetrics;
 import dev.covey.agent.platform.host.HostMetricsReader;
+import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.host.LocalAddresses;
 import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.agent.platform.session.MasterAddressBook;
@@ -194,7 +194,7 @@ final class AgentComponent implements AutoCloseable {
     /** Creates the loops that depend only on the desired state. */
     private List<StepLoop> others(DesiredState desired, HostsFiles files, StatusReporter report) {
         String node = context.node().nodeId();
-        HostPrograms programs = new HostPrograms(System.getenv().getOrDefault("PATH", ""));
+        HostPrograms programs = HostPrograms.system();
         FloatingAddressDriver floating =
                 new FloatingAddressDriver(context.directory().agent().resolve("floating"), System.getenv());
         AcmeChallengeListener challenges = stack.add(AcmeChallengeListener.ofWorker(context, desired));

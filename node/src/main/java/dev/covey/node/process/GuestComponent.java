@@ -22,7 +22,6 @@ import dev.covey.agent.guests.instances.UnassignedGrace;
 import dev.covey.agent.guests.migration.MigrationEngine;
 import dev.covey.agent.guests.migration.MigrationReceiver;
 import dev.covey.agent.guests.migration.MigrationSender;
-import dev.covey.agent.guests.network.HostPrograms;
 import dev.covey.agent.guests.network.HostsFiles;
 import dev.covey.agent.guests.qemu.MachineMigration;
 import dev.covey.agent.guests.qemu.MachineOperations;
@@ -36,6 +35,7 @@ import dev.covey.agent.guests.volumes.VolumeTasks;
 import dev.covey.agent.guests.watchdog.SingletonLeases;
 import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.host.ControlGroups;
+import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.host.OomKillLog;
 import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.agent.platform.session.MasterAddressBook;
@@ -114,7 +114,7 @@ final class GuestComponent implements AutoCloseable {
     /** Returns the tasks for the masters' requests about instances and volumes. */
     Map<NodeRequest.TaskCase, NodeTask> tasks() {
         InstanceOperations containers = engines.docker().operations(context.tasks());
-        HostPrograms programs = new HostPrograms(System.getenv().getOrDefault("PATH", ""));
+        HostPrograms programs = HostPrograms.system();
         Path archives = context.directory().guests().resolve("archives");
         InstanceOperations machines = new MachineOperations(
                 engines.qemu(), new RootDiskExporter(desired, engines.volumes(), programs, archives.resolve("work")));
@@ -160,12 +160,8 @@ final class GuestComponent implements AutoCloseable {
         engines.storage().mounts().recover();
         DiskQuotaEnforcer disks = new DiskQuotaEnforcer(desired, engines.docker());
         BootSequence boot = new BootSequence();
-        GuestEgressFilter egress = new GuestEgressFilter(
-                context.node().nodeId(),
-                desired,
-                new HostPrograms(System.getenv().getOrDefault("PATH", "")),
-                report,
-                context.clock());
+        GuestEgressFilter egress =
+                new GuestEgressFilter(context.node().nodeId(), desired, HostPrograms.system(), report, context.clock());
         StepLoop filter = loop("guest-egress", egress);
         desired.onChange(filter::wake);
         for (InstanceEngine engine : List.of(engines.docker(), engines.qemu())) {

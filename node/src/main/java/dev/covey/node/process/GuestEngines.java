@@ -2,13 +2,13 @@ package dev.covey.node.process;
 
 import dev.covey.agent.guests.docker.DockerEngine;
 import dev.covey.agent.guests.instances.LogArchive;
-import dev.covey.agent.guests.network.HostPrograms;
 import dev.covey.agent.guests.network.HostsFiles;
 import dev.covey.agent.guests.qemu.MachineSnapshots;
 import dev.covey.agent.guests.qemu.QemuEngine;
 import dev.covey.agent.guests.qemu.QemuHost;
 import dev.covey.agent.guests.volumes.VolumeMounts;
 import dev.covey.agent.guests.volumes.VolumeStore;
+import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.NodeFile;
 import dev.covey.runtime.ids.IdGenerator;
@@ -26,7 +26,7 @@ record GuestEngines(
 
     static GuestEngines of(DataDirectory directory, NodeFile node, Clock clock, IdGenerator ids, TaskRunner tasks) {
         String id = node.nodeId();
-        HostPrograms programs = new HostPrograms(System.getenv().getOrDefault("PATH", ""));
+        HostPrograms programs = HostPrograms.system();
         HostsFiles names = new HostsFiles(id, directory.agent().resolve("names"));
         LogArchive logs = new LogArchive(directory.agent().resolve("instance-logs"), clock);
         VolumeStore volumes = new VolumeStore(id, directory.guests().resolve("volumes"), programs, ids);

@@ -3,8 +3,7 @@ package dev.covey.node.process;
 import dev.covey.agent.guests.egress.GuestEgressFilter;
 import dev.covey.agent.guests.instances.InstanceEngine;
 import dev.covey.agent.guests.instances.InstanceException;
-import dev.covey.agent.guests.network.HostPrograms;
-import dev.covey.agent.guests.network.TunnelException;
+import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.model.Problem;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.NodeFile;
@@ -102,10 +101,9 @@ public final class NodeRetirement {
             }
             DriverFactory.tunnels(directory, node, IdGenerator.secure()).reconcile(List.of(), 0);
             if (stopped) {
-                GuestEgressFilter.remove(
-                        node.nodeId(), new HostPrograms(System.getenv().getOrDefault("PATH", "")));
+                GuestEgressFilter.remove(node.nodeId(), HostPrograms.system());
             }
-        } catch (InstanceException | TunnelException | IOException e) {
+        } catch (InstanceException | IOException e) {
             LOG.error("instances or tunnels may still be running: {}", e.getMessage());
         }
     }

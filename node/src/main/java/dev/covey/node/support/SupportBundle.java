@@ -1,6 +1,6 @@
 package dev.covey.node.support;
 
-import dev.covey.agent.guests.network.HostPrograms;
+import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.cli.client.ApiClient;
 import dev.covey.cli.client.ApiTarget;
 import dev.covey.model.json.Json;
@@ -149,7 +149,7 @@ public record SupportBundle(DataDirectory directory, Supplier<ApiClient> api, Cl
     }
 
     private static void machine(BundleWriter bundle) throws IOException {
-        HostPrograms programs = new HostPrograms(System.getenv().getOrDefault("PATH", ""));
+        HostPrograms programs = HostPrograms.system();
         for (var command : new TreeMap<>(COMMANDS).entrySet()) {
             // Drops the first line, which is empty or cut.
             String script = "PATH=$PATH:/usr/sbin:/sbin; { echo; %s; } 2>&1 | tail -c 1000000 | tail -n +2"

@@ -1,12 +1,12 @@
 package dev.covey.agent.cluster.firewall;
 
-import dev.covey.agent.guests.network.HostPrograms;
-import dev.covey.agent.guests.network.TunnelException;
+import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.pki.secretfile.SecretFile;
 import dev.covey.wire.v1.FirewallRuleset;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -158,16 +158,16 @@ public final class HostFirewall {
 
     private String list(String... command) {
         try {
-            return programs.runOrThrow("", command);
-        } catch (TunnelException e) {
+            return programs.output(command);
+        } catch (IOException e) {
             return ""; // the table does not exist
         }
     }
 
     private void run(String input, String... command) {
         try {
-            programs.runOrThrow(input, command);
-        } catch (TunnelException e) {
+            programs.pipe(input, command);
+        } catch (IOException e) {
             throw new ProblemException(new Problem.Failed(
                     "firewall_failed",
                     String.valueOf(e.getMessage()).lines().findFirst().orElse("")));

@@ -1,6 +1,6 @@
 package dev.covey.agent.guests.archives;
 
-import dev.covey.agent.guests.network.HostPrograms;
+import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.runtime.task.TaskRunner;
 import java.io.Closeable;
 import java.io.IOException;

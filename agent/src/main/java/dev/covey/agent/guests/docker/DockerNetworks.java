@@ -2,8 +2,8 @@ package dev.covey.agent.guests.docker;
 
 import dev.covey.agent.guests.network.BridgeGateway;
 import dev.covey.agent.guests.network.BridgeNames;
-import dev.covey.agent.guests.network.HostPrograms;
 import dev.covey.agent.guests.network.HostsFiles;
+import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.model.PrivateSubnet;
 import dev.covey.model.json.Json;
 import dev.covey.wire.v1.InstanceItem;

@@ -1,7 +1,7 @@
 package dev.covey.agent.guests.instances;
 
-import dev.covey.agent.guests.network.HostPrograms;
 import dev.covey.agent.platform.desired.DesiredState;
+import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.InstanceItem;

@@ -1,5 +1,6 @@
 package dev.covey.agent.guests.network;
 
+import dev.covey.agent.platform.host.HostPrograms;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;

@@ -48,7 +48,7 @@ public final class NetworkReconciler implements StepLoop.Step {
             if (!tunnels.reconcile(segments, now)) {
                 next = BUSY_POLL_INTERVAL;
             }
-        } catch (TunnelException e) {
+        } catch (IOException e) {
             warnings.add(String.valueOf(e.getMessage()));
         }
         try {

@@ -1,5 +1,6 @@
 package dev.covey.agent.guests.network;
 
+import dev.covey.agent.platform.host.HostPrograms;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

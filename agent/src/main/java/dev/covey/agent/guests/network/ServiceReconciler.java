@@ -1,6 +1,7 @@
 package dev.covey.agent.guests.network;
 
 import dev.covey.agent.platform.desired.DesiredState;
+import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.host.KernelFiles;
 import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.model.NetworkNames;

@@ -1,6 +1,7 @@
 package dev.covey.agent.guests.network;
 
 import dev.covey.wire.v1.SegmentItem;
+import java.io.IOException;
 import java.util.List;
 
 /**
@@ -17,5 +18,5 @@ public interface TunnelDriver {
      * @param now monotonic nanoseconds
      * @return false if it must be called again shortly to finish
      */
-    boolean reconcile(List<SegmentItem> segments, long now) throws TunnelException;
+    boolean reconcile(List<SegmentItem> segments, long now) throws IOException;
 }

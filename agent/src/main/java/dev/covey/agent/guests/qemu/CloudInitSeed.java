@@ -1,6 +1,6 @@
 package dev.covey.agent.guests.qemu;
 
-import dev.covey.agent.guests.network.HostPrograms;
+import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.model.NetworkNames;
 import dev.covey.model.json.Json;
 import dev.covey.pki.Sha256Digests;

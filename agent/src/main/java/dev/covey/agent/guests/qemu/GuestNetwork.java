@@ -1,7 +1,7 @@
 package dev.covey.agent.guests.qemu;
 
 import dev.covey.agent.guests.network.BridgeNames;
-import dev.covey.agent.guests.network.HostPrograms;
+import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.host.KernelFiles;
 import dev.covey.model.json.Json;
 import dev.covey.pki.Sha256Digests;

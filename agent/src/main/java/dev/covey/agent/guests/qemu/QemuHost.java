@@ -1,9 +1,9 @@
 package dev.covey.agent.guests.qemu;
 
 import dev.covey.agent.guests.instances.LogArchive;
-import dev.covey.agent.guests.network.HostPrograms;
 import dev.covey.agent.guests.network.HostsFiles;
 import dev.covey.agent.guests.volumes.VolumeStore;
+import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.nio.file.Path;

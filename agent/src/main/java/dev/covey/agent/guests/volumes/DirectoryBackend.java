@@ -1,7 +1,7 @@
 package dev.covey.agent.guests.volumes;
 
-import dev.covey.agent.guests.network.HostPrograms;
 import dev.covey.agent.platform.health.DiskSpace;
+import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.model.disk.DurableFiles;
 import dev.covey.wire.v1.Content;
 import java.io.IOException;

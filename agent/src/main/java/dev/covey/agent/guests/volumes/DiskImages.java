@@ -1,6 +1,6 @@
 package dev.covey.agent.guests.volumes;
 
-import dev.covey.agent.guests.network.HostPrograms;
+import dev.covey.agent.platform.host.HostPrograms;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

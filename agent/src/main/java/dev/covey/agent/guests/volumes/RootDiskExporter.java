@@ -1,8 +1,8 @@
 package dev.covey.agent.guests.volumes;
 
 import dev.covey.agent.guests.instances.InstanceReconciler;
-import dev.covey.agent.guests.network.HostPrograms;
 import dev.covey.agent.platform.desired.DesiredState;
+import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.model.VolumeMount;
 import dev.covey.wire.v1.VolumeItem;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.covey.agent.guests.volumes;
 
-import dev.covey.agent.guests.network.HostPrograms;
 import dev.covey.agent.guests.watchdog.FreezeGuard;
+import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.host.IdMappedMount;
 import dev.covey.model.disk.DurableFiles;
 import dev.covey.pki.secretfile.SecretFile;

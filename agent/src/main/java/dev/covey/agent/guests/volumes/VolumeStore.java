@@ -2,7 +2,7 @@ package dev.covey.agent.guests.volumes;
 
 import dev.covey.agent.guests.instances.ImageFetcher;
 import dev.covey.agent.guests.instances.InstanceException;
-import dev.covey.agent.guests.network.HostPrograms;
+import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.disk.DurableFiles;

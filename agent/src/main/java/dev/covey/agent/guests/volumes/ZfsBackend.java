@@ -1,6 +1,6 @@
 package dev.covey.agent.guests.volumes;
 
-import dev.covey.agent.guests.network.HostPrograms;
+import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.v1.Content;
 import java.io.IOException;

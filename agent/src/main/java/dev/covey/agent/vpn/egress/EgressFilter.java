@@ -1,7 +1,6 @@
 package dev.covey.agent.vpn.egress;
 
-import dev.covey.agent.guests.network.HostPrograms;
-import dev.covey.agent.guests.network.TunnelException;
+import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.host.NftablesGeneration;
 import dev.covey.agent.platform.process.ManagedDaemon;
 import dev.covey.wire.v1.NodeAddress;
@@ -24,8 +23,7 @@ import org.slf4j.LoggerFactory;
 public final class EgressFilter {
     private static final Logger LOG = LoggerFactory.getLogger(EgressFilter.class);
 
-    private static final HostPrograms PROGRAMS =
-            new HostPrograms(System.getenv().getOrDefault("PATH", ""));
+    private static final HostPrograms PROGRAMS = HostPrograms.system();
     private final ManagedDaemon core;
     private final TrafficClasses classes;
     private final NodeResolver resolver = new NodeResolver();
@@ -113,10 +111,10 @@ public final class EgressFilter {
             int uid = core.ownUser().orElseThrow(() -> new IOException("the VPN core has no user of its own"));
             EgressRuleset wanted = new EgressRuleset(uid, rules, nodes());
             if (!wanted.equals(installed)) {
-                PROGRAMS.runOrThrow(wanted.text(), "nft", "-f", "-");
+                PROGRAMS.pipe(wanted.text(), "nft", "-f", "-");
                 installed = wanted;
             }
-        } catch (IOException | TunnelException e) {
+        } catch (IOException e) {
             failure = PROGRAMS.find("nft").isPresent()
                     ? String.valueOf(e.getMessage()).lines().findFirst().orElse("")
                     : "nft is missing";

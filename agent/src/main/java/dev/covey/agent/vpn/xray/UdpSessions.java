@@ -1,7 +1,6 @@
 package dev.covey.agent.vpn.xray;
 
-import dev.covey.agent.guests.network.HostPrograms;
-import dev.covey.agent.guests.network.TunnelException;
+import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.process.ManagedDaemon;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;
@@ -24,8 +23,7 @@ import org.slf4j.LoggerFactory;
 final class UdpSessions {
 
     private static final Logger LOG = LoggerFactory.getLogger(UdpSessions.class);
-    private static final HostPrograms PROGRAMS =
-            new HostPrograms(System.getenv().getOrDefault("PATH", ""));
+    private static final HostPrograms PROGRAMS = HostPrograms.system();
     private static final int MAX_SESSIONS = 20_000;
 
     /** The core ends a session after at most three silent minutes. */
@@ -119,9 +117,9 @@ final class UdpSessions {
                             session.client().getPort(),
                             session.port(),
                             secondsLeft(cut))));
-            PROGRAMS.runOrThrow(text.toString(), "nft", "-f", "-");
+            PROGRAMS.pipe(text.toString(), "nft", "-f", "-");
             return true;
-        } catch (IOException | TunnelException e) {
+        } catch (IOException e) {
             LOG.warn("the kernel cannot cut single UDP sessions; the inbound's listener is replaced instead");
             escaped = true;
             return false;

@@ -3,8 +3,8 @@ package dev.covey.agent.cluster.firewall;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.covey.agent.guests.network.HostPrograms;
 import dev.covey.agent.platform.desired.DesiredState;
+import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.task.TaskRunner;

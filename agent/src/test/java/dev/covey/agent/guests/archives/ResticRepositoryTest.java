@@ -2,7 +2,7 @@ package dev.covey.agent.guests.archives;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.agent.guests.network.HostPrograms;
+import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.v1.RepositoryAccess;
 import dev.covey.wire.v1.RepositoryRequest;

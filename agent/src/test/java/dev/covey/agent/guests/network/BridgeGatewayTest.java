@@ -3,6 +3,8 @@ package dev.covey.agent.guests.network;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.covey.agent.platform.host.HostPrograms;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.util.stream.Stream;
@@ -19,7 +21,7 @@ final class BridgeGatewayTest {
     private final String bridge = "cvb" + ProcessHandle.current().pid();
 
     @BeforeEach
-    void make() throws TunnelException {
+    void make() throws IOException {
         assumeTrue(
                 PROGRAMS.tryRun("ip", "link", "add", bridge, "type", "bridge"),
                 "skipped: no bridge can be made here; that needs root and ip");
@@ -50,14 +52,13 @@ final class BridgeGatewayTest {
                 .isTrue();
     }
 
-    private void plug(String end, String hardware) throws TunnelException {
+    private void plug(String end, String hardware) throws IOException {
         String plug = bridge + end;
         ip("link", "add", plug, "address", hardware, "type", "veth");
         ip("link", "set", plug, "master", bridge);
     }
 
-    private static void ip(String what, String... more) throws TunnelException {
-        PROGRAMS.runOrThrow(
-                "", Stream.concat(Stream.of("ip", what), Stream.of(more)).toArray(String[]::new));
+    private static void ip(String what, String... more) throws IOException {
+        PROGRAMS.output(Stream.concat(Stream.of("ip", what), Stream.of(more)).toArray(String[]::new));
     }
 }

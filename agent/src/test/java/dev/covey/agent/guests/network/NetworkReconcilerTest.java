@@ -9,6 +9,7 @@ import dev.covey.wire.SetHash;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.NeighbourItem;
 import dev.covey.wire.v1.SegmentItem;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -25,8 +26,8 @@ final class NetworkReconcilerTest {
         }
 
         @Override
-        public boolean reconcile(List<SegmentItem> segments, long now) throws TunnelException {
-            throw new TunnelException("There is no wg.");
+        public boolean reconcile(List<SegmentItem> segments, long now) throws IOException {
+            throw new IOException("There is no wg.");
         }
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.covey.agent.guests.network.HostPrograms;
+import dev.covey.agent.platform.host.HostPrograms;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -28,7 +28,7 @@ final class IdentityEraserTest {
             "var/log/cloud-init-output.log",
             "deleted");
 
-    private final HostPrograms programs = new HostPrograms(System.getenv().getOrDefault("PATH", ""));
+    private final HostPrograms programs = HostPrograms.system();
     private Path directory;
     private ConfinedDisk disk;
 

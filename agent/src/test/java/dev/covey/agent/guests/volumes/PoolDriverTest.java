@@ -3,7 +3,7 @@ package dev.covey.agent.guests.volumes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.covey.agent.guests.network.HostPrograms;
+import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.model.PoolSpec;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.EnumNames;

@@ -2,7 +2,7 @@ package dev.covey.agent.guests.volumes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.agent.guests.network.HostPrograms;
+import dev.covey.agent.platform.host.HostPrograms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,7 @@ package dev.covey.agent.vpn.xray;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.covey.agent.guests.network.HostPrograms;
-import dev.covey.agent.guests.network.TunnelException;
+import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.vpn.driver.InboundConfig;
 import dev.covey.agent.vpn.driver.VpnDriver;
 import dev.covey.agent.vpn.egress.EgressPolicy;
@@ -181,12 +180,12 @@ final class EgressScenario extends XrayFixture {
                 new EgressPolicy(policy.allowed(), nodes));
     }
 
-    private static String nft(String command) throws TunnelException {
+    private static String nft(String command) throws IOException {
         return shell("nft " + command);
     }
 
-    private static String shell(String script) throws TunnelException {
-        return new HostPrograms("/bin").runOrThrow("", "sh", "-c", script);
+    private static String shell(String script) throws IOException {
+        return new HostPrograms("/bin").output("sh", "-c", script);
     }
 
     private static List<String> withNames(List<String> addresses) {

@@ -1,6 +1,6 @@
 package dev.covey.agent.elastic.balancer.floating;
 
-import dev.covey.agent.guests.network.HostPrograms;
+import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.host.KernelFiles;
 import dev.covey.agent.platform.host.LeasedAddress;
 import java.io.IOException;

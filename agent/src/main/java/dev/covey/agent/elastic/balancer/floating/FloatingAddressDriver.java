@@ -1,6 +1,6 @@
 package dev.covey.agent.elastic.balancer.floating;
 
-import dev.covey.agent.guests.network.HostPrograms;
+import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.model.HostLiterals;
 import dev.covey.wire.v1.BalancerItem;
 import dev.covey.wire.v1.FloatingAddressStatus;

@@ -1,9 +1,8 @@
 package dev.covey.agent.guests.network.wireguard;
 
 import dev.covey.agent.guests.network.BridgeNames;
-import dev.covey.agent.guests.network.HostPrograms;
 import dev.covey.agent.guests.network.TunnelDriver;
-import dev.covey.agent.guests.network.TunnelException;
+import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.pki.RandomSource;
 import dev.covey.pki.keys.RealityKeys;
 import dev.covey.pki.secretfile.SecretFile;
@@ -89,14 +88,14 @@ public final class WireGuardDriver implements TunnelDriver {
     }
 
     @Override
-    public boolean reconcile(List<SegmentItem> segments, long now) throws TunnelException {
+    public boolean reconcile(List<SegmentItem> segments, long now) throws IOException {
         WireGuardPeers peers = WireGuardPeers.of(segments);
         Set<String> deferred = handshakes.deferred(peers.byKey().keySet(), now);
         boolean there = Files.exists(DEVICES.resolve(device));
         if (segments.isEmpty()) {
             if (there) {
-                programs.runOrThrow("", "ip", "link", "delete", device);
-                programs.runOrThrow("", "nft", "delete", "table", "inet", device);
+                programs.output("ip", "link", "delete", device);
+                programs.output("nft", "delete", "table", "inet", device);
             }
             applied = segments;
             return true;
@@ -106,11 +105,10 @@ public final class WireGuardDriver implements TunnelDriver {
         }
         if (!there || !segments.equals(applied) || !deferred.equals(appliedDeferred)) {
             // Also for an existing device: the previous agent may have died just after creating it.
-            programs.runOrThrow("", "ip", "link", "set", device, "mtu", MTU, "up");
-            programs.runOrThrow(
-                    peers.configuration(privateKey, port, deferred), "wg", "syncconf", device, "/dev/stdin");
+            programs.output("ip", "link", "set", device, "mtu", MTU, "up");
+            programs.pipe(peers.configuration(privateKey, port, deferred), "wg", "syncconf", device, "/dev/stdin");
             syncRoutes(peers.addresses());
-            programs.runOrThrow(new NetworkIsolationRules(node, device, segments).rules(), "nft", "-f", "-");
+            programs.pipe(new NetworkIsolationRules(node, device, segments).rules(), "nft", "-f", "-");
             applied = segments;
             appliedDeferred = deferred;
         }
@@ -121,16 +119,16 @@ public final class WireGuardDriver implements TunnelDriver {
     }
 
     /** Uses the kernel module, or else a wireguard-go process that outlives the agent. */
-    private void createDevice() throws TunnelException {
+    private void createDevice() throws IOException {
         if (!programs.tryRun("ip", "link", "add", device, "type", "wireguard")) {
             String program = programs.find("wireguard-go").map(Path::toString).orElse("wireguard-go");
             List<String> command = DetachedCommand.of("wireguard", List.of(program, device));
-            programs.runOrThrow("", command.toArray(String[]::new));
+            programs.output(command.toArray(String[]::new));
         }
     }
 
-    private void syncRoutes(Set<String> addresses) throws TunnelException {
-        Set<String> led = programs.runOrThrow("", "ip", "-4", "route", "show", "dev", device)
+    private void syncRoutes(Set<String> addresses) throws IOException {
+        Set<String> led = programs.output("ip", "-4", "route", "show", "dev", device)
                 .lines()
                 .map(line -> line.split(" ", 2)[0])
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -141,18 +139,18 @@ public final class WireGuardDriver implements TunnelDriver {
             }
         }
         led.forEach(old -> changes.append("route delete %s dev %s\n".formatted(old, device)));
-        programs.runOrThrow(changes.toString(), "ip", "-batch", "-");
+        programs.pipe(changes.toString(), "ip", "-batch", "-");
     }
 
     /** A bridge exists only while it has containers. */
-    private static void enableProxyArp(String bridge) throws TunnelException {
+    private static void enableProxyArp(String bridge) throws IOException {
         if (Files.exists(DEVICES.resolve(bridge))) {
             set(SETTINGS.resolve("conf").resolve(bridge).resolve("proxy_arp"), "1");
             set(SETTINGS.resolve("neigh").resolve(bridge).resolve("proxy_delay"), "0");
         }
     }
 
-    private static void set(Path setting, String value) throws TunnelException {
+    private static void set(Path setting, String value) throws IOException {
         try {
             if (!Files.readString(setting).strip().equals(value)) {
                 Files.writeString(setting, value);
@@ -160,7 +158,7 @@ public final class WireGuardDriver implements TunnelDriver {
         } catch (NoSuchFileException e) {
             // The bridge has just been removed.
         } catch (IOException e) {
-            throw new TunnelException("Cannot set %s: %s.".formatted(setting, e), e);
+            throw new IOException("Cannot set %s: %s.".formatted(setting, e), e);
         }
     }
 }

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.covey.agent.guests.network.HostPrograms;
+import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.BalancerItem;
 import dev.covey.wire.v1.FloatingAddressItem;
@@ -42,7 +42,7 @@ final class FloatingAddressTest {
     @BeforeEach
     void begin(@TempDir Path directory) throws IOException {
         assumeTrue("root".equals(System.getProperty("user.name")), "network namespaces need root");
-        HostPrograms programs = new HostPrograms(System.getenv().getOrDefault("PATH", ""));
+        HostPrograms programs = HostPrograms.system();
         assumeTrue(
                 Stream.of("haproxy", "keepalived", "nft")
                         .allMatch(name -> programs.find(name).isPresent()),

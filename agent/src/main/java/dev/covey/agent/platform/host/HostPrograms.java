@@ -1,4 +1,4 @@
-package dev.covey.agent.guests.network;
+package dev.covey.agent.platform.host;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -24,6 +24,11 @@ public record HostPrograms(String path) {
     /** System tools are often installed outside the PATH. */
     private static final List<String> SBIN_DIRECTORIES = List.of("/usr/sbin", "/sbin");
 
+    /** Returns the programs on this process's {@code PATH}. */
+    public static HostPrograms system() {
+        return new HostPrograms(System.getenv().getOrDefault("PATH", ""));
+    }
+
     /** Returns the path of a program, given by its name or absolute path, if it is installed. */
     public Optional<Path> find(String name) {
         return Stream.concat(Stream.of(path.split(":", -1)), SBIN_DIRECTORIES.stream())
@@ -31,23 +36,6 @@ public record HostPrograms(String path) {
                 .map(directory -> Path.of(directory).resolve(name))
                 .filter(Files::isExecutable)
                 .findFirst();
-    }
-
-    /** Runs a command and returns its output; throws if it fails. */
-    public String runOrThrow(String input, String... command) throws TunnelException {
-        try {
-            RunResult result = run(input, command);
-            if (result.code() != 0) {
-                throw new TunnelException(
-                        "Command '%s' failed: %s".formatted(String.join(" ", command), result.text()));
-            }
-            return result.text();
-        } catch (IOException e) {
-            throw new TunnelException(
-                    "Cannot run %s: %s. Install the packages wireguard-tools and nftables."
-                            .formatted(command[0], e.getMessage()),
-                    e);
-        }
     }
 
     /**
