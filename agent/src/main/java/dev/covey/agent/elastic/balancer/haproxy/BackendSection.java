@@ -88,13 +88,16 @@ final class BackendSection {
         return rules;
     }
 
-    /** The full-length mask turns the IPv4-mapped addresses of a dual-stack port into plain ones. */
+    /**
+     * The full-length mask turns the IPv4-mapped addresses of a dual-stack port into plain ones. HAProxy 3.0 would also
+     * turn {@code ::1} into {@code 0.0.0.1}.
+     */
     private List<String> tcp() {
         return policy.proxyProtocol() == ProxyProtocol.OFF
                 ? List.of()
                 : List.of(
-                        "tcp-request content set-src src,ipmask(32,128)",
-                        "tcp-request content set-dst dst,ipmask(32,128)");
+                        "tcp-request content set-src src,ipmask(32,128) unless { src ::1 }",
+                        "tcp-request content set-dst dst,ipmask(32,128) unless { dst ::1 }");
     }
 
     /** Validates the settings again, because they go into a configuration file. */

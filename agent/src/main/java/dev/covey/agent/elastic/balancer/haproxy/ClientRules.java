@@ -22,11 +22,12 @@ final class ClientRules {
 
     /**
      * CGI-style servers read an underscore in a header name as a hyphen. The full-length mask turns an IPv4-mapped
-     * address into a plain one.
+     * address into a plain one. HAProxy 3.0 also turns {@code ::1} into {@code 0.0.0.1}, which is undone.
      */
     private static final String FORWARDED_HEADERS = """
             http-request del-header '^(x.forwarded.*|forwarded|x.real.ip)$' -m reg unless trusted
             http-request set-var(req.client) src,ipmask(32,128)
+            http-request set-var(req.client) src if { src ::1 }
             http-request add-header X-Forwarded-For %[var(req.client)]
             http-request set-header X-Forwarded-Proto SCHEME \
             unless { req.fhdr(x-forwarded-proto) -m found }

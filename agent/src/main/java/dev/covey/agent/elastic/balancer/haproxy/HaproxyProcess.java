@@ -202,7 +202,9 @@ final class HaproxyProcess {
 
     /** HAProxy's first alert, such as a port that is taken, or else the launcher's error. */
     private String startFailure() throws IOException {
-        List<String> lines = Files.readAllLines(daemon.log(), StandardCharsets.ISO_8859_1);
+        String log = Files.readString(daemon.log(), StandardCharsets.ISO_8859_1);
+        // HAProxy 3.0 continues an alert on indented lines.
+        List<String> lines = log.replaceAll("\\s*\\n[ \\t]+", " ").lines().toList();
         return lines.stream()
                 .filter(line -> line.contains("[ALERT]"))
                 .findFirst()

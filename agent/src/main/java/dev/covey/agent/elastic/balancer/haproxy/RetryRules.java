@@ -37,7 +37,8 @@ final class RetryRules {
 
     /**
      * The budget is a token bucket of 100 retries that gains ten a second. Its variable holds the time at which it will
-     * be full again.
+     * be full again. A {@code tcp-response} condition must not read {@code date} itself: HAProxy would wait for it to
+     * become true, and hold back the answer.
      */
     private static final String RETRY = """
             retry-on conn-failure empty-response
@@ -48,7 +49,8 @@ final class RetryRules {
             if { method GET HEAD OPTIONS TRACE } proven !lately_lost !{ date(10000,ms),sub(BUDGET) lt 0 }
             http-request disable-l7-retry unless retriable
             tcp-response inspect-delay 24h
-            tcp-response content set-var(BUDGET) date(0,ms) if sent !retried !{ date(0,ms),sub(BUDGET) lt 0 }
+            tcp-response content set-var(txn.now) date(0,ms) if sent
+            tcp-response content set-var(BUDGET) var(txn.now) if sent !retried !{ var(txn.now),sub(BUDGET) lt 0 }
             tcp-response content set-var(BUDGET) var(BUDGET),add(100) if sent !retried
             tcp-response content set-var(txn.retried) bool(true) if sent
             tcp-response content set-var(txn.sent) bool(true) if retriable

@@ -82,7 +82,10 @@ final class HaproxySitesTest {
             assertReaches(two, () -> plain("shop.example.org", path));
         }
         assertReaches(one, () -> plain("shop.example.org", "/apiary"));
-        assertReaches(one, () -> plain("shop.example.org/api", "/"));
+        // A path in the host header selects no site. HAProxy 2.6 passes the request on, and 3.0 refuses it.
+        int before = two.requests.get();
+        assertThat(plain("shop.example.org/api", "/")).matches("(?s).*(200|400)");
+        assertThat(two.requests).hasValue(before);
         assertReaches(two, () -> plain("blog.example.org", "/"));
         assertReaches(two, () -> secure("shop.example.org", "/api"));
         assertReaches(one, () -> secure("x.example.org", "/api"));
