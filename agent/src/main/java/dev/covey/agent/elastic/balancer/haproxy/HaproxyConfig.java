@@ -1,5 +1,6 @@
 package dev.covey.agent.elastic.balancer.haproxy;
 
+import dev.covey.agent.platform.host.KernelFiles;
 import dev.covey.wire.v1.BalancerItem;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,8 +14,20 @@ final class HaproxyConfig {
     static final String BACKEND = "members";
 
     private static final int TLS = 443;
+    private static final String OPEN_FILES = "Max open files";
+    private static final String PROCESS_LIMITS = KernelFiles.read(Path.of("/proc/self/limits"));
+
+    /** As in OpenShift's router. Without a limit, HAProxy allocates tables for as many files as it may open. */
+    private static final long MAX_CONNECTIONS = 50_000;
 
     private HaproxyConfig() {}
+
+    /** A connection needs two files, and HAProxy refuses to start if it may not open them all. Checks need some too. */
+    static long maxConnections(String processLimits) {
+        int at = processLimits.indexOf(OPEN_FILES);
+        long hardLimit = at < 0 ? 0 : KernelFiles.numbers(processLimits, at + OPEN_FILES.length(), 2)[1];
+        return hardLimit == 0 ? MAX_CONNECTIONS : Math.min(MAX_CONNECTIONS, hardLimit * 2 / 5);
+    }
 
     /**
      * All of it.
@@ -35,6 +48,7 @@ final class HaproxyConfig {
     static List<String> global(Path socket) {
         return List.of(
                 "global",
+                "    maxconn " + maxConnections(PROCESS_LIMITS),
                 "    stats socket " + socket + " mode 600 level admin expose-fd listeners",
                 "    ssl-default-bind-options ssl-min-ver TLSv1.2",
                 // The cookies and tokens of single sign-on outgrow HAProxy's 16 KB and 101 headers.
