@@ -15,7 +15,9 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -114,8 +116,14 @@ final class OverviewCommands {
     }
 
     static void top(GlobalOptions globalOptions) {
+        Map<String, String> names = new HashMap<>();
+        globalOptions
+                .client()
+                .list(ApiRequests.of(NodeCommands.ALL))
+                .path("items")
+                .forEach(node -> names.put(node.path("id").asString(""), CellFormatter.text(node.path("name"))));
         TextTable table = new TextTable(
-                TableColumn.at("NODE", "/nodeName"),
+                new TableColumn("NODE", m -> names.getOrDefault(m.path("node").asString(""), "")),
                 new TableColumn("CPU", m -> CellFormatter.percent(m.path("cpu"))),
                 TableColumn.bytes("MEMORY", "/memoryUsedBytes"),
                 TableColumn.bytes("OF", "/memoryTotalBytes"),
