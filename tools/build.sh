@@ -97,6 +97,7 @@ publish() {
     local made=$root/node/target/app all=$root/build/app old
     app=$all/$(date +%Y%m%d-%H%M%S)-$$
     mkdir -p "$app" && cp -a "$made/." "$app/" && ln -s "$jdk" "$app/runtime" &&
+        ln -s "$(portable_runtime "$jdk")" "$app/portable" &&
         "$jdk/bin/java" -XX:TieredStopAtLevel=1 "$root/tools/Lift.java" \
             "$app"/lib/{picocli,bc*-jdk18on}-*.jar &&
         ln -s "$app" "$all/new" && mv -T "$all/new" "$all/current" ||

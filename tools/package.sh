@@ -25,9 +25,10 @@ dev_package() (
     rm -rf "$out" && mkdir -p "$work/app" && cp -a "$app"/{bin,lib,share,runtime} "$work/app" ||
         exit 1
     trap 'rm -rf "$work"' EXIT
+    runtime=$(portable_runtime "$jdk") && ln -s "$runtime" "$work/app/portable" || exit 1
     app=$work/app
     add_manuals "$app/share" "$version" && list_libraries "$work" || exit 1
-    add_bill "$out" "$(machine)" "$jdk" "$app"/bin/{covey-etcd,covey-fs,xray} &&
+    add_bill "$out" "$(machine)" "$runtime" "$app"/bin/{covey-etcd,covey-fs,xray} &&
         make_package "$out" "$(machine)" "$version" || exit 1
     if [ "$(machine)" = amd64 ]; then
         if runtime=$(runtime_for arm64) && etcd=$(need_etcd arm64) && fs=$(need_fs arm64); then

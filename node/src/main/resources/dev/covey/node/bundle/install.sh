@@ -36,8 +36,8 @@ install_covey() {
             fail "The SHA-256 of $url is $found, not $digest. Nothing was installed." \
                 "Take the command from the console again."
         tar -C "$work" -xzf "$work/package.tar.gz"
-        "$work/covey/runtime/bin/java" -version >/dev/null 2>&1 ||
-            fail "The program does not start on this machine."
+        said=$("$work/covey/runtime/bin/java" -version 2>&1) ||
+            fail "The program does not start on this machine: $said"
         rm -rf "$home"
         mv "$work/covey" "$home"
         [ "${COVEY_WARM:-}" = no ] || "$home/bin/covey-warm" >/dev/null 2>&1 </dev/null || true
