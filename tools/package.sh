@@ -136,7 +136,7 @@ make_deb() (
         awk '{ kb += int(($1 + 1023) / 1024) } END { print kb }')
     sed "s/@VERSION@/$3/; s/@ARCHITECTURE@/$2/; s/@SIZE@/$size/" "$from/control" \
         >"$tree/DEBIAN/control"
-    install -m 755 "$from"/{postinst,prerm} "$tree/DEBIAN"
+    install -m 755 "$from"/{postinst,prerm,postrm} "$tree/DEBIAN"
     (cd "$tree" && find usr -type f -print0 | LC_ALL=C sort -z | xargs -0 md5sum >DEBIAN/md5sums)
     find "$tree" -exec touch -h -d "@$package_epoch" {} +
     SOURCE_DATE_EPOCH=$package_epoch dpkg-deb --root-owner-group -Zgzip -z6 --build "$tree" \
