@@ -1,6 +1,7 @@
 package dev.covey.model;
 
 import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Optional;
 
@@ -51,6 +52,19 @@ public record CidrBlock(InetAddress address, int bits) {
                     !parse(field, network).address().isLinkLocalAddress(),
                     field,
                     "cannot include a link-local range, where clouds serve the machine's credentials.");
+        }
+    }
+
+    /** Returns the same range, written with its first address. */
+    public CidrBlock network() {
+        byte[] bytes = address.getAddress();
+        for (int i = bits; i < bytes.length * Byte.SIZE; i++) {
+            bytes[i >> 3] &= (byte) ~(0x80 >> (i & 7));
+        }
+        try {
+            return new CidrBlock(InetAddress.getByAddress(bytes), bits);
+        } catch (UnknownHostException e) {
+            throw new IllegalStateException("an address keeps its length", e);
         }
     }
 

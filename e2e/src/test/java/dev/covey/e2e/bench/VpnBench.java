@@ -2,6 +2,8 @@ package dev.covey.e2e.bench;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.agent.platform.hoststate.HostState;
 import dev.covey.agent.vpn.driver.DriverException;
 import dev.covey.agent.vpn.driver.InboundConfig;
 import dev.covey.agent.vpn.driver.VpnDriver;
@@ -70,7 +72,12 @@ record VpnBench(BenchReport report) {
         TaskRunner tasks = new TaskRunner("bench");
         List<XrayDriver> drivers = IntStream.range(0, hops)
                 .mapToObj(i -> new XraySettings(PlainXray.PROGRAM, directory.resolve("core-" + i)))
-                .map(settings -> new XrayDriver(settings, Clock.system(), IdGenerator.secure(), tasks))
+                .map(settings -> new XrayDriver(
+                        settings,
+                        new HostState(HostPrograms.system(), tasks, Clock.system()),
+                        Clock.system(),
+                        IdGenerator.secure(),
+                        tasks))
                 .toList();
         try (PlainHaproxy instances = PlainHaproxy.instances(directory);
                 PlainHaproxy site = instances.balancer(List.of("localhost"), "");

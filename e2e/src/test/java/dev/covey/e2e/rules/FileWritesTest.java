@@ -37,14 +37,15 @@ final class FileWritesTest {
             "sockets, locks, logs and other files that end with a process",
             """
                     CoreProcess EventSocket ConfigSocketServer
-                    EngineSocket QemuMachine GuestNetwork HostsFiles ManagedDaemon ProcessWatchdog
+                    PodmanService UnconfinedCommand ContainerTrial
+                    QemuMachine GuestNetwork HostsFiles ManagedDaemon ProcessWatchdog
                     WatchdogFeed DirectoryLock PackageBuilder HealthServer EmbeddedHttpServer
                     SocketDirectory EtcdProcess PeerLink LogArchive VersionSwitch
                     """,
             "deletes copies that nothing uses",
             "QemuEngine",
             "the kernel's settings in /proc and /sys",
-            "ConnectionHandover ControlGroups WireGuardDriver ServiceReconciler IdMappedMount");
+            "KernelSettings ControlGroups IdMappedMount");
 
     /** Patterns of the members that change files, by their class. */
     private static final Map<String, String> WRITES = Map.of(

@@ -119,7 +119,8 @@ public final class ClusterController implements Controller {
                 .map(why -> new ClusterStatus(State.DEGRADED, why, warnings))
                 .orElseGet(() -> computeStatus(
                         nodes,
-                        inbounds.degradation()
+                        degradedNode(nodes, context.untrackedView())
+                                .or(inbounds::degradation)
                                 .or(() -> volumesIn(VolumeStatus.State.BLOCKED, untracked))
                                 .or(() -> OwnDiskSearch.whyDegraded(untracked))
                                 .or(() -> volumesIn(VolumeStatus.State.DEGRADED, untracked)),
@@ -161,6 +162,17 @@ public final class ClusterController implements Controller {
                 .filter(node -> hasFullDisk(ObservedNode.of(view, node.id())))
                 .findFirst()
                 .map(node -> "The disk of '%s' is full.".formatted(node.name()));
+    }
+
+    /** Names a node that cannot repair something on its machine. */
+    private static Optional<String> degradedNode(List<Resource<NodeSpec, NodeStatus>> nodes, StoreView view) {
+        return nodes.stream()
+                .filter(node -> is(node, NodeStatus.State.READY))
+                .flatMap(node -> ObservedNode.of(view, node.id())
+                        .degradation()
+                        .map(why -> "Node '%s' is degraded. %s".formatted(node.name(), why))
+                        .stream())
+                .findFirst();
     }
 
     /** The status then still warns of the missing votes, but nobody is notified. */

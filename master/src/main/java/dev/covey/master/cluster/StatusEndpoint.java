@@ -134,6 +134,8 @@ public final class StatusEndpoint {
                             "availability",
                             "status",
                             "slow",
+                            "degraded",
+                            "purposes",
                             "active",
                             "voter",
                             "live",

@@ -21,6 +21,7 @@ import dev.covey.agent.platform.host.HostMetrics;
 import dev.covey.agent.platform.host.HostMetricsReader;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.host.LocalAddresses;
+import dev.covey.agent.platform.hoststate.HostState;
 import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.agent.platform.session.MasterAddressBook;
 import dev.covey.agent.platform.session.MasterConnector;
@@ -61,6 +62,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Wires up and runs a node's agent: the session with the active master and the workload reconcilers. */
 final class AgentComponent implements AutoCloseable {
@@ -70,6 +73,7 @@ final class AgentComponent implements AutoCloseable {
     private final HeartbeatMetrics metrics = new HeartbeatMetrics();
     private final StatusReporter report = new StatusReporter();
     private final DesiredState desired = new DesiredState();
+    private final HostState machine;
     private final VpnDriver driver;
     private final SingletonLeases leases;
     private final GuestComponent guests;
@@ -97,14 +101,17 @@ final class AgentComponent implements AutoCloseable {
         DesiredStateLog log = stack.add(new DesiredStateLog(context.directory().desiredState(), desired));
         UsageJournal journal = stack.add(new UsageJournal(directory.resolve("journal")));
         ClusterTimeEstimate time = context.clusterTime();
-        driver = new DriverFactory(context).vpn();
+        machine = stack.add(new HostState(HostPrograms.system(), context.tasks(), context.clock()));
+        machine.onAlerts(alerts -> report.alerts("host-state", alerts));
+        DriverFactory drivers = new DriverFactory(context, machine);
+        driver = drivers.vpn();
         TrafficMeter meter = new TrafficMeter(driver, journal, metrics, hostMetricsSource(), report);
         AgentCertificateAdapter certificates = new AgentCertificateAdapter(context, manager::needsMasterKeys);
-        guests = stack.add(new GuestComponent(context, desired, report, time));
+        guests = stack.add(new GuestComponent(context, desired, machine, report, time));
         leases = createLeases();
         proxy = haproxy(directory);
-        tunnels = DriverFactory.tunnels(context.directory(), context.node(), context.ids());
-        firewall = stack.add(new DriverFactory(context).firewall(desired, report, time));
+        tunnels = DriverFactory.tunnels(context.directory(), context.node(), machine, context.ids());
+        firewall = stack.add(drivers.firewall(desired, report, time));
 
         SessionStorage storage = new SessionStorage(
                 journal, MasterAddressBook.TextStorage.file(context.directory().masters()));
@@ -118,7 +125,7 @@ final class AgentComponent implements AutoCloseable {
                 requestListener(),
                 time,
                 leases,
-                Optional.of(stack.add(new DriverFactory(context).prober(report))));
+                Optional.of(stack.add(drivers.prober(report))));
         manager.onWarnings(now -> report.warnings("master", now));
         MasterAddressBook book = new MasterAddressBook(storage, certificates, Optional.of(own()));
         connector = new MasterConnector(
@@ -163,13 +170,15 @@ final class AgentComponent implements AutoCloseable {
         stack.add(new HealthServer(context.directory().healthSocket(), () -> health(host, manager), context.tasks()));
     }
 
+    /** Whoever asks may just have installed a program, so the agent looks for programs now. */
     private NodeHealth health(HostMonitor host, NodeRoleManager manager) {
+        guests.wake();
         return new NodeHealth(
                 master(),
                 connector.status().why(),
                 connector.duplicate().orElse(""),
                 manager.store().flatMap(EtcdStore::failure).orElse(""),
-                host.alerts());
+                Stream.concat(host.alerts().stream(), machine.alerts().stream()).toList());
     }
 
     private NodeRequestListener requestListener() {
@@ -194,9 +203,9 @@ final class AgentComponent implements AutoCloseable {
     /** Creates the loops that depend only on the desired state. */
     private List<StepLoop> others(DesiredState desired, HostsFiles files, StatusReporter report) {
         String node = context.node().nodeId();
-        HostPrograms programs = HostPrograms.system();
+
         FloatingAddressDriver floating =
-                new FloatingAddressDriver(context.directory().agent().resolve("floating"), System.getenv());
+                new FloatingAddressDriver(context.directory().agent().resolve("floating"), machine);
         AcmeChallengeListener challenges = stack.add(AcmeChallengeListener.ofWorker(context, desired));
         List<StepLoop> others = List.of(
                 loop("challenges", _ -> {
@@ -205,8 +214,8 @@ final class AgentComponent implements AutoCloseable {
                 }),
                 loop("balancers", new LoadBalancerReconciler(desired, proxy, Optional.of(floating), report)),
                 loop("firewall", firewall),
-                loop("member-ports", new MemberPortGuard(node, desired, programs, report)),
-                loop("services", new ServiceReconciler(node, desired, programs, report)),
+                loop("member-ports", new MemberPortGuard(node, desired, machine, report)),
+                loop("services", new ServiceReconciler(node, desired, machine, report)),
                 loop("networks", new NetworkReconciler(desired, tunnels, files, report)));
         others.forEach(each -> desired.onChange(each::wake));
         return others;
@@ -238,13 +247,16 @@ final class AgentComponent implements AutoCloseable {
         return new HostMetricsReader(Path.of("/proc"), context.directory().root());
     }
 
-    private Capacity capacity() throws IOException {
+    /** Returns what the machine offers. Programs are looked for each time, because they may be installed later. */
+    private Supplier<Capacity> capacity() throws IOException {
         HostMetrics hostMetrics = hostMetricsSource().read(context.clock().nanos());
-        return Capacity.newBuilder()
+        Capacity hardware = Capacity.newBuilder()
                 .setCpuMillis(Runtime.getRuntime().availableProcessors() * 1000)
                 .setMemoryBytes(hostMetrics.memoryTotalBytes())
                 .setHeapBytes(Runtime.getRuntime().maxMemory())
                 .setDiskBytes(hostMetrics.diskTotalBytes())
+                .build();
+        return () -> hardware.toBuilder()
                 .setBalancer(proxy.isAvailable())
                 .setTunnelKey(tunnels.key())
                 .build();

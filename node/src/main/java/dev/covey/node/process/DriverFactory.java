@@ -3,6 +3,7 @@ package dev.covey.node.process;
 import dev.covey.agent.cluster.firewall.FirewallReconciler;
 import dev.covey.agent.guests.network.wireguard.WireGuardDriver;
 import dev.covey.agent.platform.desired.DesiredState;
+import dev.covey.agent.platform.hoststate.HostState;
 import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.agent.platform.time.ClusterTimeEstimate;
 import dev.covey.agent.vpn.driver.VpnDriver;
@@ -21,9 +22,11 @@ import java.nio.file.Path;
 final class DriverFactory {
 
     private final NodeContext context;
+    private final HostState host;
 
-    DriverFactory(NodeContext context) {
+    DriverFactory(NodeContext context, HostState host) {
         this.context = context;
+        this.host = host;
     }
 
     /** Probes inbounds, with the core's program as the client. */
@@ -39,22 +42,23 @@ final class DriverFactory {
 
     FirewallReconciler firewall(DesiredState desired, StatusReporter report, ClusterTimeEstimate time) {
         return new FirewallReconciler(
-                desired, context.directory().firewall(), report, context.clock(), time::millis, context.tasks());
+                desired, context.directory().firewall(), host, report, context.clock(), time::millis, context.tasks());
     }
 
     /** Creates the VPN driver. It reports a missing core without stopping the node. */
     VpnDriver vpn() {
         Path home = context.directory().vpnCore();
         Path binary = XrayLocator.find().orElse(Path.of("xray"));
-        return new XrayDriver(new XraySettings(binary, home), context.clock(), context.ids(), context.tasks());
+        return new XrayDriver(new XraySettings(binary, home), host, context.clock(), context.ids(), context.tasks());
     }
 
-    static WireGuardDriver tunnels(DataDirectory directory, NodeFile node, IdGenerator ids) throws IOException {
+    static WireGuardDriver tunnels(DataDirectory directory, NodeFile node, HostState host, IdGenerator ids)
+            throws IOException {
         return new WireGuardDriver(
                 node.nodeId(),
                 directory.agent().resolve("tunnel.key"),
                 NodePorts.tunnels(node.ports()),
-                System.getenv().getOrDefault("PATH", ""),
+                host,
                 ids::secret);
     }
 }

@@ -37,6 +37,7 @@ import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.host.ControlGroups;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.host.OomKillLog;
+import dev.covey.agent.platform.hoststate.HostState;
 import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.agent.platform.session.MasterAddressBook;
 import dev.covey.agent.platform.time.ClusterTimeEstimate;
@@ -63,6 +64,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
@@ -80,6 +82,7 @@ final class GuestComponent implements AutoCloseable {
     private final NodeContext context;
     private final DesiredState desired;
     private final StatusReporter report;
+    private final HostState host;
     private final CloseStack stack = new CloseStack();
     private final List<StepLoop> reconcilers = new CopyOnWriteArrayList<>();
     private final RestartRequests restarts = new RestartRequests();
@@ -90,11 +93,18 @@ final class GuestComponent implements AutoCloseable {
     private final TransferClient transfers;
     private final VolumeReplicator replicator;
 
-    GuestComponent(NodeContext context, DesiredState desired, StatusReporter report, ClusterTimeEstimate time) {
+    GuestComponent(
+            NodeContext context,
+            DesiredState desired,
+            HostState host,
+            StatusReporter report,
+            ClusterTimeEstimate time) {
         this.context = context;
         this.desired = desired;
         this.report = report;
-        engines = GuestEngines.of(context.directory(), context.node(), context.clock(), context.ids(), context.tasks());
+        this.host = host;
+        engines = GuestEngines.of(
+                context.directory(), context.node(), host, context.clock(), context.ids(), context.tasks());
         var runs = new RunRecords(memory("instance-runs"), RunRecords.currentBoot());
         exits = new ExitInspector(new OomKillLog(context.clock()), runs, time::millis);
         marks = new InstanceMarks(memory("instance-marks"));
@@ -155,13 +165,12 @@ final class GuestComponent implements AutoCloseable {
      * @param machine what the machine offers apart from its engines
      * @param connected whether a master acknowledges this node's heartbeats
      */
-    void start(Capacity machine, SingletonLeases leases, BooleanSupplier connected) {
+    void start(Supplier<Capacity> machine, SingletonLeases leases, BooleanSupplier connected) {
         context.tasks().executeHeavy(exits.oomKills()::follow);
         engines.storage().mounts().recover();
         DiskQuotaEnforcer disks = new DiskQuotaEnforcer(desired, engines.docker());
         BootSequence boot = new BootSequence();
-        GuestEgressFilter egress =
-                new GuestEgressFilter(context.node().nodeId(), desired, HostPrograms.system(), report, context.clock());
+        GuestEgressFilter egress = new GuestEgressFilter(context.node().nodeId(), desired, host, report);
         StepLoop filter = loop("guest-egress", egress);
         desired.onChange(filter::wake);
         for (InstanceEngine engine : List.of(engines.docker(), engines.qemu())) {
@@ -170,7 +179,7 @@ final class GuestComponent implements AutoCloseable {
                     engine,
                     context.images()
                             .fetcher(containers ? NodeImageStore.User.CONTAINERS : NodeImageStore.User.MACHINES),
-                    () -> capacity(machine, leases),
+                    () -> capacity(machine.get(), leases),
                     connected,
                     restarts,
                     leases,

@@ -1,9 +1,13 @@
 package dev.covey.node.process;
 
+import dev.covey.agent.elastic.balancer.floating.FloatingAddressDriver;
 import dev.covey.agent.guests.egress.GuestEgressFilter;
 import dev.covey.agent.guests.instances.InstanceEngine;
 import dev.covey.agent.guests.instances.InstanceException;
+import dev.covey.agent.guests.network.MemberPortGuard;
+import dev.covey.agent.guests.network.ServiceReconciler;
 import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.agent.platform.hoststate.HostState;
 import dev.covey.model.Problem;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.NodeFile;
@@ -86,6 +90,17 @@ public final class NodeRetirement {
         directory.stopDaemons();
         stopInstances(directory, node, delete);
         directory.firewall().remove();
+        removeElasticRules(directory, node);
+    }
+
+    /** These would keep members' ports closed, and a floating address forwarded, until the next boot. */
+    private static void removeElasticRules(DataDirectory directory, NodeFile node) {
+        try (TaskRunner tasks = new TaskRunner("retirement")) {
+            HostState host = HostState.unwatched(HostPrograms.system(), tasks, Clock.system());
+            MemberPortGuard.table(node.nodeId(), host).delete();
+            ServiceReconciler.table(node.nodeId(), host).delete();
+            new FloatingAddressDriver(directory.agent().resolve("floating"), host).keepOnly(List.of());
+        }
     }
 
     private static void stopInstances(DataDirectory directory, NodeFile node, boolean delete) {
@@ -94,14 +109,15 @@ public final class NodeRetirement {
             return; // no instance was ever assigned to this node
         }
         try (TaskRunner tasks = new TaskRunner("retirement")) {
-            GuestEngines engines = GuestEngines.of(directory, node, Clock.system(), IdGenerator.secure(), tasks);
+            HostState host = HostState.unwatched(HostPrograms.system(), tasks, Clock.system());
+            GuestEngines engines = GuestEngines.of(directory, node, host, Clock.system(), IdGenerator.secure(), tasks);
             boolean stopped = stopAll(engines.qemu(), delete);
             if (containers) {
                 stopped &= stopAll(engines.docker(), delete);
             }
-            DriverFactory.tunnels(directory, node, IdGenerator.secure()).reconcile(List.of(), 0);
+            DriverFactory.tunnels(directory, node, host, IdGenerator.secure()).reconcile(List.of(), 0);
             if (stopped) {
-                GuestEgressFilter.remove(node.nodeId(), HostPrograms.system());
+                GuestEgressFilter.remove(node.nodeId(), host);
             }
         } catch (InstanceException | IOException e) {
             LOG.error("instances or tunnels may still be running: {}", e.getMessage());

@@ -1,5 +1,7 @@
 package dev.covey.node.vpn;
 
+import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.agent.platform.hoststate.HostState;
 import dev.covey.agent.vpn.driver.DriverException;
 import dev.covey.agent.vpn.driver.InboundConfig;
 import dev.covey.agent.vpn.driver.PortLayout;
@@ -94,7 +96,11 @@ final class WaysFixture implements AutoCloseable {
 
     private VpnDriver newDriver() {
         return new XrayDriver(
-                new XraySettings(xray, directory.resolve("core")), Clock.system(), IdGenerator.secure(), tasks);
+                new XraySettings(xray, directory.resolve("core")),
+                new HostState(HostPrograms.system(), tasks, Clock.system()),
+                Clock.system(),
+                IdGenerator.secure(),
+                tasks);
     }
 
     /** The words are protocol, transport, security, and the server name or cipher. */

@@ -1,17 +1,15 @@
 package dev.covey.agent.cluster.firewall;
 
+import dev.covey.agent.platform.host.UnconfinedCommand;
 import dev.covey.pki.secretfile.SecretFile;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
+import java.time.Duration;
+import java.util.List;
 
-/**
- * The systemd unit that loads the confirmed rules before any network interface is configured.
- *
- * @param runner runs a command and throws if it fails
- */
-record FirewallBootUnit(String name, Consumer<String[]> runner) {
+/** The systemd unit that loads the confirmed rules before any network interface is configured. */
+record FirewallBootUnit(String name) {
     private static final Path UNITS = Path.of("/etc/systemd/system");
 
     private static String text(Path nft, Path rules, Path stopMarker) {
@@ -37,12 +35,9 @@ record FirewallBootUnit(String name, Consumer<String[]> runner) {
         """.formatted(escaped(nft), escaped(rules), escaped(stopMarker));
     }
 
-    static boolean hasSystemd() {
-        return Files.isDirectory(Path.of("/run/systemd/system"));
-    }
-
-    void install(Path nft, Path rules, Path stopMarker) {
-        if (hasSystemd() && !Files.exists(UNITS.resolve("sysinit.target.wants").resolve(name))) {
+    void install(Path nft, Path rules, Path stopMarker) throws IOException {
+        if (UnconfinedCommand.hasSystemd()
+                && !Files.exists(UNITS.resolve("sysinit.target.wants").resolve(name))) {
             Path draft = rules.resolveSibling(name);
             SecretFile.write(draft, text(nft, rules, stopMarker));
             unconfined("install", "-m", "644", draft.toString(), UNITS.toString());
@@ -56,19 +51,16 @@ record FirewallBootUnit(String name, Consumer<String[]> runner) {
         }
     }
 
-    void remove() {
-        if (hasSystemd() && Files.exists(UNITS.resolve(name))) {
+    void remove() throws IOException {
+        if (UnconfinedCommand.hasSystemd() && Files.exists(UNITS.resolve(name))) {
             unconfined("systemctl", "disable", "--now", name);
             unconfined("rm", UNITS.resolve(name).toString());
             unconfined("sync", UNITS.toString());
         }
     }
 
-    /** Runs a command outside the node's own unit, in which /etc is read-only. */
-    private void unconfined(String... command) {
-        runner.accept(Stream.concat(
-                        Stream.of("systemd-run", "--quiet", "--collect", "--service-type=oneshot"), Stream.of(command))
-                .toArray(String[]::new));
+    private static void unconfined(String... command) throws IOException {
+        UnconfinedCommand.run(Duration.ofMinutes(1), List.of(command));
     }
 
     private static String escaped(Path path) {

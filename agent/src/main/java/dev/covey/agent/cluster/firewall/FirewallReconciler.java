@@ -1,6 +1,9 @@
 package dev.covey.agent.cluster.firewall;
 
 import dev.covey.agent.platform.desired.DesiredState;
+import dev.covey.agent.platform.host.UnconfinedCommand;
+import dev.covey.agent.platform.hoststate.HostState;
+import dev.covey.agent.platform.hoststate.NftablesTable;
 import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -13,10 +16,14 @@ import dev.covey.wire.v1.FirewallRuleset;
 import dev.covey.wire.v1.FirewallTrial;
 import dev.covey.wire.v1.InspectFirewall;
 import dev.covey.wire.v1.Item;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,6 +37,7 @@ public final class FirewallReconciler implements StepLoop.Step, AutoCloseable {
 
     private final DesiredState desired;
     private final HostFirewall host;
+    private final NftablesTable table;
     private final StatusReporter reporter;
     private final Clock clock;
     private final LongSupplier clusterMillis;
@@ -39,7 +47,7 @@ public final class FirewallReconciler implements StepLoop.Step, AutoCloseable {
     private FirewallItem attempted = FirewallItem.getDefaultInstance();
     private @Nullable FirewallItem loaded;
     private @Nullable FirewallRuleset saved;
-    private String fingerprint = "";
+    private boolean guardsSavedRules;
     private long nextCheck;
     private FirewallReport.State state = FirewallReport.State.DISABLED;
     private List<String> warnings = List.of();
@@ -52,12 +60,14 @@ public final class FirewallReconciler implements StepLoop.Step, AutoCloseable {
     public FirewallReconciler(
             DesiredState desired,
             HostFirewall host,
+            HostState machine,
             StatusReporter reporter,
             Clock clock,
             LongSupplier clusterMillis,
             TaskRunner tasks) {
         this.desired = desired;
         this.host = host;
+        this.table = new NftablesTable(machine, host.table());
         this.reporter = reporter;
         this.clock = clock;
         this.clusterMillis = clusterMillis;
@@ -105,8 +115,11 @@ public final class FirewallReconciler implements StepLoop.Step, AutoCloseable {
 
     private void reconcile(FirewallItem item) {
         if (!item.getError().isEmpty()) {
-            if (!host.isStopped() && host.fingerprint().isEmpty()) {
-                host.loadSaved();
+            if (host.isStopped()) {
+                unload();
+            } else if (loaded == null && !guardsSavedRules) {
+                host.savedScript().ifPresent(script -> load(() -> script));
+                guardsSavedRules = true;
             }
             throw new ProblemException(new Problem.Failed("firewall_failed", item.getError()));
         }
@@ -148,33 +161,48 @@ public final class FirewallReconciler implements StepLoop.Step, AutoCloseable {
     }
 
     private void load(FirewallItem wanted) {
-        if (loaded != null && !host.fingerprint().equals(fingerprint)) {
-            LOG.warn("another program removed the firewall rules; loading them again");
-            loaded = null;
-        }
-        if (wanted.equals(loaded)) {
+        if (wanted.equals(loaded) && !table.isBroken()) {
             return;
         }
-        NftablesScript script =
-                host.newScript(host.packets()).closing(closingPorts.update(inForce(wanted), clock.nanos()));
-        host.load(
-                wanted.hasTrial()
-                        ? script.render(wanted.getConfirmed(), wanted.getTrial().getRuleset(), trialRemaining())
-                        : script.render(wanted.getConfirmed()));
+        long now = clock.nanos();
+        Map<Integer, Duration> closing = closingPorts.update(inForce(wanted), now);
+        long deadline = trialDeadline;
+        load(() -> {
+            // A repair must prolong neither a trial nor the closing of a port.
+            Map<Integer, Duration> stillClosing = new TreeMap<>(closing);
+            stillClosing.replaceAll((_, time) -> time.minus(clock.since(now)));
+            stillClosing.values().removeIf(Duration::isNegative);
+            NftablesScript script = host.newScript(host.packets()).closing(stillClosing);
+            Duration remaining = Duration.ofNanos(deadline - clock.nanos());
+            return wanted.hasTrial() && remaining.isPositive()
+                    ? script.render(wanted.getConfirmed(), wanted.getTrial().getRuleset(), remaining)
+                    : script.render(wanted.getConfirmed());
+        });
         if (loaded == null || !loaded.getTrial().getId().equals(trialId)) {
             trialLoadedAt = clock.nanos();
         }
         loaded = wanted;
-        fingerprint = host.fingerprint();
+
         log.follow(inForce(wanted));
+    }
+
+    /** 'covey firewall stop' deletes the table from another process, and no repair may bring it back. */
+    private void load(Supplier<String> script) {
+        try {
+            table.load(() -> host.isStopped() ? NftablesTable.deletion(host.table()) : script.get());
+        } catch (IOException e) {
+            throw HostFirewall.failed(e);
+        }
     }
 
     private void unload() {
         // An earlier process may have left a table.
-        if (loaded != null || (saved == null && host.wasUsed())) {
-            host.unload();
+        if (loaded != null || guardsSavedRules || (saved == null && host.wasUsed())) {
+            table.delete();
+            host.unload(); // throws if the table is still there
         }
         loaded = null;
+        guardsSavedRules = false;
         log.stop();
     }
 
@@ -201,7 +229,7 @@ public final class FirewallReconciler implements StepLoop.Step, AutoCloseable {
         var _ = step(nextCheck);
         FirewallReport.Builder report =
                 FirewallReport.newBuilder().setState(state).setMessage(String.join(" ", warnings));
-        if (loaded != null && warnings.isEmpty() && !FirewallBootUnit.hasSystemd()) {
+        if (loaded != null && warnings.isEmpty() && !UnconfinedCommand.hasSystemd()) {
             report.setMessage("No systemd: after a reboot, the rules load when Covey starts.");
         }
         if (loaded != null && request.getDetails()) {

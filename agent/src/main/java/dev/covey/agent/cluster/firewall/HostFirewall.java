@@ -1,6 +1,7 @@
 package dev.covey.agent.cluster.firewall;
 
 import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.agent.platform.hoststate.NftablesTable;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.Sha256Digests;
@@ -20,6 +21,8 @@ import java.util.stream.Collectors;
  */
 public final class HostFirewall {
     private static final Pattern COUNTER = Pattern.compile("counter rule_(\\w+) \\{\\s+packets (\\d+)");
+
+    private static final int MAX_SCRIPT_BYTES = 64 << 20;
 
     private final HostPrograms programs;
     private final Path directory;
@@ -87,10 +90,6 @@ public final class HostFirewall {
         return new NftablesScript(table(), logGroup(), packets);
     }
 
-    void load(String script) {
-        run(script, "nft", "-f", "-");
-    }
-
     void loadSaved() {
         if (hasSavedRules()) {
             run("", "nft", "-f", savedRules.toString());
@@ -99,20 +98,24 @@ public final class HostFirewall {
 
     void unload() {
         if (isSupported()) {
-            load(NftablesScript.deletion(table()));
+            run(NftablesTable.deletion(table()), "nft", "-f", "-");
         }
     }
 
-    /** Returns a text that changes when the table is flushed or deleted. */
-    String fingerprint() {
-        return list("nft", "list", "chain", "inet", table(), "node_in");
+    /** Returns the script that loads the saved rules; empty if there are none. */
+    Optional<String> savedScript() {
+        return SecretFile.readText(savedRules, MAX_SCRIPT_BYTES);
     }
 
     /** Returns the number of packets that each rule has decided, by rule id. */
     Map<String, Long> packets() {
-        return COUNTER.matcher(list("nft", "list", "counters", "table", "inet", table()))
-                .results()
-                .collect(Collectors.toMap(found -> found.group(1), found -> Long.parseLong(found.group(2))));
+        try {
+            return COUNTER.matcher(programs.output("nft", "list counters table " + table()))
+                    .results()
+                    .collect(Collectors.toMap(found -> found.group(1), found -> Long.parseLong(found.group(2))));
+        } catch (IOException e) {
+            return Map.of(); // the table does not exist
+        }
     }
 
     /** Saves the rules to load at boot. */
@@ -128,7 +131,14 @@ public final class HostFirewall {
     /** Makes systemd load the saved rules at boot, if there are any. */
     void enableAtBoot() {
         if (hasSavedRules()) {
-            programs.find("nft").ifPresent(nft -> bootUnit().install(nft, savedRules, stopMarker));
+            try {
+                Optional<Path> nft = programs.find("nft");
+                if (nft.isPresent()) {
+                    bootUnit().install(nft.get(), savedRules, stopMarker);
+                }
+            } catch (IOException e) {
+                throw failed(e);
+            }
         }
     }
 
@@ -145,32 +155,33 @@ public final class HostFirewall {
 
     private void deleteSaved() {
         SecretFile.delete(savedRules);
-        bootUnit().remove();
+        try {
+            bootUnit().remove();
+        } catch (IOException e) {
+            throw failed(e);
+        }
     }
 
     private FirewallBootUnit bootUnit() {
-        return new FirewallBootUnit("covey-firewall-" + id + ".service", command -> run("", command));
+        return new FirewallBootUnit("covey-firewall-" + id + ".service");
     }
 
-    private String table() {
-        return "covey_firewall_" + id;
-    }
-
-    private String list(String... command) {
-        try {
-            return programs.output(command);
-        } catch (IOException e) {
-            return ""; // the table does not exist
-        }
+    /** Returns the family and name of the table. */
+    String table() {
+        return "inet covey_firewall_" + id;
     }
 
     private void run(String input, String... command) {
         try {
             programs.pipe(input, command);
         } catch (IOException e) {
-            throw new ProblemException(new Problem.Failed(
-                    "firewall_failed",
-                    String.valueOf(e.getMessage()).lines().findFirst().orElse("")));
+            throw failed(e);
         }
+    }
+
+    static ProblemException failed(IOException cause) {
+        return new ProblemException(new Problem.Failed(
+                "firewall_failed",
+                String.valueOf(cause.getMessage()).lines().findFirst().orElse("")));
     }
 }

@@ -1,5 +1,6 @@
 package dev.covey.agent.cluster.firewall;
 
+import dev.covey.agent.platform.hoststate.NftablesTable;
 import dev.covey.model.CidrBlock;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.NetworkNames;
@@ -76,13 +77,8 @@ final class NftablesScript {
     NftablesScript(String table, int logGroup, Map<String, Long> packets) {
         this.logGroup = logGroup;
         this.packets = packets;
-        text.append(deletion(table)).append("table inet " + table + " {\n");
+        text.append(NftablesTable.deletion(table)).append("table " + table + " {\n");
         chain("refuse", "meta l4proto tcp reject with tcp reset\nreject\n");
-    }
-
-    /** Returns a script that deletes a table if it exists. */
-    static String deletion(String table) {
-        return "table inet %1$s\ndelete table inet %1$s\n".formatted(table);
     }
 
     /** Drops new connections that destination NAT forwards from these ports, each for a time. */

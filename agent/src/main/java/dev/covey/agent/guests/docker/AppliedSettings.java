@@ -70,6 +70,12 @@ record AppliedSettings(Path directory) {
         }
     }
 
+    /** Returns whether any container is recorded. Other files in the directory have a dot in their names. */
+    boolean hasAny() {
+        String[] names = directory.toFile().list((_, name) -> !name.contains("."));
+        return names != null && names.length > 0;
+    }
+
     void save(InstanceItem instance) throws InstanceException {
         try {
             SecretFile.ensurePrivateDirectory(directory);

@@ -4,7 +4,7 @@ import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.model.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Path;
+import java.nio.channels.SocketChannel;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,10 +19,16 @@ final class DockerConnection {
 
     private static final Pattern LOADED = Pattern.compile("Loaded image(?:\\(s\\)|s)?(?: ID)?: *(\\S+)");
 
-    private final EngineSocket socket;
+    private final Connector engine;
 
-    DockerConnection(EngineSocket socket) {
-        this.socket = socket;
+    /** Opens connections to an engine's socket. */
+    @FunctionalInterface
+    interface Connector {
+        SocketChannel connect() throws IOException;
+    }
+
+    DockerConnection(Connector engine) {
+        this.engine = engine;
     }
 
     /** Returns the name of an instance's container. */
@@ -30,17 +36,9 @@ final class DockerConnection {
         return "covey-" + instance;
     }
 
-    boolean isAvailable() {
-        return socket.isAvailable();
-    }
-
-    /** Returns the path of the engine's socket, starting Podman's service if necessary. */
-    synchronized Path socket() throws IOException {
-        try {
-            return Path.of(socket.get().getPath());
-        } catch (InstanceException e) {
-            throw new IOException(e.getMessage(), e);
-        }
+    /** Opens a connection for one request. */
+    SocketChannel connect() throws IOException {
+        return engine.connect();
     }
 
     /** An operation on the Docker API. */

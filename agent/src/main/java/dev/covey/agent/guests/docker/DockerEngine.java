@@ -7,8 +7,9 @@ import dev.covey.agent.guests.instances.LogArchive;
 import dev.covey.agent.guests.network.HostsFiles;
 import dev.covey.agent.guests.volumes.VolumeMounts;
 import dev.covey.agent.guests.volumes.VolumeStore;
-import dev.covey.agent.platform.host.ControlGroups;
 import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.agent.platform.hoststate.HostState;
+import dev.covey.agent.platform.hoststate.ResourceKeeper;
 import dev.covey.model.InstanceExit;
 import dev.covey.model.NetworkNames;
 import dev.covey.model.json.EnumNames;
@@ -47,6 +48,9 @@ public final class DockerEngine implements InstanceEngine {
     private static final Logger LOG = LoggerFactory.getLogger(DockerEngine.class);
     private static final int LIST_ATTEMPTS = 5;
 
+    /** The file beside the storage's directory that says whether the containers are in Podman or in Docker. */
+    public static final String ENGINE_RECORD = "container-engine";
+
     /** The label that names the node that owns a container or network. */
     static final String NODE = "covey.node";
 
@@ -71,8 +75,12 @@ public final class DockerEngine implements InstanceEngine {
     private final UserNamespaces users;
     private final Set<String> inSnapshot = ConcurrentHashMap.newKeySet();
 
-    /** The assignment whose sizes each running container has; none since its last start. */
-    private final Map<String, InstanceItem> resized = new ConcurrentHashMap<>();
+    private final EngineChoice choice;
+    private final RunningSizes sizes;
+    private final EngineNetworking networking;
+    private final ResourceKeeper networkKeeper;
+    private final AppArmorProfile profile;
+    private final ResourceKeeper profileKeeper;
 
     /**
      * Where containers keep what the engine does not.
@@ -102,6 +110,7 @@ public final class DockerEngine implements InstanceEngine {
             LogArchive logs,
             Storage storage,
             Map<String, String> environment,
+            HostState host,
             Clock clock) {
         this.storage = storage;
         this.clock = clock;
@@ -111,9 +120,20 @@ public final class DockerEngine implements InstanceEngine {
         this.node = node;
         this.logs = logs;
         this.repository = REPOSITORY + node;
-        this.programs = new HostPrograms(environment.getOrDefault("PATH", ""));
+        this.programs = host.programs();
         this.networks = new DockerNetworks(node, files, programs);
-        this.access = new DockerConnection(new EngineSocket(socket, environment, clock));
+        this.choice = new EngineChoice(
+                node,
+                storage.directory().resolveSibling(ENGINE_RECORD),
+                environment,
+                new PodmanService(socket, programs, clock),
+                applied::hasAny);
+        this.access = new DockerConnection(choice);
+        this.sizes = new RunningSizes(access, storage, host);
+        this.networking = new EngineNetworking(node, access, programs);
+        this.networkKeeper = host.keeper();
+        this.profile = new AppArmorProfile(programs);
+        this.profileKeeper = host.keeper();
         this.roots = new ContainerRoots(access, repository + "-root");
     }
 
@@ -124,7 +144,7 @@ public final class DockerEngine implements InstanceEngine {
 
     @Override
     public boolean isAvailable() {
-        return access.isAvailable();
+        return choice.isAvailable();
     }
 
     @Override
@@ -161,6 +181,14 @@ public final class DockerEngine implements InstanceEngine {
             String state = each.path("State").asString("");
             boolean running = state.equals("running") || state.equals("paused");
             all.put(instanceOf(each), running ? new Container(id, true, 0) : exited(docker, id));
+        }
+        if (choice.isSystemEngine() && all.values().stream().anyMatch(Container::running)) {
+            networkKeeper.watch(networking);
+            if (profile.isSupported() && choice.isPodman()) {
+                profileKeeper.watch(profile); // an earlier agent may have started them
+            }
+        } else {
+            networkKeeper.release();
         }
         return all;
     }
@@ -317,12 +345,25 @@ public final class DockerEngine implements InstanceEngine {
             networks.attachAlone(docker, instance, container);
         }
         for (VolumeItem volume : instance.getVolumesList()) {
-            binds.add(storage.mounts().mountPoint(volume) + ":" + volume.getPath() + ":rw");
+            // The z has SELinux label the files, and is ignored elsewhere.
+            binds.add(storage.mounts().mountPoint(volume) + ":" + volume.getPath() + ":rw,z");
         }
         secrets.write(instance).forEach(binds::add);
         users.configure(docker, container);
+        if (loadProfile(docker)) {
+            host.withArrayProperty("SecurityOpt").add("apparmor=" + AppArmorProfile.NAME);
+        }
         new InstanceBootstrapFiles(instance).setCommand(docker, image, container);
         return container;
+    }
+
+    /** Returns whether containers get Covey's AppArmor profile. The kernel forgets it in a reboot. */
+    private boolean loadProfile(DockerConnection docker) throws IOException {
+        boolean used = profile.isSupported() && docker.isPodman();
+        if (used) {
+            profileKeeper.apply(profile);
+        }
+        return used;
     }
 
     @Override
@@ -374,6 +415,13 @@ public final class DockerEngine implements InstanceEngine {
         return storage.directory().resolve(instance + "." + EnumNames.of(file) + ".tar");
     }
 
+    /** Returns the id that a running container's first process has on this machine. */
+    public long pid(String instance) throws InstanceException {
+        return access.call(
+                "to inspect the container",
+                docker -> docker.inspect(instance).at("/State/Pid").asLong(0));
+    }
+
     /** Opens the files of a running container. */
     ContainerFiles files(String instance) throws InstanceException {
         return access.call(
@@ -423,9 +471,10 @@ public final class DockerEngine implements InstanceEngine {
 
     @Override
     public void start(InstanceItem instance) throws InstanceException {
-        resized.remove(instance.getId());
+        sizes.forget(instance.getId());
         access.call("to start the container", docker -> {
             try {
+                var _ = loadProfile(docker);
                 if (UserNamespaces.has(docker, instance.getId())) {
                     storage.mounts()
                             .whileMapped(instance.getVolumesList(), () -> users.start(docker, instance.getId()));
@@ -446,60 +495,9 @@ public final class DockerEngine implements InstanceEngine {
     @Override
     public Details update(InstanceItem instance) throws InstanceException {
         InstanceItem created = applied.of(instance);
-        InstanceItem current = resized.getOrDefault(instance.getId(), created);
-        InstanceItem.Builder next = current.toBuilder();
         List<String> pending = new ArrayList<>(AppliedSettings.differences(created, instance));
-        // Less memory could make the kernel kill it.
-        long memory = Math.max(current.getMemoryBytes(), instance.getMemoryBytes());
-        if ((current.getCpuMillis() != instance.getCpuMillis() || current.getMemoryBytes() != memory)
-                && limit(instance, memory)) {
-            next.setCpuMillis(instance.getCpuMillis()).setMemoryBytes(memory);
-        }
-        if (next.getCpuMillis() != instance.getCpuMillis()) {
-            pending.add("cpu");
-        }
-        if (next.getMemoryBytes() != instance.getMemoryBytes()) {
-            pending.add("memory");
-        }
-        next.clearVolumes();
-        for (VolumeItem mounted : current.getVolumesList()) {
-            next.addVolumes(grown(mounted, instance));
-        }
-        resized.put(instance.getId(), next.build());
-        if (InstanceEngine.hasRotatedSecret(created, instance)) {
-            return Details.RESTART;
-        }
-        return new Details(pending, List.of());
-    }
-
-    /** Podman 4.3 has no Docker-compatible call for this, so it writes to the control group. */
-    private boolean limit(InstanceItem instance, long memoryBytes) throws InstanceException {
-        String container = access.call(
-                "to inspect the container",
-                docker -> docker.inspect(instance.getId()).required("Id").asString());
-        try {
-            new ControlGroups(Path.of("/sys/fs/cgroup")).limit(container, instance.getCpuMillis(), memoryBytes);
-            return true;
-        } catch (IOException e) {
-            LOG.debug("cannot change the limits of instance {} while it runs", instance.getName(), e);
-            return false;
-        }
-    }
-
-    /** Grows a mounted volume's file system once the volume has its new size. */
-    private VolumeItem grown(VolumeItem mounted, InstanceItem instance) throws InstanceException {
-        Optional<VolumeItem> larger = instance.getVolumesList().stream()
-                .filter(volume -> volume.getId().equals(mounted.getId())
-                        && volume.getSize() > mounted.getSize()
-                        && storage.volumes().isReady(volume)
-                        && !storage.volumes().isBusy(volume))
-                .findFirst();
-        try {
-            storage.mounts().whileMounted(larger.stream().toList(), () -> {});
-        } catch (IOException e) {
-            throw new InstanceException(e);
-        }
-        return larger.orElse(mounted);
+        pending.addAll(sizes.update(created, instance));
+        return InstanceEngine.hasRotatedSecret(created, instance) ? Details.RESTART : new Details(pending, List.of());
     }
 
     @Override
@@ -529,7 +527,7 @@ public final class DockerEngine implements InstanceEngine {
             SecretFile.delete(scratch(instance, file));
         }
         applied.delete(instance);
-        resized.remove(instance);
+        sizes.forget(instance);
     }
 
     private void removeContainer(DockerConnection docker, String instance) throws IOException {

@@ -92,6 +92,11 @@ record DockerNetworks(String node, HostsFiles files, HostPrograms programs) {
             PrivateSubnet range = PrivateSubnet.parse(attachment.getRange());
             ObjectNode network = bridge(name);
             network.withObjectProperty("Options").put("com.docker.network.driver.mtu", MTU);
+            if (isDocker28(docker)) {
+                // It would drop all that reaches a container from another interface, such as the tunnel.
+                network.withObjectProperty("Options")
+                        .put("com.docker.network.bridge.gateway_mode_ipv4", "nat-unprotected");
+            }
             network.putObject("IPAM")
                     .putArray("Config")
                     .addObject()
@@ -100,6 +105,12 @@ record DockerNetworks(String node, HostsFiles files, HostPrograms programs) {
             docker.request("POST", "/networks/create").body(network).send();
         }
         return name;
+    }
+
+    /** Docker 28 has version 1.48 of the API. Docker 27 refuses the option that it needs. */
+    private static boolean isDocker28(DockerConnection docker) throws IOException {
+        String version = docker.request("GET", "/_ping").responseHeader("Api-Version");
+        return !docker.isPodman() && version.matches("1\\.(4[89]|[5-9][0-9])");
     }
 
     /** Pins the MAC addresses of a container's bridges; see {@link BridgeGateway#pinMacAddress}. */

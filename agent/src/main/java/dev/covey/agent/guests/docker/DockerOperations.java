@@ -72,7 +72,7 @@ record DockerOperations(DockerEngine engine, DockerConnection access, LogArchive
         return access.call("to run a command in the instance", docker -> {
             String id = createExec(docker, instance, what);
             CountDownLatch ended = new CountDownLatch(1);
-            try (ExecStream command = new ExecStream(access.socket(), id, what.hasTerminal())) {
+            try (ExecStream command = new ExecStream(access.connect(), id, what.hasTerminal())) {
                 out.begun();
                 if (what.hasTerminal()) {
                     resize(docker, id, what.getTerminal());

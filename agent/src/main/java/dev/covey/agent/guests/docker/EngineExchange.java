@@ -8,14 +8,12 @@ import java.io.OutputStream;
 import java.net.Socket;
 import java.net.SocketImpl;
 import java.net.SocketTimeoutException;
-import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
 import java.nio.channels.Channels;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.apache.hc.core5.http.ClassicHttpRequest;
@@ -44,10 +42,10 @@ final class EngineExchange extends Socket implements ByteChannel {
     /** A response whose body is not read yet. Closing the body closes the connection. */
     record Reply(int status, MessageHeaders headers, InputStream body) {}
 
-    /** Connects. A later read or write fails once it has waited for {@code silence}, or is cancelled. */
-    EngineExchange(Path socket, Duration silence, BooleanSupplier cancelled) throws IOException {
+    /** Takes a connection over. A read or write fails once it has waited for {@code silence}, or is cancelled. */
+    EngineExchange(SocketChannel channel, Duration silence, BooleanSupplier cancelled) throws IOException {
         super((SocketImpl) null);
-        this.channel = SocketChannel.open(UnixDomainSocketAddress.of(socket));
+        this.channel = channel;
         this.silence = silence;
         this.cancelled = cancelled;
     }

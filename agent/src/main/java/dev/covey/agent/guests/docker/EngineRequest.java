@@ -116,7 +116,7 @@ final class EngineRequest {
         if (message.getEntity() == null && message.getMethod().equals("POST")) {
             message.setHeader("Content-Length", 0);
         }
-        EngineExchange.Reply reply = new EngineExchange(engine.socket(), silence, cancelled).send(message);
+        EngineExchange.Reply reply = new EngineExchange(engine.connect(), silence, cancelled).send(message);
         if (reply.status() / 100 == 2) {
             return reply;
         }

@@ -7,11 +7,9 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 
 /**
  * Streams the input and output of a command in a container (Docker Engine API 1.41, "Hijacking" and "Stream format").
@@ -30,8 +28,8 @@ final class ExecStream implements AutoCloseable {
     private final boolean terminal;
 
     /** Starts a previously created command and attaches to it. */
-    ExecStream(Path socket, String command, boolean terminal) throws IOException {
-        this.channel = SocketChannel.open(UnixDomainSocketAddress.of(socket));
+    ExecStream(SocketChannel channel, String command, boolean terminal) throws IOException {
+        this.channel = channel;
         this.stdin = Channels.newOutputStream(channel);
         this.response = new DataInputStream(new BufferedInputStream(Channels.newInputStream(channel)));
         this.terminal = terminal;

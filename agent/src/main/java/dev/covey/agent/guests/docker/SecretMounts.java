@@ -27,7 +27,7 @@ record SecretMounts(Path directory) {
                 Path file = DurableFiles.createPrivateDirectories(of(instance.getId()))
                         .resolve(String.valueOf(binds.size()));
                 DurableFiles.write(file, secret.getContent(), "r--r--r--");
-                binds.add(file + ":" + secret.getPath() + ":ro");
+                binds.add(file + ":" + secret.getPath() + ":ro,z");
             }
         }
         return binds;

@@ -87,7 +87,7 @@ record UserNamespaces(Map<String, String> environment, Path proc) {
         if (!hasUncoveredProc()) {
             return Optional.of("parts of /proc are hidden, as they are in a container");
         }
-        if (!environment.containsKey(EngineSocket.VARIABLE) && !hasSharedMounts()) {
+        if (!environment.containsKey(EngineChoice.VARIABLE) && !hasSharedMounts()) {
             return Optional.of("this worker's mounts are private (run 'mount --make-rshared /' at boot)");
         }
         return Optional.of("volumes would need Linux 5.12 or later")

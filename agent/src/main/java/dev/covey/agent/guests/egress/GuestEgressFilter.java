@@ -1,35 +1,39 @@
 package dev.covey.agent.guests.egress;
 
+import dev.covey.agent.guests.forwarding.GuestForwarding;
 import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.guests.instances.InstanceReconciler;
 import dev.covey.agent.guests.network.BridgeNames;
-import dev.covey.agent.guests.network.NftablesTable;
+import dev.covey.agent.guests.network.MemberPortGuard;
 import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.host.KernelFiles;
+import dev.covey.agent.platform.hoststate.HostState;
+import dev.covey.agent.platform.hoststate.NetworkDevice;
+import dev.covey.agent.platform.hoststate.NftablesTable;
 import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.agent.vpn.egress.NodeResolver;
 import dev.covey.model.CidrBlock;
 import dev.covey.runtime.task.StepLoop;
-import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.EgressItem;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.Item;
 import dev.covey.wire.v1.NodeAddress;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * Keeps the nftables table that limits where this worker's guests connect. The table stays while the agent is down, and
- * until the last guest's interface is gone. Methods block and are thread-safe.
+ * Keeps the nftables table that limits where this worker's guests connect, and forwards what passes it. The rules stay
+ * while the agent is down, and until the last guest's interface is gone. Methods block and are thread-safe.
  */
 public final class GuestEgressFilter implements StepLoop.Step {
     private static final String PREFIX = "guest-egress/";
+    private static final Duration RESOLVE_INTERVAL = Duration.ofSeconds(10);
     private static final Duration IDLE = Duration.ofSeconds(30);
 
     /** With systemd-resolved, the first file names only a stub on loopback. */
@@ -39,30 +43,34 @@ public final class GuestEgressFilter implements StepLoop.Step {
     private final String node;
     private final DesiredState desired;
     private final NftablesTable table;
+    private final GuestForwarding forwarding;
     private final StatusReporter report;
-    private final Clock clock;
+
     private final NodeResolver resolver = new NodeResolver();
 
     /** Empty while there is no guest, or none has been assigned since the agent started. */
     private String rules = "";
 
+    /** Empty while it is unknown what an earlier agent has left. */
+    private Optional<Boolean> mayForward = Optional.empty();
+
     /** Creates the filter of the node with this id; installs nothing yet. */
-    public GuestEgressFilter(
-            String node, DesiredState desired, HostPrograms programs, StatusReporter report, Clock clock) {
+    public GuestEgressFilter(String node, DesiredState desired, HostState host, StatusReporter report) {
         this.node = node;
         this.desired = desired;
-        this.table = table(node, programs);
+        this.table = table(node, host);
+        this.forwarding = new GuestForwarding(node, host);
         this.report = report;
-        this.clock = clock;
     }
 
-    private static NftablesTable table(String node, HostPrograms programs) {
-        return new NftablesTable(BridgeNames.name(node, "") + "-egress", programs);
+    private static NftablesTable table(String node, HostState host) {
+        return new NftablesTable(host, BridgeNames.table(node, "egress"));
     }
 
-    /** Removes the table of a node whose guests have stopped, while no agent runs. */
-    public static void remove(String node, HostPrograms programs) throws IOException {
-        table(node, programs).apply("", 0);
+    /** Removes the rules of a node whose guests have stopped, while no agent runs. */
+    public static void remove(String node, HostState host) {
+        new GuestForwarding(node, host).disable();
+        table(node, host).delete();
     }
 
     @Override
@@ -78,7 +86,7 @@ public final class GuestEgressFilter implements StepLoop.Step {
         }
         report.warnings("guest-egress", warnings);
         synchronized (this) {
-            return rules.isEmpty() ? IDLE : NftablesTable.REPAIR_INTERVAL;
+            return rules.isEmpty() ? IDLE : RESOLVE_INTERVAL;
         }
     }
 
@@ -87,7 +95,7 @@ public final class GuestEgressFilter implements StepLoop.Step {
         try {
             enforce();
         } catch (IOException e) {
-            if ("root".equals(System.getProperty("user.name"))) {
+            if (HostPrograms.isRoot()) {
                 throw new InstanceException("Cannot filter its traffic on this worker: " + e.getMessage(), e);
             }
         }
@@ -124,12 +132,22 @@ public final class GuestEgressFilter implements StepLoop.Step {
         } else if (rules.isEmpty()) {
             return; // an earlier agent's table guards guests that the masters do not know
         }
-        table.apply(rules, clock.nanos());
+        // Nothing is forwarded for guests unless it is filtered.
+        if (rules.isEmpty()) {
+            if (mayForward.orElseGet(table::exists)) {
+                forwarding.disable();
+            }
+            mayForward = Optional.of(false);
+            table.apply(rules);
+        } else {
+            table.apply(rules);
+            mayForward = Optional.of(true);
+            forwarding.enable(MemberPortGuard.localPorts(desired));
+        }
     }
 
     private static boolean hasGuestInterface() {
-        String[] names = new File("/sys/class/net").list((_, name) -> name.startsWith("cvy-"));
-        return names != null && names.length > 0;
+        return !NetworkDevice.startingWith(BridgeNames.PREFIX).isEmpty();
     }
 
     private static List<CidrBlock> nameServers() {

@@ -8,6 +8,9 @@ import java.util.HexFormat;
 /** Derives the name of a network's bridge on a node, as the kernel and the container engine use it. */
 public final class BridgeNames {
 
+    /** The beginning of the names of all bridges, tap devices and tunnels. */
+    public static final String PREFIX = "cvy-";
+
     /** Interface names are limited to 15 characters. */
     private static final int BYTES = 5;
 
@@ -20,7 +23,17 @@ public final class BridgeNames {
      * @param network the network's id
      */
     public static String name(String node, String network) {
-        return "cvy-" + digest(node + "/" + network);
+        return PREFIX + digest(node + "/" + network);
+    }
+
+    /** Returns the name of a node's tunnel device. */
+    public static String tunnel(String node) {
+        return name(node, "");
+    }
+
+    /** Returns the family and name of a node's table of nftables for a purpose. */
+    public static String table(String node, String purpose) {
+        return "inet %s-%s".formatted(tunnel(node), purpose);
     }
 
     /** Returns the first digits of a text's SHA-256. */

@@ -1,7 +1,8 @@
 package dev.covey.agent.guests.network;
 
 import dev.covey.agent.platform.desired.DesiredState;
-import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.agent.platform.hoststate.HostState;
+import dev.covey.agent.platform.hoststate.NftablesTable;
 import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.model.CidrBlock;
 import dev.covey.runtime.task.StepLoop;
@@ -33,9 +34,12 @@ public final class MemberPortGuard implements StepLoop.Step {
 
     private static final Logger LOG = LoggerFactory.getLogger(MemberPortGuard.class);
 
+    private static final String PREFIX = "member-ports/";
+
     /** A deleted member's container runs for some more seconds. */
     private static final Duration LINGER = Duration.ofMinutes(1);
 
+    private static final Duration RESOLVE_INTERVAL = Duration.ofSeconds(10);
     private static final Duration IDLE = Duration.ofSeconds(30);
 
     private final DesiredState desired;
@@ -49,15 +53,28 @@ public final class MemberPortGuard implements StepLoop.Step {
     private MemberPortsItem latest = MemberPortsItem.getDefaultInstance();
 
     /** Creates a guard for the node with this id. */
-    public MemberPortGuard(String node, DesiredState desired, HostPrograms programs, StatusReporter report) {
+    public MemberPortGuard(String node, DesiredState desired, HostState host, StatusReporter report) {
         this.desired = desired;
-        this.table = new NftablesTable(BridgeNames.name(node, "") + "-members", programs);
+        this.table = table(node, host);
         this.report = report;
+    }
+
+    /** Returns the ports of this worker that only load balancers may connect to. */
+    public static Set<Integer> localPorts(DesiredState desired) {
+        return desired.withPrefix(PREFIX).items().values().stream()
+                .flatMap(item -> item.getMemberPorts().getLocalList().stream())
+                .flatMap(group -> group.getPortsList().stream())
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the table of a node. */
+    public static NftablesTable table(String node, HostState host) {
+        return new NftablesTable(host, BridgeNames.table(node, "members"));
     }
 
     @Override
     public Duration step(long now) {
-        latest = desired.withPrefix("member-ports/").items().values().stream()
+        latest = desired.withPrefix(PREFIX).items().values().stream()
                 .map(Item::getMemberPorts)
                 .findFirst()
                 .orElse(latest.toBuilder().clearLocal().clearPorts().build());
@@ -68,12 +85,12 @@ public final class MemberPortGuard implements StepLoop.Step {
         boolean unused = guarded.isEmpty() && latest.getPortsCount() == 0;
         List<String> warnings = new ArrayList<>();
         try {
-            table.apply(unused ? "" : rules(), now);
+            table.apply(unused ? "" : rules());
         } catch (IOException e) {
             warnings.add("The ports of elastic clusters' instances are open to everybody: " + e.getMessage());
         }
         report.warnings("member-ports", warnings);
-        return unused ? IDLE : NftablesTable.REPAIR_INTERVAL;
+        return unused ? IDLE : RESOLVE_INTERVAL;
     }
 
     /**

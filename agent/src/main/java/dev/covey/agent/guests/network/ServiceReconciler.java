@@ -1,22 +1,21 @@
 package dev.covey.agent.guests.network;
 
 import dev.covey.agent.platform.desired.DesiredState;
-import dev.covey.agent.platform.host.HostPrograms;
-import dev.covey.agent.platform.host.KernelFiles;
+import dev.covey.agent.platform.hoststate.HostState;
+import dev.covey.agent.platform.hoststate.KernelSettings;
+import dev.covey.agent.platform.hoststate.NetworkDevice;
+import dev.covey.agent.platform.hoststate.NftablesTable;
+import dev.covey.agent.platform.hoststate.ResourceKeeper;
 import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.model.NetworkNames;
 import dev.covey.runtime.task.StepLoop;
 import dev.covey.wire.v1.SegmentItem;
 import dev.covey.wire.v1.ServiceItem;
-import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -32,14 +31,21 @@ public final class ServiceReconciler implements StepLoop.Step {
     private final String node;
     private final DesiredState desired;
     private final NftablesTable table;
+    private final ResourceKeeper hairpins;
     private final StatusReporter report;
 
     /** Creates a reconciler for the node with this id. */
-    public ServiceReconciler(String node, DesiredState desired, HostPrograms programs, StatusReporter report) {
+    public ServiceReconciler(String node, DesiredState desired, HostState host, StatusReporter report) {
         this.node = node;
         this.desired = desired;
-        this.table = new NftablesTable(BridgeNames.name(node, "") + "-services", programs);
+        this.table = table(node, host);
+        this.hairpins = host.keeper();
         this.report = report;
+    }
+
+    /** Returns the table of a node. */
+    public static NftablesTable table(String node, HostState host) {
+        return new NftablesTable(host, BridgeNames.table(node, "services"));
     }
 
     @Override
@@ -49,9 +55,11 @@ public final class ServiceReconciler implements StepLoop.Step {
                 .toList();
         List<String> warnings = new ArrayList<>();
         try {
-            table.apply(segments.isEmpty() ? "" : rules(segments), now);
-            for (SegmentItem segment : segments) {
-                enableHairpin(bridge(segment));
+            table.apply(segments.isEmpty() ? "" : rules(segments));
+            if (segments.isEmpty()) {
+                hairpins.release();
+            } else {
+                hairpins.apply(hairpins(segments));
             }
         } catch (IOException e) {
             warnings.add("Instances on this worker cannot reach elastic clusters by name: " + e.getMessage());
@@ -103,17 +111,11 @@ public final class ServiceReconciler implements StepLoop.Step {
     }
 
     /** Lets a member reach itself by its cluster's name: a bridge does not otherwise send a frame back to its port. */
-    private static void enableHairpin(String bridge) throws IOException {
-        File[] ports = Path.of("/sys/class/net", bridge, "brif").toFile().listFiles();
-        for (File port : Objects.requireNonNullElse(ports, new File[0])) {
-            Path mode = port.toPath().resolve("hairpin_mode");
-            try {
-                if (KernelFiles.read(mode).strip().equals("0")) {
-                    Files.writeString(mode, "1");
-                }
-            } catch (NoSuchFileException e) {
-                // The container has just stopped.
-            }
-        }
+    private KernelSettings hairpins(List<SegmentItem> segments) {
+        return new KernelSettings(segments.stream()
+                .flatMap(segment -> NetworkDevice.find(bridge(segment)).stream())
+                .flatMap(bridge -> bridge.ports().stream())
+                .map(port -> new KernelSettings.Setting(port.file("brport/hairpin_mode"), "1", Optional.of(port)))
+                .toList());
     }
 }

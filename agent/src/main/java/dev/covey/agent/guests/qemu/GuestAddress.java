@@ -43,6 +43,11 @@ record GuestAddress(String network, String address, String gateway, String range
                 UNROUTED_RANGE);
     }
 
+    /** Returns the card's MTU, which in a private network leaves room for the overhead of the tunnels. */
+    int mtu() {
+        return network.isEmpty() ? 1500 : 1420;
+    }
+
     /** Returns the range's mask in dotted notation. */
     String netmask() {
         int mask = -1 << (32 - CidrBlock.parse(range).bits());

@@ -3,21 +3,24 @@ package dev.covey.agent.guests.qemu;
 import dev.covey.agent.guests.network.BridgeNames;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.host.KernelFiles;
+import dev.covey.agent.platform.hoststate.KernelSettings;
+import dev.covey.agent.platform.hoststate.NetworkDevice;
+import dev.covey.agent.platform.hoststate.NftablesTable;
+import dev.covey.agent.platform.hoststate.ResourceKeeper;
 import dev.covey.model.json.Json;
 import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.process.DetachedCommand;
 import dev.covey.wire.v1.PortItem;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Connects one virtual machine on its worker. The first card is routed: its tap device has the same MAC address and
@@ -25,16 +28,6 @@ import java.util.stream.Stream;
  * and DNS. Other cards join the worker's bridges.
  */
 final class GuestNetwork {
-
-    /** Leaves room for the overhead of the tunnels. */
-    private static final int PRIVATE_MTU = 1420;
-
-    private static final String GATEWAY_MAC = "ee:ee:ee:ee:ee:ee";
-    private static final Path DEVICES = Path.of("/sys/class/net");
-    private static final Path SETTINGS = Path.of("/proc/sys/net/ipv4");
-
-    /** A tunnel's route to the same address wins, as long as the guest belongs to another worker. */
-    private static final int ROUTE_METRIC = 100;
 
     private final QemuHost host;
     private final HostPrograms programs;
@@ -44,7 +37,12 @@ final class GuestNetwork {
     /** For dnsmasq, which gives up root and so cannot enter the data directory. */
     private final Path runDirectory;
 
-    private String appliedRules = "";
+    private final NftablesTable table;
+    private final ResourceKeeper proxyArp;
+
+    /** By the names of the tap devices. */
+    private final Map<String, ResourceKeeper> cards = new HashMap<>();
+
     private String appliedNames = "";
 
     GuestNetwork(QemuHost host, String instance) {
@@ -53,6 +51,8 @@ final class GuestNetwork {
         this.instance = instance;
         this.tap = tap("");
         this.runDirectory = Path.of("/run", tap);
+        this.table = new NftablesTable(host.state(), "inet " + tap);
+        this.proxyArp = host.state().keeper();
     }
 
     /** Returns the name of a card's tap device. */
@@ -68,102 +68,58 @@ final class GuestNetwork {
 
     /** Creates the tap device of a card for a user. */
     synchronized void connect(VirtualHardware.NetworkCard card, GuestAddress address, int user) throws IOException {
-        String device = tap(card.bridge());
+        String name = tap(card.bridge());
         if (!card.bridge().isEmpty()
-                && !Files.isDirectory(DEVICES.resolve(card.bridge()).resolve("bridge"))) {
+                && NetworkDevice.find(card.bridge())
+                        .filter(found -> Files.isDirectory(found.file("bridge")))
+                        .isEmpty()) {
             throw new IOException("This worker has no bridge %s.".formatted(card.bridge()));
         }
-        delete(device);
-        // The alias lets a later agent find all devices of this machine.
-        programs.pipe(
-                "tuntap add dev %1$s mode tap vnet_hdr user %2$d\nlink set dev %1$s alias %3$s\n"
-                        .formatted(device, user, tap),
-                "ip",
-                "-batch",
-                "-");
-        if (card.bridge().isEmpty()) {
-            route(address);
-        } else {
-            // A bridge takes the lowest MAC address of its ports, so this one is high.
-            programs.output(
-                    "ip",
-                    "link",
-                    "set",
-                    "dev",
-                    device,
-                    "address",
-                    "fe" + mac(card.bridge()).substring(2),
-                    "master",
-                    card.bridge(),
-                    "up");
-        }
-    }
-
-    private void route(GuestAddress address) throws IOException {
-        if (!programs.output("ip", "route", "show", address.address() + "/32", "metric", String.valueOf(ROUTE_METRIC))
-                        .isEmpty()
-                && address.network().isEmpty()) {
+        delete(name);
+        if (card.bridge().isEmpty()
+                && address.network().isEmpty()
+                && TapDevice.Routed.isInUse(programs, address.address())) {
             throw new IOException(
-                    "Another virtual machine on this worker has its address. Put one of them in a" + " network.");
+                    "Another virtual machine on this worker has its address. Put one of them in a network.");
         }
-        Files.writeString(SETTINGS.resolve("ip_forward"), "1");
-        Files.writeString(SETTINGS.resolve("conf/" + tap + "/proxy_arp"), "1");
-        Files.writeString(SETTINGS.resolve("neigh/" + tap + "/proxy_delay"), "0");
-        // The gateway is a local route and no address, or Podman would find the range in use.
-        programs.pipe(
-                """
-                link set dev %1$s address %2$s mtu %3$d addrgenmode none
-                link set dev %1$s up
-                address add %4$s/32 dev %1$s scope link
-                route add local %5$s dev %1$s table local metric %6$d
-                route replace %7$s/32 dev %1$s metric %8$d
-                neighbor replace %7$s lladdr %9$s dev %1$s nud permanent
-                """.formatted(
-                                tap,
-                                GATEWAY_MAC,
-                                mtu(address),
-                                serverAddress(),
-                                address.gateway(),
-                                index(),
-                                address.address(),
-                                ROUTE_METRIC,
-                                mac("")),
-                "ip",
-                "-batch",
-                "-");
-        dockerRules("-I");
+        keeperOf(name).apply(describe(card, TapDevice.create(programs, name, tap, user), address));
     }
 
-    private static int mtu(GuestAddress address) {
-        return address.network().isEmpty() ? 1500 : PRIVATE_MTU;
+    private ResourceKeeper keeperOf(String device) {
+        return cards.computeIfAbsent(device, _ -> host.state().keeper());
     }
 
-    private int index() throws IOException {
-        return Integer.parseInt(
-                Files.readString(DEVICES.resolve(tap).resolve("ifindex")).strip());
+    /** A bridge takes the lowest MAC address of its ports, so a bridged device gets a high one. */
+    private TapDevice describe(VirtualHardware.NetworkCard card, NetworkDevice device, GuestAddress address) {
+        return card.bridge().isEmpty()
+                ? new TapDevice.Routed(programs, device, address, mac(""))
+                : new TapDevice.Bridged(
+                        programs,
+                        device,
+                        card.bridge(),
+                        "fe" + mac(card.bridge()).substring(2));
     }
 
-    /** Returns an address of dnsmasq's own, since many guests and containers share a gateway. */
+    private NetworkDevice firstDevice() throws IOException {
+        return NetworkDevice.find(tap)
+                .orElseThrow(() -> new IOException("Another program deleted its network interface. Restart it."));
+    }
+
     private String serverAddress() throws IOException {
-        return "169.254.%d.%d".formatted(1 + index() / 250 % 160, 1 + index() % 250);
-    }
-
-    /** Docker drops all forwarded packets that its own chain for users does not accept. */
-    private void dockerRules(String action) {
-        if (Files.exists(DEVICES.resolve("docker0"))) {
-            Stream.of("-i", "-o")
-                    .forEach(direction ->
-                            programs.tryRun("iptables", "-w", action, "DOCKER-USER", direction, tap, "-j", "ACCEPT"));
-        }
+        return TapDevice.Routed.serverAddress(firstDevice());
     }
 
     /** Applies the published ports and the names of the network, and keeps dnsmasq running. */
-    synchronized void update(GuestAddress address, List<PortItem> ports) throws IOException {
-        String rules = rules(address, ports);
-        if (!rules.equals(appliedRules)) {
-            programs.pipe(rules, "nft", "-f", "-");
-            appliedRules = rules;
+    synchronized void update(VirtualHardware hardware, List<PortItem> ports) throws IOException {
+        GuestAddress address = hardware.boot().address();
+        for (VirtualHardware.NetworkCard card : hardware.cards()) {
+            // An earlier agent has created it.
+            NetworkDevice.find(tap(card.bridge()))
+                    .filter(device -> !cards.containsKey(device.name()))
+                    .ifPresent(device -> keeperOf(device.name()).watch(describe(card, device, address)));
         }
+        proxyArp.apply(new KernelSettings(KernelSettings.Setting.proxyArp(firstDevice())));
+        table.apply(rules(address, ports));
         String names = host.names().entries(address.network());
         Optional<ProcessHandle> server = dnsmasq();
         if (server.isEmpty() || !names.equals(appliedNames)) {
@@ -189,9 +145,6 @@ final class GuestNetwork {
         // A guest without a network is alone in its range.
         String neighbours = address.network().isEmpty() ? address.address() : address.range();
         return """
-        table inet %1$s {}
-        delete table inet %1$s
-        table inet %1$s {
         chain spoofing {
         type filter hook prerouting priority -300; policy accept;
         iifname "%1$s" ip saddr %2$s accept
@@ -217,7 +170,6 @@ final class GuestNetwork {
         oifname "%1$s" ct status dnat accept
         oifname "%1$s" ip saddr != %3$s drop
         }
-        }
         """.formatted(
                         tap,
                         address.address(),
@@ -225,7 +177,7 @@ final class GuestNetwork {
                         address.gateway(),
                         serverAddress(),
                         published,
-                        BridgeNames.name(host.node(), ""));
+                        BridgeNames.tunnel(host.node()));
     }
 
     /** The lease never ends, so a guest needs no server that remembers it after a migration. */
@@ -247,7 +199,7 @@ final class GuestNetwork {
                 "--dhcp-host=%s,%s,infinite".formatted(mac(""), address.address()),
                 "--dhcp-option=option:router," + address.gateway(),
                 "--dhcp-option=option:dns-server," + address.gateway(),
-                "--dhcp-option-force=option:mtu," + mtu(address));
+                "--dhcp-option-force=option:mtu," + address.mtu());
         programs.output(DetachedCommand.of("dnsmasq", command).toArray(String[]::new));
     }
 
@@ -260,26 +212,26 @@ final class GuestNetwork {
 
     /** Deletes the tap device of one card. */
     synchronized void delete(String device) throws IOException {
-        if (Files.exists(DEVICES.resolve(device))) {
-            programs.output("ip", "link", "delete", "dev", device);
-        }
+        Optional.ofNullable(cards.remove(device)).ifPresent(ResourceKeeper::release);
+        TapDevice.delete(programs, device);
     }
 
     /** Removes everything that this class has set up, also for an earlier agent. */
     synchronized void disconnect() throws IOException {
         dnsmasq().ifPresent(ProcessHandle::destroyForcibly);
-        if (Files.exists(DEVICES.resolve(tap))) {
-            dockerRules("-D");
-            programs.tryRun("nft", "delete", "table", "inet", tap);
+        proxyArp.release();
+        if (!cards.isEmpty() || NetworkDevice.find(tap).isPresent()) {
+            table.delete();
         }
-        for (File device : Objects.requireNonNullElse(DEVICES.toFile().listFiles(), new File[0])) {
-            if (KernelFiles.read(device.toPath().resolve("ifalias")).strip().equals(tap)) {
-                delete(device.getName());
+        cards.values().forEach(ResourceKeeper::release);
+        cards.clear();
+        for (NetworkDevice device : NetworkDevice.startingWith(BridgeNames.PREFIX)) {
+            if (device.attribute("ifalias").equals(tap)) {
+                delete(device.name());
             }
         }
         for (String file : List.of("pid", "hosts", "")) {
             Files.deleteIfExists(runDirectory.resolve(file));
         }
-        appliedRules = "";
     }
 }

@@ -4,9 +4,12 @@ import dev.covey.agent.guests.instances.InstanceEngine;
 import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.guests.instances.LogArchive;
 import dev.covey.agent.guests.volumes.VolumeStore;
+import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.agent.platform.packages.SystemPackages;
 import dev.covey.model.InstanceExit;
 import dev.covey.model.MachineSettings;
 import dev.covey.model.ProblemException;
+import dev.covey.model.ProgramSet;
 import dev.covey.model.VolumeMount;
 import dev.covey.model.disk.DurableFiles;
 import dev.covey.runtime.task.TaskRunner;
@@ -23,6 +26,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -96,12 +100,12 @@ public final class QemuEngine implements InstanceEngine {
     /** Asks QEMU again whenever its program has changed. */
     synchronized Optional<QemuInstallation> installation() {
         boolean possible = System.getProperty("os.arch", "").equals("amd64")
-                && "root".equals(System.getProperty("user.name"))
-                && QemuInstallation.PROGRAMS.stream()
-                        .allMatch(name -> host.programs().find(name).isPresent());
+                && HostPrograms.isRoot()
+                && SystemPackages.missing(host.programs(), List.of(ProgramSet.MACHINES))
+                        .isEmpty();
         long version = possible
                 ? host.programs()
-                        .find(QemuInstallation.PROGRAMS.getFirst())
+                        .find(QemuInstallation.PROGRAM)
                         .map(program -> program.toFile().lastModified())
                         .orElse(0L)
                 : 0;
@@ -118,9 +122,9 @@ public final class QemuEngine implements InstanceEngine {
 
     QemuInstallation requireInstallation() throws IOException {
         return installation()
-                .orElseThrow(() ->
-                        new IOException("This worker cannot run virtual machines. It needs root and the programs %s."
-                                .formatted(String.join(", ", QemuInstallation.PROGRAMS))));
+                .orElseThrow(
+                        () -> new IOException(
+                                "This worker cannot run virtual machines. It needs root and QEMU: run 'covey node prepare NODE --for machines'."));
     }
 
     /** Returns what this worker offers to virtual machines; empty if it cannot run any. */
@@ -284,7 +288,7 @@ public final class QemuEngine implements InstanceEngine {
             try (QmpSession monitor = machine.monitor()) {
                 new MachineDevices(machine, monitor).plug(hardware, instance);
             }
-            machine.network().update(hardware.boot().address(), instance.getPortsList());
+            machine.network().update(hardware, instance.getPortsList());
         } catch (IOException e) {
             machine.kill();
             throw e;
@@ -317,7 +321,7 @@ public final class QemuEngine implements InstanceEngine {
             if (!machine.isMonitorBusy() && !keepRunning(machine, instance)) {
                 return Details.NONE;
             }
-            machine.network().update(machine.hardware().boot().address(), instance.getPortsList());
+            machine.network().update(machine.hardware(), instance.getPortsList());
             machine.trimLogs(SERIAL_LOG, KEPT_LOG_BYTES, MAX_LOG_BYTES);
             return new Details(
                     machine.hardware().differences(instance), machine.agent().addresses());

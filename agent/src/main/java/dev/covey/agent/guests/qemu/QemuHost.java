@@ -4,6 +4,7 @@ import dev.covey.agent.guests.instances.LogArchive;
 import dev.covey.agent.guests.network.HostsFiles;
 import dev.covey.agent.guests.volumes.VolumeStore;
 import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.agent.platform.hoststate.HostState;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
 import java.nio.file.Path;
@@ -18,12 +19,16 @@ import java.nio.file.Path;
 public record QemuHost(
         String node,
         Path directory,
-        HostPrograms programs,
+        HostState state,
         VolumeStore volumes,
         HostsFiles names,
         LogArchive logs,
         TaskRunner tasks,
         Clock clock) {
+
+    HostPrograms programs() {
+        return state.programs();
+    }
 
     Path machines() {
         return directory.resolve("machines");

@@ -27,9 +27,7 @@ import tools.jackson.databind.JsonNode;
  */
 record QemuInstallation(Path program, String version, String accelerator, String cpuModel, String hostCpu) {
 
-    /** The programs that virtual machines need. */
-    static final List<String> PROGRAMS =
-            List.of("qemu-system-x86_64", "qemu-img", "genisoimage", "dnsmasq", "nft", "ip");
+    static final String PROGRAM = "qemu-system-x86_64";
 
     static final Path UEFI_CODE = Path.of("/usr/share/OVMF/OVMF_CODE_4M.fd");
     static final Path UEFI_VARIABLES = Path.of("/usr/share/OVMF/OVMF_VARS_4M.fd");
@@ -71,7 +69,7 @@ record QemuInstallation(Path program, String version, String accelerator, String
                         PROBE,
                         "timeout",
                         "20",
-                        PROGRAMS.getFirst(),
+                        PROGRAM,
                         "-nodefaults",
                         "-machine",
                         "none",
@@ -98,7 +96,7 @@ record QemuInstallation(Path program, String version, String accelerator, String
         }
         JsonNode version = answers.getFirst().at("/QMP/version/qemu");
         return new QemuInstallation(
-                programs.find(PROGRAMS.getFirst()).orElseThrow(),
+                programs.find(PROGRAM).orElseThrow(),
                 version.path("major").asInt(0) + "." + version.path("minor").asInt(0),
                 accelerator,
                 MachineSettings.PORTABLE_CPU_MODELS.get(level),

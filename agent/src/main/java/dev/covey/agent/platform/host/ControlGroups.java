@@ -92,10 +92,48 @@ public final class ControlGroups {
     }
 
     /**
-     * Raises or sets the limits of a running container until its next start.
+     * A container's limits.
+     *
+     * @param cpuMillis thousandths of a processor; negative for no limit
+     */
+    public record Limits(long cpuMillis, long memoryBytes) {}
+
+    /** Returns a running container's limits; empty if they cannot be read. */
+    public Optional<Limits> limits(String container) {
+        // The quota and its period, in microseconds.
+        String cpu = cpuFile(container, "cpu.max").strip()
+                + cpuFile(container, "cpu.cfs_quota_us").replace('\n', ' ')
+                + cpuFile(container, "cpu.cfs_period_us").strip();
+        String memory = (memoryFile(container, "memory.max") + memoryFile(container, "memory.limit_in_bytes")).strip();
+        if (!cpu.matches("\\S+ [1-9]\\d*") || memory.isEmpty()) {
+            return Optional.empty();
+        }
+        String[] words = cpu.split(" ", 2);
+        long quota = words[0].equals("max") ? -1 : Long.parseLong(words[0]);
+        return Optional.of(new Limits(
+                quota < 0 ? -1 : quota * 1000 / Long.parseLong(words[1]),
+                memory.equals("max") ? Long.MAX_VALUE : Long.parseLong(memory)));
+    }
+
+    /** Returns how much of a container's memory is no cache that the kernel could drop. */
+    public long unreclaimableBytes(String container) {
+        String stat = "\n" + memoryFile(container, "memory.stat");
+        return Stream.of("\nanon ", "\nrss ", "\nshmem ")
+                .mapToLong(label -> KernelFiles.numberAfter(stat, label).orElse(0))
+                .sum();
+    }
+
+    /** Returns the name of the systemd scope that owns a running container's group; empty if the engine owns it. */
+    public Optional<String> scope(String container) throws IOException {
+        return Optional.of(group(hierarchy("memory"), container).getFileName().toString())
+                .filter(name -> name.endsWith(".scope"));
+    }
+
+    /**
+     * Sets the limits of a running container until its next start, or until systemd writes those of its scope.
      *
      * @param cpuMillis thousandths of a processor
-     * @param memoryBytes not less than its current limit
+     * @param memoryBytes not less than it uses
      */
     public void limit(String container, int cpuMillis, long memoryBytes) throws IOException {
         long periodMicros = QUOTA_PERIOD_NANOS / NANOS_PER_MICRO;
@@ -114,7 +152,7 @@ public final class ControlGroups {
         Files.writeString(find(root.resolve("cpu").toRealPath(), container).resolve("cpu.cfs_quota_us"), quota);
         Path memory = find(root.resolve("memory").toRealPath(), container);
         Path withSwap = memory.resolve("memory.memsw.limit_in_bytes");
-        if (Files.exists(withSwap)) {
+        if (Files.exists(withSwap) && number(withSwap) < 2 * memoryBytes) {
             Files.writeString(withSwap, String.valueOf(2 * memoryBytes)); // as the engines set it
         }
         Files.writeString(memory.resolve("memory.limit_in_bytes"), String.valueOf(memoryBytes));
@@ -152,8 +190,19 @@ public final class ControlGroups {
         groups.keySet().removeIf(key -> key.endsWith(container));
     }
 
+    private Path hierarchy(String controller) {
+        return Files.exists(root.resolve("cgroup.controllers")) ? root : root.resolve(controller);
+    }
+
     private String cpuFile(String container, String name) {
-        Path hierarchy = Files.exists(root.resolve("cgroup.controllers")) ? root : root.resolve("cpu");
+        return file(hierarchy("cpu"), container, name);
+    }
+
+    private String memoryFile(String container, String name) {
+        return file(hierarchy("memory"), container, name);
+    }
+
+    private String file(Path hierarchy, String container, String name) {
         try {
             return KernelFiles.read(group(hierarchy, container).resolve(name));
         } catch (IOException e) {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  */
 public record HostPrograms(String path) {
 
-    private static final int MAX_OUTPUT_BYTES = 1 << 20;
+    private static final int MAX_OUTPUT_BYTES = 8 << 20;
     private static final long WITHIN_SECONDS = 10;
 
     /** System tools are often installed outside the PATH. */
@@ -27,6 +27,11 @@ public record HostPrograms(String path) {
     /** Returns the programs on this process's {@code PATH}. */
     public static HostPrograms system() {
         return new HostPrograms(System.getenv().getOrDefault("PATH", ""));
+    }
+
+    /** Returns whether this process runs as root, which most of these programs need. */
+    public static boolean isRoot() {
+        return "root".equals(System.getProperty("user.name"));
     }
 
     /** Returns the path of a program, given by its name or absolute path, if it is installed. */

@@ -1,7 +1,8 @@
 package dev.covey.agent.vpn.egress;
 
 import dev.covey.agent.platform.host.HostPrograms;
-import dev.covey.agent.platform.host.NftablesGeneration;
+import dev.covey.agent.platform.hoststate.HostState;
+import dev.covey.agent.platform.hoststate.NftablesTable;
 import dev.covey.agent.platform.process.ManagedDaemon;
 import dev.covey.wire.v1.NodeAddress;
 import java.io.IOException;
@@ -9,7 +10,6 @@ import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 public final class EgressFilter {
     private static final Logger LOG = LoggerFactory.getLogger(EgressFilter.class);
 
-    private static final HostPrograms PROGRAMS = HostPrograms.system();
+    private final HostState host;
     private final ManagedDaemon core;
     private final TrafficClasses classes;
     private final NodeResolver resolver = new NodeResolver();
@@ -31,7 +31,7 @@ public final class EgressFilter {
     private Map<String, Integer> assigned = Map.of();
     private @Nullable EgressRuleset installed;
     private String failure = "";
-    private OptionalInt checkedGeneration = OptionalInt.empty();
+    private @Nullable NftablesTable table;
     private Map<String, List<InetAddress>> installedNames = Map.of();
 
     /**
@@ -39,7 +39,8 @@ public final class EgressFilter {
      *
      * @param stateFile keeps the traffic classes of inbounds
      */
-    public EgressFilter(ManagedDaemon core, Path stateFile) {
+    public EgressFilter(HostState host, ManagedDaemon core, Path stateFile) {
+        this.host = host;
         this.core = core;
         this.classes = new TrafficClasses(stateFile);
     }
@@ -73,15 +74,14 @@ public final class EgressFilter {
                 .toList();
     }
 
-    /** Looks up the nodes that have DNS names, for the next {@link #repair}. Slow; false if there are none. */
+    /** Looks up the nodes that have DNS names, for the next {@link #refresh}. Slow; false if there are none. */
     public boolean resolveNames() {
         return resolver.resolve(nodeAddresses());
     }
 
-    /** Installs the table again if it is missing, for example after {@code nft flush ruleset}. */
-    public synchronized void repair() {
-        if (installed != null && !isInKernel(installed)) {
-            LOG.warn("another program removed the VPN egress filter; installing it again");
+    /** Repeats a failed installation, follows the nodes' names, and notices a table that cannot be restored. */
+    public synchronized void refresh() {
+        if (table != null && table.isBroken()) {
             installed = null;
         }
         if (isNeeded() && (installed == null || !resolver.snapshot().equals(installedNames))) {
@@ -94,14 +94,6 @@ public final class EgressFilter {
         return !policies.isEmpty();
     }
 
-    private boolean isInKernel(EgressRuleset rules) {
-        OptionalInt generation = NftablesGeneration.read();
-        boolean present = (generation.isPresent() && generation.equals(checkedGeneration))
-                || PROGRAMS.tryRun("nft", "list", "chain", "inet", EgressRuleset.tableName(rules.uid()), "pass");
-        checkedGeneration = present ? generation : OptionalInt.empty();
-        return present;
-    }
-
     private void install() {
         installedNames = resolver.snapshot();
         Map<Integer, String> rules = new TreeMap<>();
@@ -111,13 +103,14 @@ public final class EgressFilter {
             int uid = core.ownUser().orElseThrow(() -> new IOException("the VPN core has no user of its own"));
             EgressRuleset wanted = new EgressRuleset(uid, rules, nodes());
             if (!wanted.equals(installed)) {
-                PROGRAMS.pipe(wanted.text(), "nft", "-f", "-");
+                if (table == null) {
+                    table = new NftablesTable(host, EgressRuleset.tableName(uid));
+                }
+                table.apply(wanted.text());
                 installed = wanted;
             }
         } catch (IOException e) {
-            failure = PROGRAMS.find("nft").isPresent()
-                    ? String.valueOf(e.getMessage()).lines().findFirst().orElse("")
-                    : "nft is missing";
+            failure = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
             installed = null;
         }
     }
@@ -144,14 +137,17 @@ public final class EgressFilter {
     public synchronized void remove() {
         policies = Map.of();
         installed = null;
-        removeTable(core);
+        if (table != null) {
+            table.delete();
+        } else {
+            removeTable(core);
+        }
     }
 
     /** Removes the table of a stopped core while no agent runs. */
     public static void removeTable(ManagedDaemon core) {
         try {
-            core.ownUser()
-                    .ifPresent(uid -> PROGRAMS.tryRun("nft", "delete", "table", "inet", EgressRuleset.tableName(uid)));
+            core.ownUser().ifPresent(uid -> NftablesTable.delete(HostPrograms.system(), EgressRuleset.tableName(uid)));
         } catch (IOException e) {
             LOG.debug("the core never ran", e);
         }

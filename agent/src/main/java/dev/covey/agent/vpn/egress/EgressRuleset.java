@@ -81,20 +81,19 @@ record EgressRuleset(int uid, Map<Integer, String> own, Map<InetAddress, Set<Int
     }
 
     static String tableName(int uid) {
-        return "covey_vpn_" + uid;
+        return "inet covey_vpn_" + uid;
     }
 
-    /** Returns input for {@code nft -f} that replaces the table in one transaction. */
+    /** Returns the content of the table. */
     String text() {
-        StringBuilder text = new StringBuilder(
-                "table inet %1$s\ndelete table inet %1$s\ntable inet %1$s {\n".formatted(tableName(uid)));
+        StringBuilder text = new StringBuilder();
         text.append(bothFamilies(HANDSHAKE_SETS)).append(CHAINS.replace("$uid", Integer.toString(uid)));
         text.append(chain("input", "type filter hook input priority 0;\n" + bothFamilies(ANSWER_RULE)));
         text.append(chain("handshake", bothFamilies(HANDSHAKE_RULES) + "goto pass\n"));
         text.append(DestinationRules.chains(nodes, "oif lo"));
         text.append(chain("torrents", TORRENT_RULES));
         own.forEach((number, rules) -> text.append(chain("class_" + number, rules)));
-        return text.append(chain("classify", classRules())).append("}\n").toString();
+        return text.append(chain("classify", classRules())).toString();
     }
 
     /** The core's own traffic has no class. Multicast has a TTL of 1, whatever its class. */

@@ -1,6 +1,8 @@
 package dev.covey.agent.vpn.xray;
 
 import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.agent.platform.hoststate.HostState;
+import dev.covey.agent.platform.hoststate.NftablesTable;
 import dev.covey.agent.platform.process.ManagedDaemon;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;
@@ -13,6 +15,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,16 +26,14 @@ import org.slf4j.LoggerFactory;
 final class UdpSessions {
 
     private static final Logger LOG = LoggerFactory.getLogger(UdpSessions.class);
-    private static final HostPrograms PROGRAMS = HostPrograms.system();
+
     private static final int MAX_SESSIONS = 20_000;
 
     /** The core ends a session after at most three silent minutes. */
     private static final Duration DROP_FOR = Duration.ofMinutes(4);
 
     private static final String TABLE = """
-        table inet $table
-        delete table inet $table
-        table inet $table {
+        table $table {
           set v4 { type ipv4_addr . inet_service . inet_service; flags timeout; }
           set v6 { type ipv6_addr . inet_service . inet_service; flags timeout; }
           chain input {
@@ -50,6 +51,7 @@ final class UdpSessions {
 
     private record Session(InetSocketAddress client, int port) {}
 
+    private final HostState host;
     private final ManagedDaemon core;
     private final Clock clock;
     private final LinkedHashMap<Session, UserConnections.Owner> open = new LinkedHashMap<>();
@@ -59,8 +61,10 @@ final class UdpSessions {
 
     private final Set<Long> suspects = new HashSet<>();
     private boolean escaped;
+    private @Nullable NftablesTable table;
 
-    UdpSessions(ManagedDaemon core, Clock clock) {
+    UdpSessions(HostState host, ManagedDaemon core, Clock clock) {
+        this.host = host;
         this.core = core;
         this.clock = clock;
     }
@@ -107,17 +111,12 @@ final class UdpSessions {
     private boolean install() {
         dropped.values().removeIf(cut -> secondsLeft(cut) < 2);
         try {
-            String table = table(core);
-            StringBuilder text = new StringBuilder(TABLE.replace("$table", table));
-            dropped.forEach((session, cut) -> text.append("add element inet %s %s { %s . %s . %s timeout %ss }\n"
-                    .formatted(
-                            table,
-                            session.client().getAddress() instanceof Inet4Address ? "v4" : "v6",
-                            session.client().getAddress().getHostAddress(),
-                            session.client().getPort(),
-                            session.port(),
-                            secondsLeft(cut))));
-            PROGRAMS.pipe(text.toString(), "nft", "-f", "-");
+            String name = table(core);
+            if (table == null) {
+                table = new NftablesTable(host, name);
+            }
+            Map<Session, Long> sessions = Map.copyOf(dropped);
+            table.load(() -> script(name, sessions));
             return true;
         } catch (IOException e) {
             LOG.warn("the kernel cannot cut single UDP sessions; the inbound's listener is replaced instead");
@@ -126,20 +125,48 @@ final class UdpSessions {
         }
     }
 
+    private String script(String name, Map<Session, Long> sessions) {
+        StringBuilder text = new StringBuilder(NftablesTable.deletion(name) + TABLE.replace("$table", name));
+        sessions.forEach((session, cut) -> {
+            long seconds = secondsLeft(cut);
+            if (seconds > 0) {
+                text.append("add element %s %s { %s . %s . %s timeout %ss }\n"
+                        .formatted(
+                                name,
+                                session.client().getAddress() instanceof Inet4Address ? "v4" : "v6",
+                                session.client().getAddress().getHostAddress(),
+                                session.client().getPort(),
+                                session.port(),
+                                seconds));
+            }
+        });
+        return text.toString();
+    }
+
     private long secondsLeft(long cutAt) {
         return DROP_FOR.minus(clock.since(cutAt)).toSeconds();
     }
 
-    /** Removes the table of a stopped core. */
+    /** Removes the table. Stop the core first. */
+    synchronized void remove() {
+        if (table != null) {
+            table.delete();
+        } else {
+            removeTable(core);
+        }
+    }
+
+    /** Removes the table of a stopped core while no agent runs. */
     static void removeTable(ManagedDaemon core) {
         try {
-            PROGRAMS.tryRun("nft", "delete", "table", "inet", table(core));
+            NftablesTable.delete(HostPrograms.system(), table(core));
         } catch (IOException e) {
             LOG.debug("the core never had a table", e);
         }
     }
 
     private static String table(ManagedDaemon core) throws IOException {
-        return "covey_udp_" + core.ownUser().orElseThrow(() -> new IOException("the VPN core has no user of its own"));
+        return "inet covey_udp_"
+                + core.ownUser().orElseThrow(() -> new IOException("the VPN core has no user of its own"));
     }
 }

@@ -1,6 +1,7 @@
 package dev.covey.agent.vpn.xray;
 
 import dev.covey.agent.platform.host.TcpFlow;
+import dev.covey.agent.platform.hoststate.HostState;
 import dev.covey.agent.platform.process.ManagedDaemon;
 import dev.covey.agent.vpn.driver.AddressLimiter;
 import dev.covey.agent.vpn.driver.DriverException;
@@ -88,14 +89,14 @@ public final class XrayDriver implements VpnDriver {
     private int failedReadings;
 
     /** Creates a driver. The core does not start until {@link #ensureRunning}. */
-    public XrayDriver(XraySettings settings, Clock clock, IdGenerator ids, TaskRunner tasks) {
+    public XrayDriver(XraySettings settings, HostState host, Clock clock, IdGenerator ids, TaskRunner tasks) {
         this.home = CoreHome.in(settings.home());
         this.processes = new CoreProcess(settings.binary(), home, ids);
         this.compiler = new ConfigCompiler(settings.binary(), tasks);
-        this.filter = new EgressFilter(home.daemon(), home.trafficClasses());
+        this.filter = new EgressFilter(host, home.daemon(), home.trafficClasses());
         this.router = new CoreRouter(compiler, filter, ids);
         this.log = new ConnectionLog(home.connectionLog(), clock, ConnectionLog.MAX_BYTES);
-        this.udp = new UdpSessions(home.daemon(), clock);
+        this.udp = new UdpSessions(host, home.daemon(), clock);
         this.vacant = new VacantAccounts(ids);
         this.tasks = tasks;
         this.clock = clock;
@@ -103,7 +104,7 @@ public final class XrayDriver implements VpnDriver {
         this.addresses = new AddressEnforcer(new AddressLimiter(clock), connections, killer);
         this.timers = List.of(
                 tasks.whileNeeded(ConnectionLog.FLUSH_INTERVAL, log::flush),
-                tasks.whileNeeded(FILTER_CHECK, this::repairFilter),
+                tasks.whileNeeded(FILTER_CHECK, this::refreshFilter),
                 tasks.whileNeeded(FILTER_CHECK, filter::resolveNames));
     }
 
@@ -115,9 +116,9 @@ public final class XrayDriver implements VpnDriver {
         UdpSessions.removeTable(daemon);
     }
 
-    private boolean repairFilter() {
+    private boolean refreshFilter() {
         boolean wasActive = filter.isActive();
-        filter.repair();
+        filter.refresh();
         if (filter.isActive() != wasActive) {
             routingStale.set(true);
             listener.run();
@@ -497,7 +498,7 @@ public final class XrayDriver implements VpnDriver {
         supervisor.stop(end);
         if (end == StopMode.ENDS) {
             filter.remove();
-            UdpSessions.removeTable(home.daemon());
+            udp.remove();
         }
         log.flush();
         closeEvents();

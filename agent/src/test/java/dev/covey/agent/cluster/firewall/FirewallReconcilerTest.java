@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.covey.agent.platform.desired.DesiredState;
 import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.agent.platform.hoststate.HostState;
 import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.model.ProblemException;
 import dev.covey.runtime.task.TaskRunner;
@@ -34,7 +35,14 @@ final class FirewallReconcilerTest {
         HostFirewall host = new HostFirewall(home.resolve("firewall"), new HostPrograms(home.toString()));
         Clock clock = Clock.system();
         try (TaskRunner tasks = new TaskRunner("test");
-                var firewall = new FirewallReconciler(desired, host, reporter, clock, () -> 0, tasks)) {
+                var firewall = new FirewallReconciler(
+                        desired,
+                        host,
+                        new HostState(new HostPrograms(home.toString()), tasks, clock),
+                        reporter,
+                        clock,
+                        () -> 0,
+                        tasks)) {
             assertThat(firewall.step(clock.nanos())).isGreaterThan(Duration.ofMinutes(1));
             assertThat(home.resolve("firewall")).doesNotExist();
             assertThat(reporter.current().getWarningsList()).isEmpty();

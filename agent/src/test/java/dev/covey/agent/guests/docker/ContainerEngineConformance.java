@@ -13,6 +13,7 @@ import dev.covey.agent.guests.network.HostsFiles;
 import dev.covey.agent.guests.volumes.VolumeMounts;
 import dev.covey.agent.guests.volumes.VolumeStore;
 import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.agent.platform.hoststate.HostState;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.task.TaskRunner;
@@ -82,7 +83,8 @@ abstract class ContainerEngineConformance {
                 new HostsFiles("n", directory.resolve("names")),
                 new LogArchive(directory.resolve("logs"), Clock.system()),
                 new DockerEngine.Storage(directory.resolve("own"), volumes, new VolumeMounts(volumes, PROGRAMS, tasks)),
-                Map.of("COVEY_CONTAINERS", "unix://" + directory.resolve("api"), "PATH", PROGRAMS.path()),
+                Map.of("COVEY_CONTAINERS", "unix://" + directory.resolve("api")),
+                HostState.unwatched(PROGRAMS, tasks, Clock.system()),
                 Clock.system());
         await().atMost(Duration.ofMinutes(1))
                 .ignoreExceptions()

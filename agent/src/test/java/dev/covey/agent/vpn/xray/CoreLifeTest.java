@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.agent.platform.hoststate.HostState;
 import dev.covey.agent.vpn.driver.DriverException;
 import dev.covey.agent.vpn.driver.InboundConfig;
 import dev.covey.agent.vpn.driver.TrafficReading.Bytes;
@@ -122,6 +124,7 @@ final class CoreLifeTest extends XrayFixture {
     void aMissingCoreIsReportedWithInstallAdvice() {
         VpnDriver bare = new XrayDriver(
                 new XraySettings(directory.resolve("missing"), directory.resolve("bare")),
+                new HostState(HostPrograms.system(), tasks, Clock.system()),
                 Clock.system(),
                 IdGenerator.secure(),
                 tasks);

@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.agent.platform.hoststate.HostState;
 import dev.covey.agent.vpn.driver.InboundConfig;
 import dev.covey.agent.vpn.driver.VpnDriver;
 import dev.covey.model.HostPort;
@@ -39,7 +41,12 @@ final class SharedAddressTest {
         TestRealityKeys keys = TestRealityKeys.make();
         TaskRunner tasks = new TaskRunner("test");
         XraySettings settings = new XraySettings(xray, directory.resolve("core"));
-        VpnDriver driver = new XrayDriver(settings, Clock.system(), IdGenerator.secure(), tasks);
+        VpnDriver driver = new XrayDriver(
+                settings,
+                new HostState(HostPrograms.system(), tasks, Clock.system()),
+                Clock.system(),
+                IdGenerator.secure(),
+                tasks);
         try (NatFixture lab = new NatFixture();
                 TlsSite site = new TlsSite(directory)) {
             HttpServer source = endless();

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.agent.platform.hoststate.HostState;
 import dev.covey.agent.vpn.driver.InboundConfig;
 import dev.covey.agent.vpn.driver.TrafficReading;
 import dev.covey.agent.vpn.driver.TrafficReading.Bytes;
@@ -38,6 +40,7 @@ abstract class XrayFixture {
     Path directory;
 
     final TaskRunner tasks = new TaskRunner("test");
+    private HostState host = HostState.unwatched(HostPrograms.system(), tasks, Clock.system());
     final Path xray = RealCore.xray();
     TestRealityKeys keys = new TestRealityKeys("", "");
     Lab lab = Lab.NONE;
@@ -75,7 +78,10 @@ abstract class XrayFixture {
 
     VpnDriver driver(String home) {
         XraySettings settings = new XraySettings(xray, directory.resolve(home));
-        return new XrayDriver(settings, Clock.system(), IdGenerator.secure(), tasks);
+        // Only the latest driver has an agent that repairs its tables.
+        host.close();
+        host = new HostState(HostPrograms.system(), tasks, Clock.system());
+        return new XrayDriver(settings, host, Clock.system(), IdGenerator.secure(), tasks);
     }
 
     InboundConfig inbound(String id, int port) {

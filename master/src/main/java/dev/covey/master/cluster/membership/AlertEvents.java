@@ -55,19 +55,26 @@ final class AlertEvents {
         for (HostAlert alert : current.values()) {
             // The membership controller announces that a node is slow.
             if (!before.contains(alert) && !alert.cause().slowsNode()) {
-                boolean alarm = alert.cause() == Cause.DISK_FULL && node.spec().mayVote();
                 write(
                         node,
-                        alarm ? Severity.ALARM : Severity.WARNING,
+                        severity(alert.cause(), node.spec()),
                         alert.cause().code(),
                         alert.text() + " " + alert.remedy());
             }
         }
     }
 
+    private static Severity severity(Cause cause, NodeSpec node) {
+        if (cause == Cause.DEGRADED || (cause == Cause.DISK_FULL && node.mayVote())) {
+            return Severity.ALARM;
+        }
+        return cause == Cause.HOST_REPAIRED ? Severity.NOTICE : Severity.WARNING;
+    }
+
     private static Optional<String> cleared(Cause cause) {
         return switch (cause) {
-            case MACHINE_PAUSED, CORE_RESTARTED, CPU_STARVED, DISK_SLOW -> Optional.empty();
+            case DEGRADED -> Optional.of("It is no longer degraded.");
+            case MACHINE_PAUSED, CORE_RESTARTED, HOST_REPAIRED, CPU_STARVED, DISK_SLOW -> Optional.empty();
             case DISK_LOW, DISK_FULL -> Optional.of("The disk has space again.");
         };
     }

@@ -167,9 +167,9 @@ public final class MembershipController implements Controller {
         Instant since = same ? before.get().since() : context.time();
         ObservedNode observed = ObservedNode.of(context.view(), node.id());
         List<String> warnings = new ArrayList<>(observed.warnings());
-        // A pause is over when it is reported, so it only makes an event. Slowness is in "why".
+        // Slowness is in "why".
         observed.alerts().stream()
-                .filter(alert -> alert.cause() != HostAlert.Cause.MACHINE_PAUSED)
+                .filter(alert -> !alert.cause().isOver())
                 .filter(alert -> !alert.cause().slowsNode())
                 .forEach(alert -> warnings.add(alert.text()));
         clockWarning(node).ifPresent(warnings::add);

@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param purposes What it may be given as a worker.
  * @param standInSeconds How long another master must be lost before this worker takes its place; null: never.
  * @param slow Why a ready node is slow; absent if it is not.
+ * @param degraded What it needs on its machine and cannot repair, with the remedy; absent if nothing.
  * @param machines What it offers to virtual machines; absent if it cannot run any.
  */
 public record NodeView(
@@ -38,6 +39,7 @@ public record NodeView(
         String keyPin,
         NodeStatus status,
         @OmittedIfEmpty Optional<String> slow,
+        @OmittedIfEmpty Optional<String> degraded,
         boolean active,
         boolean voter,
         Optional<NodeMetrics> live,
@@ -48,6 +50,7 @@ public record NodeView(
         NodeStatus joining = new NodeStatus(
                 NodeStatus.State.JOINING, resource.meta().createdAt(), "It has not reported yet.", "", List.of());
         NodeStatus status = resource.status().map(NodeStatus.class::cast).orElse(joining);
+        ObservedNode observed = ObservedNode.of(context.resources().view(), resource.id());
         return new NodeView(
                 ResourceHeader.of(resource),
                 spec.roles().stream().sorted().toList(),
@@ -62,6 +65,7 @@ public record NodeView(
                 spec.keyPin(),
                 status,
                 status.slowness(),
+                observed.degradation().filter(_ -> status.state() == NodeStatus.State.READY),
                 context.quorum().leader().filter(resource.id()::equals).isPresent(),
                 context.quorum()
                         .view()
@@ -70,6 +74,6 @@ public record NodeView(
                         .isPresent(),
                 context.metrics().latest(resource.id()),
                 UsageMark.of(context.resources().view(), resource.id()).bytes(),
-                ObservedNode.of(context.resources().view(), resource.id()).machines());
+                observed.machines());
     }
 }

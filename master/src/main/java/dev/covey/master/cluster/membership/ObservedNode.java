@@ -96,6 +96,14 @@ public record ObservedNode(
         return capacity.flatMap(Capacity::machines);
     }
 
+    /** Returns what the node needs on its machine and cannot repair, with the remedy; empty if it is not degraded. */
+    public Optional<String> degradation() {
+        return alerts.stream()
+                .filter(alert -> alert.cause() == HostAlert.Cause.DEGRADED)
+                .map(HostAlert::text)
+                .findFirst();
+    }
+
     /** Returns how much data a node could hold as a master, or empty if it has not reported its heap. */
     public static Optional<StoreCapacity> storeCapacity(StoreView view, Resource<?, ?> node) {
         return of(view, node.id())

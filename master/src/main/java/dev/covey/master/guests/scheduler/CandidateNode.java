@@ -27,6 +27,7 @@ public final class CandidateNode {
     private long cpuMillis;
     private long memoryBytes;
     private long diskBytes;
+    private boolean degraded;
 
     /**
      * The capacity that a worker reports.
@@ -80,6 +81,15 @@ public final class CandidateNode {
         if (!requirements.placement().together().isEmpty()) {
             together.add(requirements.placement().together());
         }
+    }
+
+    /** Marks it as degraded, so that it gets an instance only if no other worker can take that. */
+    void markDegraded() {
+        degraded = true;
+    }
+
+    boolean isDegraded() {
+        return degraded;
     }
 
     /** Allocates disk space to a volume. */

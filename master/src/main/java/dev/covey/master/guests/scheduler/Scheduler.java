@@ -48,7 +48,7 @@ public final class Scheduler {
         CandidateNode best = null;
         double least = Double.MAX_VALUE;
         for (CandidateNode node : hosts) {
-            long own = rank.applyAsLong(node.id());
+            long own = node.isDegraded() ? Long.MAX_VALUE : rank.applyAsLong(node.id());
             boolean better = own < lowest || (own == lowest && node.load() < least);
             if (better && obstacle(node, requirements, home) == null) {
                 best = node;
@@ -139,8 +139,8 @@ public final class Scheduler {
         Optional<MachineSettings> hardware = requirements.host().hardware();
         return switch (reason) {
             case VOLUMES -> "without its volumes, their pool or a replica";
-            case CONTAINER_ENGINE -> "without Podman or Docker";
-            case HYPERVISOR -> "without QEMU (see docs/guests.md#prepare-a-worker for the packages)";
+            case CONTAINER_ENGINE -> "without Podman or Docker (run 'covey node prepare NODE')";
+            case HYPERVISOR -> "without QEMU (run 'covey node prepare NODE --for machines')";
             case CPU_MODEL ->
                 "with a processor below "
                         + hardware.map(MachineSettings::cpuModel).orElse("");
@@ -155,7 +155,7 @@ public final class Scheduler {
             case CLOSED -> closed(hosts);
             case FAILED -> "on which it already failed";
             case NO_WATCHDOG -> "that cannot stop a singleton by itself";
-            case NETWORK -> "without WireGuard (packages wireguard-tools and nftables)";
+            case NETWORK -> "without WireGuard (run 'covey node prepare NODE')";
             case TOGETHER ->
                 "without the others of '%s'".formatted(requirements.placement().together());
             case APART -> "with another '%s'".formatted(requirements.placement().apart());

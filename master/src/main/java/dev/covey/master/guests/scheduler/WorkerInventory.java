@@ -158,6 +158,7 @@ public final class WorkerInventory {
         CandidateNode candidateNode =
                 new CandidateNode(node.id(), node.spec().zone(), closed(node, observed), capacity);
         node.spec().ports().own().forEach(candidateNode::occupy);
+        observed.degradation().ifPresent(_ -> candidateNode.markDegraded());
         return candidateNode;
     }
 
@@ -175,6 +176,6 @@ public final class WorkerInventory {
                         .filter(c -> c.containers() || c.machines().isPresent())
                         .isPresent()
                 ? Optional.empty()
-                : Optional.of("without Podman, Docker or QEMU");
+                : Optional.of("without Podman, Docker or QEMU (run 'covey node prepare NODE')");
     }
 }

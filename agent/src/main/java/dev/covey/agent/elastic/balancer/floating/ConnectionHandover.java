@@ -1,13 +1,15 @@
 package dev.covey.agent.elastic.balancer.floating;
 
-import dev.covey.agent.platform.host.HostPrograms;
-import dev.covey.agent.platform.host.KernelFiles;
 import dev.covey.agent.platform.host.LeasedAddress;
+import dev.covey.agent.platform.hoststate.HostState;
+import dev.covey.agent.platform.hoststate.KernelSettings;
+import dev.covey.agent.platform.hoststate.NetworkDevice;
+import dev.covey.agent.platform.hoststate.NftablesTable;
+import dev.covey.agent.platform.hoststate.ResourceKeeper;
 import java.io.IOException;
 import java.net.Inet4Address;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,20 +24,22 @@ import org.slf4j.LoggerFactory;
 final class ConnectionHandover {
 
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionHandover.class);
-    private static final Path SETTINGS = Path.of("/proc/sys/net/ipv4/conf");
     private static final int LOOPBACK_INDEX = 1;
 
     /** Outlasts a restart of the agent; the kernel cleans up after one that never returns. */
     private static final Duration LEASE = Duration.ofMinutes(1);
 
     private final Inet4Address address;
-    private final HostPrograms programs;
+    private final NftablesTable table;
+    private final ResourceKeeper arp;
     private final LeasedAddress onLoopback;
     private @Nullable String forwardsTo;
 
-    ConnectionHandover(Inet4Address address, HostPrograms programs) {
+    ConnectionHandover(Inet4Address address, HostState host) {
         this.address = address;
-        this.programs = programs;
+        this.table = new NftablesTable(
+                host, "ip covey_handover_" + address.getHostAddress().replace('.', '_'));
+        this.arp = host.keeper();
         this.onLoopback = new LeasedAddress(address, LOOPBACK_INDEX);
     }
 
@@ -45,10 +49,13 @@ final class ConnectionHandover {
         try {
             if (claim.withdrawn()) {
                 // ARP must neither answer for the address on the loopback interface nor ask in its name.
-                raise(subnet, "arp_ignore", "1");
-                raise(subnet, "arp_announce", "2");
+                NetworkDevice device = new NetworkDevice(
+                        subnet.device().getName(), subnet.device().getIndex());
+                arp.apply(new KernelSettings(
+                        List.of(atLeast(device, "arp_ignore", "1"), atLeast(device, "arp_announce", "2"))));
                 onLoopback.assign(LEASE);
             } else {
+                arp.release();
                 onLoopback.release();
             }
         } catch (IOException e) {
@@ -59,6 +66,7 @@ final class ConnectionHandover {
     /** Ends this worker's part. */
     void remove() throws IOException {
         forward("");
+        arp.release();
         onLoopback.release();
     }
 
@@ -67,31 +75,26 @@ final class ConnectionHandover {
             return;
         }
         forwardsTo = predecessor;
-        String table = "covey_handover_" + address.getHostAddress().replace('.', '_');
-        String rules = predecessor.isEmpty() ? "" : forwarding(table, address.getHostAddress(), predecessor);
         try {
-            programs.pipe("table ip %1$s\ndelete table ip %1$s\n%2$s".formatted(table, rules), "nft", "-f", "-");
+            table.apply(predecessor.isEmpty() ? "" : forwarding(address.getHostAddress(), predecessor));
         } catch (IOException e) {
             LOG.warn("open connections are reset when {} moves here: {}", address.getHostAddress(), e.getMessage());
         }
     }
 
-    private static void raise(AddressSubnet subnet, String setting, String value) throws IOException {
-        Path file = SETTINGS.resolve(subnet.device().getName()).resolve(setting);
-        if (KernelFiles.read(file).strip().compareTo(value) < 0) {
-            Files.writeString(file, value);
-        }
+    /** Leaves a stricter value as the administrator has set it. */
+    private static KernelSettings.Setting atLeast(NetworkDevice device, String name, String value) {
+        String actual = KernelSettings.Setting.ipv4(device, "conf", name, value).actual();
+        return KernelSettings.Setting.ipv4(device, "conf", name, actual.compareTo(value) > 0 ? actual : value);
     }
 
     /** A packet of one of this worker's own connections has a tracked state, or a socket other than the listener. */
-    private static String forwarding(String table, String address, String predecessor) {
+    private static String forwarding(String address, String predecessor) {
         return """
-            table ip %s {
-                chain handover {
-                    type filter hook prerouting priority mangle
-                    ip daddr %s tcp flags & syn == 0 ct state new,invalid socket wildcard 1 dup to %s drop
-                }
+            chain handover {
+                type filter hook prerouting priority mangle
+                ip daddr %s tcp flags & syn == 0 ct state new,invalid socket wildcard 1 dup to %s drop
             }
-            """.formatted(table, address, predecessor);
+            """.formatted(address, predecessor);
     }
 }

@@ -1,6 +1,6 @@
 package dev.covey.agent.elastic.balancer.floating;
 
-import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.agent.platform.hoststate.HostState;
 import dev.covey.model.HostLiterals;
 import dev.covey.wire.v1.BalancerItem;
 import dev.covey.wire.v1.FloatingAddressStatus;
@@ -28,18 +28,17 @@ public final class FloatingAddressDriver {
     private record Held(Inet4Address address, KeepalivedProcess keepalived, ConnectionHandover handover) {}
 
     private final Path directory;
-    private final HostPrograms programs;
+    private final HostState host;
     private final Map<String, Held> addresses = new HashMap<>();
 
     /**
      * Creates a driver; touches nothing.
      *
      * @param directory holds the driver's files; must not be shared with another agent
-     * @param environment provides the {@code PATH} to search
      */
-    public FloatingAddressDriver(Path directory, Map<String, String> environment) {
+    public FloatingAddressDriver(Path directory, HostState host) {
         this.directory = directory;
-        this.programs = new HostPrograms(environment.getOrDefault("PATH", ""));
+        this.host = host;
     }
 
     /**
@@ -79,8 +78,8 @@ public final class FloatingAddressDriver {
             Inet4Address address = Inet4Address.ofLiteral(text);
             return new Held(
                     address,
-                    new KeepalivedProcess(address, directory.resolve(text), programs),
-                    new ConnectionHandover(address, programs));
+                    new KeepalivedProcess(address, directory.resolve(text), host.programs()),
+                    new ConnectionHandover(address, host));
         });
     }
 
@@ -101,8 +100,11 @@ public final class FloatingAddressDriver {
         Held held = held(address);
         addresses.remove(address);
         try {
-            held.keepalived().remove();
-            held.handover().remove();
+            try {
+                held.keepalived().remove();
+            } finally {
+                held.handover().remove();
+            }
         } catch (IOException e) {
             LOG.warn("could not give up the floating address {}: {}", address, e.toString());
         }

@@ -2,6 +2,7 @@ package dev.covey.agent.elastic.balancer.haproxy;
 
 import dev.covey.agent.elastic.balancer.LoadBalancerDriver;
 import dev.covey.agent.elastic.balancer.LoadBalancerException;
+import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.runtime.time.Clock;
 import dev.covey.wire.v1.BalancerItem;
 import dev.covey.wire.v1.BalancerTraffic;
@@ -30,7 +31,7 @@ public final class HaproxyDriver implements LoadBalancerDriver {
     private static final String SHARED = "sites";
 
     private final Path directory;
-    private final Optional<Path> program;
+    private final HostPrograms programs;
     private final Clock clock;
     private final Map<String, HaproxyLoadBalancer> processes = new ConcurrentHashMap<>();
     private final SharedHaproxy shared;
@@ -43,28 +44,24 @@ public final class HaproxyDriver implements LoadBalancerDriver {
      */
     public HaproxyDriver(Path directory, Map<String, String> environment, Clock clock) {
         this.directory = directory;
-        this.program = find(environment.getOrDefault("PATH", ""));
+        this.programs = new HostPrograms(environment.getOrDefault("PATH", ""));
         this.clock = clock;
-        this.shared = new SharedHaproxy(program.orElse(Path.of("")), directory.resolve(SHARED), clock);
+        this.shared = new SharedHaproxy(() -> program().orElse(Path.of("")), directory.resolve(SHARED), clock);
     }
 
-    /** Also searches {@code /usr/sbin}, which is often not on the PATH. */
-    private static Optional<Path> find(String path) {
-        return Stream.concat(Stream.of(path.split(":", -1)), Stream.of("/usr/sbin"))
-                .filter(folder -> !folder.isEmpty())
-                .map(folder -> Path.of(folder, "haproxy"))
-                .filter(Files::isExecutable)
-                .findFirst();
+    /** Looks each time, because HAProxy may be installed while the agent runs. */
+    private Optional<Path> program() {
+        return programs.find("haproxy");
     }
 
     @Override
     public boolean isAvailable() {
-        return program.isPresent();
+        return program().isPresent();
     }
 
     @Override
     public void share(Collection<BalancerItem> balancers) {
-        if (program.isPresent()) {
+        if (isAvailable()) {
             shared.reconcile(balancers.stream()
                     .filter(BalancerItem::hasSite)
                     .sorted(Comparator.comparing(BalancerItem::getId))
@@ -109,8 +106,9 @@ public final class HaproxyDriver implements LoadBalancerDriver {
     }
 
     private HaproxyLoadBalancer front(String balancer) throws LoadBalancerException {
-        Path haproxy = program.orElseThrow(
-                () -> new LoadBalancerException("This worker has no HAProxy. Install the haproxy" + " package."));
+        Path haproxy = program()
+                .orElseThrow(() -> new LoadBalancerException(
+                        "This worker has no HAProxy. Install the haproxy package with 'covey node prepare'."));
         return processes.computeIfAbsent(
                 balancer, id -> new HaproxyLoadBalancer(haproxy, directory.resolve(id), clock));
     }

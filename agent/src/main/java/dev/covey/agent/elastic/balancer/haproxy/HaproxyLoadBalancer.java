@@ -52,7 +52,7 @@ final class HaproxyLoadBalancer implements AutoCloseable {
     private boolean updated;
 
     HaproxyLoadBalancer(Path program, Path directory, Clock clock) {
-        this(new HaproxyProcess(program, directory, clock), HaproxyConfig.BACKEND, clock);
+        this(new HaproxyProcess(() -> program, directory, clock), HaproxyConfig.BACKEND, clock);
     }
 
     HaproxyLoadBalancer(HaproxyProcess process, String backend, Clock clock) {

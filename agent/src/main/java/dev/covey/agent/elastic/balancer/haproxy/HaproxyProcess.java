@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Starts, reloads and stops one HAProxy. It keeps no state: the process tells which configuration it runs, so a new
@@ -33,14 +34,14 @@ final class HaproxyProcess {
     private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
     private static final Duration START_POLL = Duration.ofMillis(20);
 
-    private final Path program;
+    private final Supplier<Path> program;
     private final Path directory;
     private final Path certificates;
     private final Clock clock;
     private final ManagedDaemon daemon;
     private final HaproxyRuntimeApi api;
 
-    HaproxyProcess(Path program, Path directory, Clock clock) {
+    HaproxyProcess(Supplier<Path> program, Path directory, Clock clock) {
         this.program = program;
         this.directory = directory.toAbsolutePath();
         this.certificates = this.directory.resolve("certificates");
@@ -104,7 +105,7 @@ final class HaproxyProcess {
         Optional<ProcessHandle> previous = serving();
         previous.ifPresent(
                 old -> arguments.addAll(List.of("-x", api.socket().toString(), "-sf", Long.toString(old.pid()))));
-        Process started = daemon.start(program, arguments, Map.of());
+        Process started = daemon.start(program.get(), arguments, Map.of());
         long since = clock.nanos();
         while (!hasTakenOver(previous)) {
             if (!started.isAlive() || clock.since(since).compareTo(START_TIMEOUT) > 0) {

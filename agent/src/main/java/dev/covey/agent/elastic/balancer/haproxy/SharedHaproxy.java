@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -53,7 +54,7 @@ final class SharedHaproxy {
     private String loadedFingerprint = "";
     private boolean open;
 
-    SharedHaproxy(Path program, Path directory, Clock clock) {
+    SharedHaproxy(Supplier<Path> program, Path directory, Clock clock) {
         this.process = new HaproxyProcess(program, directory, clock);
         this.clock = clock;
     }

@@ -8,16 +8,22 @@ import java.util.List;
  * Generates the nftables rules that isolate private networks. A network accepts only its own traffic, replies, and
  * connections to published ports.
  *
- * @param device the WireGuard device, which also names the table
+ * @param device the WireGuard device
  */
 record NetworkIsolationRules(String node, String device, List<SegmentItem> segments) {
 
-    /** Returns input for nft(8) that applies atomically. */
+    /** Docker masquerades all that leaves a bridge. The first translation wins, and this one changes nothing. */
+    private static final String KEEP_SOURCE = """
+            chain tunnel {
+            type nat hook postrouting priority 97; policy accept;
+            iifname "cvy-*" oifname "%s" snat ip to ip saddr
+            }
+            """;
+
+    /** Returns the content of the table. */
     String rules() {
-        StringBuilder text = new StringBuilder();
-        text.append("table inet %1$s {}\nflush table inet %1$s\n".formatted(device));
-        text.append("table inet %s {\nchain forward {\n".formatted(device));
-        text.append("type filter hook forward priority -10; policy accept;\n");
+        StringBuilder text = new StringBuilder(KEEP_SOURCE.formatted(device));
+        text.append("chain forward {\ntype filter hook forward priority -10; policy accept;\n");
         for (SegmentItem segment : segments) {
             text.append("""
                     iifname "%1$s" ip saddr != %3$s drop
@@ -27,6 +33,6 @@ record NetworkIsolationRules(String node, String device, List<SegmentItem> segme
                     oifname "%1$s" ip saddr != %3$s drop
                     """.formatted(BridgeNames.name(node, segment.getNetwork()), device, segment.getRange()));
         }
-        return text.append("}\n}\n").toString();
+        return text.append("}\n").toString();
     }
 }

@@ -3,30 +3,29 @@ package dev.covey.agent.guests.network.wireguard;
 import dev.covey.agent.guests.network.BridgeNames;
 import dev.covey.agent.guests.network.TunnelDriver;
 import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.agent.platform.hoststate.HostState;
+import dev.covey.agent.platform.hoststate.KernelSettings;
+import dev.covey.agent.platform.hoststate.NetworkDevice;
+import dev.covey.agent.platform.hoststate.NftablesTable;
+import dev.covey.agent.platform.hoststate.ResourceKeeper;
+import dev.covey.agent.platform.packages.SystemPackages;
 import dev.covey.pki.RandomSource;
 import dev.covey.pki.keys.RealityKeys;
 import dev.covey.pki.secretfile.SecretFile;
-import dev.covey.runtime.process.DetachedCommand;
 import dev.covey.wire.v1.SegmentItem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /** Manages the WireGuard device, routes and firewall rules for one node's private networks. */
 public final class WireGuardDriver implements TunnelDriver {
-
-    /** Leaves room for WireGuard's overhead on typical internet paths. */
-    private static final String MTU = "1420";
-
-    private static final Path DEVICES = Path.of("/sys/class/net");
-    private static final Path SETTINGS = Path.of("/proc/sys/net/ipv4");
 
     private final String node;
     private final String device;
@@ -35,26 +34,43 @@ public final class WireGuardDriver implements TunnelDriver {
     private final String privateKey;
     private final String publicKey;
     private final HandshakeOrder handshakes;
-    private List<SegmentItem> applied = List.of();
-    private Set<String> appliedDeferred = Set.of();
+    private final NftablesTable isolation;
+    private final ResourceKeeper tunnel;
+    private final ResourceKeeper proxyArp;
+    private volatile boolean available;
+
+    /** Whether the table may exist, as one of an earlier agent may. */
+    private boolean isolated = true;
 
     /**
-     * Loads or generates the key, and checks whether this machine supports WireGuard.
+     * Loads or generates the key.
      *
      * @param node the node's id
      * @param keyFile holds the private key; created if missing
-     * @param port the UDP port
-     * @param path the directories to search for programs
+     * @param port the UDP port; 0 for any
      */
-    public WireGuardDriver(String node, Path keyFile, int port, String path, RandomSource random) throws IOException {
+    public WireGuardDriver(String node, Path keyFile, int port, HostState host, RandomSource random)
+            throws IOException {
         this.node = node;
-        this.device = BridgeNames.name(node, "");
+        this.device = BridgeNames.tunnel(node);
         this.port = port;
-        this.programs = new HostPrograms(path);
+        this.programs = host.programs();
         RealityKeys keys = Files.exists(keyFile) ? loadKeys(keyFile) : generateKeys(keyFile, random);
         this.privateKey = standard(keys.privateKey());
-        this.publicKey = isAvailable() ? standard(keys.publicKey()) : "";
+        this.publicKey = standard(keys.publicKey());
         this.handshakes = new HandshakeOrder(publicKey);
+        this.isolation = new NftablesTable(host, "inet " + device);
+        this.tunnel = host.keeper();
+        this.proxyArp = host.keeper();
+    }
+
+    /** Returns the time of the last handshake with each peer of a node, by its endpoint; empty if it has no tunnel. */
+    public static Optional<Map<String, Instant>> handshakes(HostPrograms programs, String node) {
+        try {
+            return Optional.of(WireGuardDevice.handshakes(programs, BridgeNames.tunnel(node)));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
     }
 
     private static RealityKeys loadKeys(Path file) throws IOException {
@@ -72,93 +88,45 @@ public final class WireGuardDriver implements TunnelDriver {
         return Base64.getEncoder().encodeToString(Base64.getUrlDecoder().decode(urlSafe));
     }
 
-    private boolean isAvailable() {
-        return List.of("wg", "ip", "nft").stream()
-                        .allMatch(p -> programs.find(p).isPresent())
-                && (inKernel() || programs.find("wireguard-go").isPresent());
-    }
-
-    private boolean inKernel() {
-        return Files.exists(Path.of("/sys/module/wireguard")) || programs.tryRun("modprobe", "-n", "-q", "wireguard");
-    }
-
+    /** Looks for the programs until it has found them. One that goes missing later must not take the key from peers. */
     @Override
     public String key() {
-        return publicKey;
+        if (!available) {
+            available = SystemPackages.canTunnel(programs);
+        }
+        return available ? publicKey : "";
     }
 
     @Override
     public boolean reconcile(List<SegmentItem> segments, long now) throws IOException {
         WireGuardPeers peers = WireGuardPeers.of(segments);
         Set<String> deferred = handshakes.deferred(peers.byKey().keySet(), now);
-        boolean there = Files.exists(DEVICES.resolve(device));
         if (segments.isEmpty()) {
-            if (there) {
-                programs.output("ip", "link", "delete", device);
-                programs.output("nft", "delete", "table", "inet", device);
-            }
-            applied = segments;
+            remove();
             return true;
         }
-        if (!there) {
-            createDevice();
-        }
-        if (!there || !segments.equals(applied) || !deferred.equals(appliedDeferred)) {
-            // Also for an existing device: the previous agent may have died just after creating it.
-            programs.output("ip", "link", "set", device, "mtu", MTU, "up");
-            programs.pipe(peers.configuration(privateKey, port, deferred), "wg", "syncconf", device, "/dev/stdin");
-            syncRoutes(peers.addresses());
-            programs.pipe(new NetworkIsolationRules(node, device, segments).rules(), "nft", "-f", "-");
-            applied = segments;
-            appliedDeferred = deferred;
-        }
-        for (SegmentItem segment : segments) {
-            enableProxyArp(BridgeNames.name(node, segment.getNetwork()));
-        }
+        // First, so that the networks are closed even if there can be no tunnel.
+        isolation.apply(new NetworkIsolationRules(node, device, segments).rules());
+        isolated = true;
+        tunnel.apply(
+                new WireGuardDevice(programs, device, port, peers.configuration(privateKey, port, deferred), peers));
+        // A bridge exists only while it has containers.
+        proxyArp.apply(new KernelSettings(segments.stream()
+                .flatMap(segment -> NetworkDevice.find(BridgeNames.name(node, segment.getNetwork())).stream())
+                .flatMap(bridge -> KernelSettings.Setting.proxyArp(bridge).stream())
+                .toList()));
         return deferred.isEmpty();
     }
 
-    /** Uses the kernel module, or else a wireguard-go process that outlives the agent. */
-    private void createDevice() throws IOException {
-        if (!programs.tryRun("ip", "link", "add", device, "type", "wireguard")) {
-            String program = programs.find("wireguard-go").map(Path::toString).orElse("wireguard-go");
-            List<String> command = DetachedCommand.of("wireguard", List.of(program, device));
-            programs.output(command.toArray(String[]::new));
+    private void remove() throws IOException {
+        tunnel.release();
+        proxyArp.release();
+        if (NetworkDevice.find(device).isPresent()) {
+            WireGuardDevice.delete(programs, device);
         }
-    }
-
-    private void syncRoutes(Set<String> addresses) throws IOException {
-        Set<String> led = programs.output("ip", "-4", "route", "show", "dev", device)
-                .lines()
-                .map(line -> line.split(" ", 2)[0])
-                .collect(Collectors.toCollection(TreeSet::new));
-        StringBuilder changes = new StringBuilder();
-        for (String address : addresses) {
-            if (!led.remove(address)) {
-                changes.append("route replace %s/32 dev %s\n".formatted(address, device));
-            }
-        }
-        led.forEach(old -> changes.append("route delete %s dev %s\n".formatted(old, device)));
-        programs.pipe(changes.toString(), "ip", "-batch", "-");
-    }
-
-    /** A bridge exists only while it has containers. */
-    private static void enableProxyArp(String bridge) throws IOException {
-        if (Files.exists(DEVICES.resolve(bridge))) {
-            set(SETTINGS.resolve("conf").resolve(bridge).resolve("proxy_arp"), "1");
-            set(SETTINGS.resolve("neigh").resolve(bridge).resolve("proxy_delay"), "0");
-        }
-    }
-
-    private static void set(Path setting, String value) throws IOException {
-        try {
-            if (!Files.readString(setting).strip().equals(value)) {
-                Files.writeString(setting, value);
-            }
-        } catch (NoSuchFileException e) {
-            // The bridge has just been removed.
-        } catch (IOException e) {
-            throw new IOException("Cannot set %s: %s.".formatted(setting, e), e);
+        if (isolated) {
+            isolation.delete();
+            isolated = false;
         }
     }
 }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.agent.elastic.balancer.LoadBalancerException;
 import dev.covey.agent.elastic.balancer.haproxy.HaproxyDriver;
+import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.agent.platform.hoststate.HostState;
 import dev.covey.model.disk.DurableFiles;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
@@ -45,7 +47,8 @@ final class BalancerMachine implements AutoCloseable {
     public static void main(String[] arguments) throws IOException, LoadBalancerException {
         Path directory = Path.of(arguments[0]);
         HaproxyDriver haproxy = new HaproxyDriver(directory.resolve("balancers"), System.getenv(), Clock.system());
-        FloatingAddressDriver floating = new FloatingAddressDriver(directory.resolve("floating"), System.getenv());
+        HostState host = new HostState(HostPrograms.system(), new TaskRunner("host"), Clock.system());
+        FloatingAddressDriver floating = new FloatingAddressDriver(directory.resolve("floating"), host);
         while (Files.exists(directory)) {
             BalancerItem item = BalancerItem.parseFrom(Files.readAllBytes(directory.resolve("item")));
             ItemStatus served = ItemStatus.newBuilder()

@@ -1,0 +1,138 @@
+package dev.covey.agent.guests.docker;
+
+import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.agent.platform.host.UnconfinedCommand;
+import dev.covey.runtime.process.DetachedCommand;
+import dev.covey.runtime.task.TaskRunner;
+import dev.covey.runtime.time.Clock;
+import java.io.IOException;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Podman's API service. Debian's Podman has none that runs by itself, and the one behind podman.socket logs every
+ * request. So Covey starts its own, outside the agent's session and control group, which the containers' monitors
+ * (conmon) and name server inherit. The next agent adopts it. Thread-safe.
+ */
+final class PodmanService {
+    /** For a node that lacks the program, as in a container, or that is given this socket instead of root's rights. */
+    private static final Path SYSTEM_SOCKET = Path.of("/run/podman/podman.sock");
+
+    private static final Duration STARTED_WITHIN = Duration.ofMinutes(1);
+
+    /** How long the launcher may take until the service's process exists. */
+    private static final Duration LAUNCHED_WITHIN = Duration.ofSeconds(5);
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
+    /** The service exits after an idle minute, so a killed agent does not leave it behind. */
+    private static final String IDLE_TIMEOUT_FLAG = "--time=60";
+
+    /**
+     * The settings of Podman's own podman.service. A scope would inherit the agent's private mount namespace, where
+     * /etc is read-only and whose mounts the next agent cannot see.
+     */
+    private static final List<String> OWN_UNIT = List.of(
+            "systemd-run",
+            "--quiet",
+            "--collect",
+            "--no-ask-password",
+            "--description=covey-podman",
+            "--property=" + DetachedCommand.OUTLASTS_SHUTDOWN,
+            "--property=Delegate=yes",
+            "--property=KillMode=process");
+
+    private final Path socket;
+    private final HostPrograms programs;
+    private final Clock clock;
+
+    /** Creates a handle for the service at a socket; starts nothing yet. */
+    PodmanService(Path socket, HostPrograms programs, Clock clock) {
+        this.socket = socket;
+        this.programs = programs;
+        this.clock = clock;
+    }
+
+    boolean isInstalled() {
+        return programs.find("podman").isPresent() || Files.exists(SYSTEM_SOCKET);
+    }
+
+    /** Connects, and starts the service if necessary. Podman logs a warning for each connection without a request. */
+    synchronized SocketChannel connect() throws IOException {
+        Optional<Path> program = programs.find("podman");
+        if (program.isEmpty() || (!HostPrograms.isRoot() && Files.isWritable(SYSTEM_SOCKET))) {
+            return SocketChannel.open(UnixDomainSocketAddress.of(SYSTEM_SOCKET));
+        }
+        Optional<SocketChannel> channel = tryConnect();
+        long since = clock.nanos();
+        boolean launched = false;
+        while (channel.isEmpty()) {
+            // On a busy machine, the service of an earlier attempt may still be starting.
+            boolean runs = isRunning();
+            if (!runs && !launched) {
+                launch(program.get());
+                launched = true;
+                since = clock.nanos();
+            } else if (clock.since(since).compareTo(runs ? STARTED_WITHIN : LAUNCHED_WITHIN) > 0
+                    || Thread.currentThread().isInterrupted()) {
+                throw new IOException("the Podman service does not start; see %s and the journal".formatted(log()));
+            }
+            TaskRunner.pause(POLL_INTERVAL);
+            channel = tryConnect();
+        }
+        return channel.get();
+    }
+
+    private Optional<SocketChannel> tryConnect() {
+        try {
+            return Optional.of(SocketChannel.open(UnixDomainSocketAddress.of(socket)));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    private boolean isRunning() {
+        return ProcessHandle.allProcesses()
+                .flatMap(process -> process.info().commandLine().stream())
+                .anyMatch(line -> line.endsWith(IDLE_TIMEOUT_FLAG + " unix://" + socket));
+    }
+
+    private Path log() {
+        return socket.resolveSibling("podman.log");
+    }
+
+    private void launch(Path podman) throws IOException {
+        Files.deleteIfExists(socket);
+        new ProcessBuilder(command(podman))
+                .redirectErrorStream(true)
+                .redirectOutput(log().toFile())
+                .start()
+                .getOutputStream()
+                .close();
+    }
+
+    private List<String> command(Path podman) {
+        // With INVOCATION_ID set, Podman leaves conmon in the control group of its caller.
+        List<String> service = List.of(
+                "env",
+                "-u",
+                "INVOCATION_ID",
+                podman.toString(),
+                "system",
+                "service",
+                IDLE_TIMEOUT_FLAG,
+                "unix://" + socket);
+        if (UnconfinedCommand.hasSystemd() && DetachedCommand.works(OWN_UNIT)) {
+            return Stream.concat(OWN_UNIT.stream(), service.stream()).toList();
+        }
+        // Forking takes it out of the agent's process tree, which a supervisor may end as a whole.
+        return Stream.concat(Stream.of("setsid", "-f"), DetachedCommand.of("podman", service).stream())
+                .toList();
+    }
+}

@@ -1,0 +1,85 @@
+package dev.covey.agent.guests.forwarding;
+
+import dev.covey.agent.guests.network.BridgeNames;
+import dev.covey.agent.platform.hoststate.HostState;
+import dev.covey.agent.platform.hoststate.KernelSettings;
+import dev.covey.agent.platform.hoststate.NftablesTable;
+import dev.covey.agent.platform.hoststate.ResourceKeeper;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes a worker forward its guests' packets: the kernel's setting, the address translation for outgoing connections,
+ * and a passage through each other firewall. It overrides a firewall's default policy, and none of its rules.
+ * Thread-safe; blocks.
+ */
+public final class GuestForwarding {
+    private static final Logger LOG = LoggerFactory.getLogger(GuestForwarding.class);
+
+    /** It runs after the engine's own rule, and so matters only while that is missing. */
+    private static final String MASQUERADE = """
+            chain outgoing {
+            type nat hook postrouting priority 101; policy accept;
+            iifname "cvy-*" oifname != "cvy-*" masquerade
+            }
+            """;
+
+    private final String node;
+    private final HostState host;
+    private final NftablesTable masquerade;
+    private final ResourceKeeper setting;
+    private final List<ResourceKeeper> keepers;
+
+    /** Creates the forwarding of the node with this id; changes nothing yet. */
+    public GuestForwarding(String node, HostState host) {
+        this.node = node;
+        this.host = host;
+        this.masquerade = new NftablesTable(host, BridgeNames.table(node, "nat"));
+        this.setting = host.keeper();
+        this.keepers = passages(Set.of()).stream().map(_ -> host.keeper()).toList();
+    }
+
+    private List<FirewallPassage> passages(Set<Integer> guardedPorts) {
+        String owner = BridgeNames.tunnel(node);
+        return List.of(
+                new IptablesPassage(host.programs(), owner, guardedPorts),
+                new NftablesPassage(host.programs(), owner),
+                new FirewalldPassage(host.programs()));
+    }
+
+    /**
+     * Sets everything up, and keeps it. Needs root.
+     *
+     * @param guardedPorts published ports that only load balancers can reach, so that no other firewall needs a rule
+     */
+    public synchronized void enable(Set<Integer> guardedPorts) throws IOException {
+        setting.apply(new KernelSettings(List.of(KernelSettings.Setting.ipv4("ip_forward", "1"))));
+        masquerade.apply(MASQUERADE);
+        List<FirewallPassage> kept = passages(Set.copyOf(guardedPorts));
+        for (int i = 0; i < kept.size(); i++) {
+            try {
+                keepers.get(i).apply(kept.get(i));
+            } catch (IOException e) {
+                // A guest with little network is better than none. The keeper reports the node as degraded.
+                keepers.get(i).watch(kept.get(i));
+            }
+        }
+    }
+
+    /** Removes the rules. Forwarding stays on, because other programs may rely on it by now. */
+    public synchronized void disable() {
+        setting.release();
+        keepers.forEach(ResourceKeeper::release);
+        masquerade.delete();
+        for (FirewallPassage passage : passages(Set.of())) {
+            try {
+                passage.remove();
+            } catch (IOException e) {
+                LOG.warn("cannot remove the rules for guests from another firewall: {}", e.getMessage());
+            }
+        }
+    }
+}

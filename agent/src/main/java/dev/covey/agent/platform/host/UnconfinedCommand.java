@@ -1,0 +1,70 @@
+package dev.covey.agent.platform.host;
+
+import dev.covey.runtime.process.DetachedCommand;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Runs a command as an administrator would. The node's own systemd unit cannot write to /etc and /usr, has mounts that
+ * no other process sees, and ends its children with itself. So under systemd the command gets a unit of its own. Needs
+ * root. Blocks; thread-safe.
+ */
+public final class UnconfinedCommand {
+    private static final List<String> OWN_UNIT = List.of(
+            "systemd-run",
+            "--quiet",
+            "--collect",
+            "--no-ask-password",
+            "--service-type=oneshot",
+            "--property=" + DetachedCommand.OUTLASTS_SHUTDOWN,
+            "--property=KillMode=process");
+
+    /** The output goes to a file, because a pipe to another unit needs D-Bus. */
+    private static final String SCRIPT = "unset INVOCATION_ID; umask 022; exec \"$@\" >\"$0\" 2>&1 </dev/null";
+
+    private static final int KEPT_CHARACTERS = 500;
+    private static final int TIMED_OUT = 124;
+
+    private UnconfinedCommand() {}
+
+    /** Returns whether systemd manages this machine. */
+    public static boolean hasSystemd() {
+        return Files.isDirectory(Path.of("/run/systemd/system"));
+    }
+
+    /**
+     * Runs a command to its end, or until a time limit.
+     *
+     * @throws IOException with the end of its output, if it fails
+     */
+    public static void run(Duration limit, List<String> command) throws IOException {
+        Path log = Files.createTempFile(Path.of("/run"), "covey-", ".log");
+        List<String> all = new ArrayList<>(hasSystemd() ? OWN_UNIT : List.of());
+        all.addAll(List.of("/bin/sh", "-c", SCRIPT, log.toString()));
+        all.addAll(List.of("timeout", "-k", "10", String.valueOf(limit.toSeconds())));
+        all.addAll(command);
+        try {
+            int code = new ProcessBuilder(all)
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
+                    .start()
+                    .waitFor();
+            if (code != 0) {
+                String output = KernelFiles.read(log).strip().replaceAll("\\s+", " ");
+                String end = output.substring(Math.max(0, output.length() - KEPT_CHARACTERS));
+                throw new IOException(
+                        code == TIMED_OUT || end.isEmpty() ? "It failed or did not end in time. " + end : end);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("It was interrupted.");
+        } finally {
+            Files.deleteIfExists(log);
+        }
+    }
+}

@@ -1,0 +1,46 @@
+package dev.covey.agent.platform.hoststate;
+
+import dev.covey.agent.platform.host.KernelFiles;
+import dev.covey.agent.platform.host.NftablesGeneration;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.OptionalInt;
+
+/** Numbers that show, without starting a program, that a part of the machine may have changed. Thread-safe. */
+public final class ChangeCounters {
+    private static final Duration PERIOD = Duration.ofSeconds(5);
+
+    /** A router with a full table has far more, which would be slow to read. */
+    private static final int MAX_ROUTE_BYTES = 256 << 10;
+
+    private ChangeCounters() {}
+
+    /** Changes every five seconds, for state of which the kernel counts no changes. */
+    public static long periodic(long now) {
+        return now / PERIOD.toNanos();
+    }
+
+    /** Changes with any rule of nftables or iptables. The kernel counts no changes of iptables-legacy. */
+    public static long netfilter(long now) {
+        OptionalInt generation = NftablesGeneration.read();
+        boolean counted = generation.isPresent()
+                && KernelFiles.read(Path.of("/proc/net/ip_tables_names")).isEmpty();
+        return generation.orElse(0) + (counted ? 0 : periodic(now));
+    }
+
+    /**
+     * Changes with the main IPv4 routing table, and so when an interface with a route goes down or loses its address.
+     */
+    public static long routes(long now) {
+        try (InputStream in = new FileInputStream("/proc/net/route")) {
+            byte[] table = in.readNBytes(MAX_ROUTE_BYTES);
+            return table.length < MAX_ROUTE_BYTES ? Arrays.hashCode(table) : periodic(now);
+        } catch (IOException e) {
+            return periodic(now);
+        }
+    }
+}
