@@ -455,6 +455,7 @@ export interface ConfirmOperationRequest {
 export interface ConnectNodeRequest {
   role?: string | null;
   purposes?: ("vpn" | "instances" | "balancer")[] | null;
+  installPackages?: boolean | null;
   name?: string | null;
   zone?: string | null;
   server: {
@@ -1762,6 +1763,7 @@ export interface Node {
     absence?: "agentRestart" | "agentStop" | "evacuation" | "shutdown";
   };
   slow?: string;
+  degraded?: string;
   active: boolean;
   voter: boolean;
   live: null | Metrics;
@@ -1950,6 +1952,10 @@ export interface PoolList {
   items: Pool[];
   continue?: string;
   revision: number;
+}
+
+export interface PrepareNodeRequest {
+  programs?: ("vpn" | "instances" | "balancer" | "machines" | "backups")[] | null;
 }
 
 export interface Problem {
@@ -4171,6 +4177,13 @@ export interface Paths {
     POST: {
       query: { plan?: boolean; destroyData?: boolean };
       body: MigrateInstanceRequest;
+      answer: Operation;
+    };
+  };
+  "nodes/{node}:prepare": {
+    POST: {
+      query: { plan?: boolean; destroyData?: boolean };
+      body: PrepareNodeRequest;
       answer: Operation;
     };
   };

@@ -68,6 +68,9 @@ public final class NodeCommands {
         if (state.equals("Ready") && node.has("slow")) {
             state += ", slow";
         }
+        if (node.has("degraded")) {
+            state += ", degraded";
+        }
         if (node.at("/status/lastKnown").isString()) {
             state += " (was " + CellFormatter.text(node.at("/status/lastKnown")) + ")";
         }
@@ -95,9 +98,34 @@ public final class NodeCommands {
                                     + " witness or observer.")
                     String role,
             @Option(names = "--purposes", paramLabel = "LIST", split = ",", description = PURPOSES) @Nullable
-                    List<String> purposes) {
-        ObjectNode fields = ApiRequests.body("name", name, "role", role, "purposes", purposes);
+                    List<String> purposes,
+            @Option(
+                            names = "--no-packages",
+                            description = "Do not install the distribution's packages for these purposes.")
+                    boolean noPackages) {
+        ObjectNode fields = ApiRequests.body(
+                "name", name, "role", role, "purposes", purposes, "installPackages", noPackages ? false : null);
         follow.await(globalOptions, target.send(globalOptions.client(), ApiRequests.of(ALL), fields), clock);
+    }
+
+    @Command(name = "prepare", description = "Installs the distribution's packages that a node needs for its work.")
+    void prepare(
+            @Mixin GlobalOptions globalOptions,
+            @Mixin OperationFollower follow,
+            @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node,
+            @ApiField("programs")
+                    @Option(
+                            names = "--for",
+                            paramLabel = "LIST",
+                            split = ",",
+                            description =
+                                    "Any of vpn,instances,balancer,machines,backups. Defaults to the worker's purposes.")
+                    @Nullable
+                    List<String> programs) {
+        var reply = globalOptions
+                .client()
+                .post(ApiRequests.of(ALL, node) + ":prepare", ApiRequests.body("programs", programs));
+        follow.awaitResult(globalOptions, reply.json(), clock, "Done.");
     }
 
     @Command(name = "approve", description = "Approves a pending join request.")

@@ -1,5 +1,6 @@
 package dev.covey.master.wiring;
 
+import dev.covey.master.cluster.packages.PrepareNodeEndpoint;
 import dev.covey.master.elastic.DomainEndpoints;
 import dev.covey.master.elastic.ElasticMetricsEndpoint;
 import dev.covey.master.elastic.LoadBalancerKind;
@@ -74,6 +75,7 @@ record GuestApiWiring(ApiDependencies dependencies, StoreReader reader, CommandE
         all.addAll(new VolumeEndpoints(executor, kinds, ids).endpoints());
         all.addAll(new PoolEndpoints(executor, kinds, ids).endpoints());
         all.addAll(new MigrationEndpoints(executor, ids).endpoints());
+        all.add(new PrepareNodeEndpoint(executor, ids).endpoint());
         NodeRequestBroker broker = dependencies.outside().broker();
         StoreSealer seals = dependencies.trust().seals();
         all.addAll(new ArchiveEndpoints(executor, broker, seals, ids).endpoints());

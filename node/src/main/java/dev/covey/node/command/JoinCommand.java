@@ -1,28 +1,39 @@
 package dev.covey.node.command;
 
+import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.agent.platform.packages.PackageInstaller;
+import dev.covey.agent.platform.packages.SystemPackages;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.client.ExitCode;
 import dev.covey.cli.command.GlobalOptions;
 import dev.covey.model.HostPort;
+import dev.covey.model.NodePurpose;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.ProgramSet;
+import dev.covey.model.ShellWords;
 import dev.covey.model.json.Json;
 import dev.covey.node.bootstrap.NodeJoiner;
 import dev.covey.node.bootstrap.NodePlan;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.NodeFile;
+import dev.covey.node.doctor.LocalStatus;
+import dev.covey.node.doctor.WorkerChecks;
+import dev.covey.node.health.NodeHealth;
 import dev.covey.node.program.BuildVersion;
 import dev.covey.node.witness.WitnessSlot;
 import dev.covey.pki.join.JoinString;
 import dev.covey.runtime.time.Clock;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 
 /** The {@code covey join} command. */
 @Command(name = "join", description = "Joins a cluster with a join string and runs the node.")
@@ -47,6 +58,11 @@ class JoinCommand implements Runnable {
 
     @Option(names = "--service", description = "Run as a background service.")
     boolean service;
+
+    @Option(
+            names = "--no-packages",
+            description = "With --service, do not install the distribution's packages for the worker's purposes.")
+    boolean noPackages;
 
     @Override
     public void run() {
@@ -118,10 +134,37 @@ class JoinCommand implements Runnable {
             return;
         }
         connection.output().note(NodeRunner.serve(directory, false));
+        if (node.worker() && !noPackages && HostPrograms.isRoot()) {
+            installPackages(directory, node);
+        }
         NodeRunner.ready(connection.output(), directory);
         if (!connection.output().isMachineReadable()) {
             connection.output().value(node.nodeId());
         }
+    }
+
+    /** The node works without them, so a failure is only reported. */
+    private void installPackages(DataDirectory directory, NodeFile node) {
+        HostPrograms programs = HostPrograms.system();
+        if (SystemPackages.missing(programs, ProgramSet.forPurposes(NodePurpose.ALL))
+                .isEmpty()) {
+            return;
+        }
+        try {
+            JsonNode nodes = new LocalStatus(Clock.system())
+                    .examine(directory.root(), Duration.ofSeconds(20))
+                    .nodes();
+            List<NodePurpose> purposes = WorkerChecks.purposes(nodes.path("items"), node.nodeId())
+                    .orElseThrow(() -> new IOException("No master has said which packages this worker needs."));
+            new PackageInstaller(programs, connection.output()::note).install(ProgramSet.forPurposes(purposes));
+        } catch (IOException e) {
+            connection
+                    .output()
+                    .note("%s To try again, run 'covey node prepare %s' on a master."
+                            .formatted(e.getMessage(), ShellWords.lastArgument(node.name())));
+        }
+        // This makes the agent report the new programs at once.
+        var _ = NodeHealth.ask(directory.healthSocket(), Duration.ofSeconds(20));
     }
 
     /** Waits for an additional witness, which runs in the existing witness's process. */

@@ -196,6 +196,7 @@ final class AgentComponent implements AutoCloseable {
                     .setConnections(DestinationResolver.resolve(request.getResolveNames(), context.tasks())));
             return 0;
         });
+        tasks.put(NodeRequest.TaskCase.INSTALL_PACKAGES, new PackageTask(machine.programs(), guests::wake));
         return new UpgradeOrderHandler(
                 context.directory(), context.clock(), context.tasks(), new NodeRequestHandler(tasks, context.tasks()));
     }

@@ -17,6 +17,7 @@ import dev.covey.master.cluster.fleet.RemoteClient;
 import dev.covey.master.cluster.membership.JoinCommandFormatter;
 import dev.covey.master.cluster.membership.SwapJob;
 import dev.covey.master.cluster.membership.ssh.RemoteBootstrapJob;
+import dev.covey.master.cluster.packages.PrepareNodeJob;
 import dev.covey.master.cluster.upgrade.NodeUpgradeClient;
 import dev.covey.master.cluster.upgrade.UpgradeJob;
 import dev.covey.master.elastic.ElasticWorkerJoinJob;
@@ -275,6 +276,7 @@ final class MasterComponent implements MemberComponent {
         List<OperationJob> all = new ArrayList<>(List.of(others));
         Stream.of(VolumeAction.values()).forEach(action -> all.add(new VolumeJob(action, broker, commands)));
         all.add(new PoolJob(broker, commands));
+        all.add(new PrepareNodeJob(broker));
         all.add(new CompromisedNodeJob(commands));
         var images = new ImageReceiver(broker, commands, context.images().blobs());
         all.addAll(InstanceCopyJob.all(images, keys, context.tasks()));

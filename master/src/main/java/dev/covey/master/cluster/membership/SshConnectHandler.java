@@ -36,6 +36,7 @@ public final class SshConnectHandler {
      * @param name of the node or cluster; empty for the server's host name
      * @param roles of a node, comma-separated
      * @param purposes of a node, comma-separated
+     * @param installPackages whether a worker gets the packages for its purposes; absent for yes
      */
     public record Parameters(
             String host,
@@ -45,7 +46,8 @@ public final class SshConnectHandler {
             String name,
             String zone,
             Optional<String> roles,
-            Optional<String> purposes) {}
+            Optional<String> purposes,
+            Optional<Boolean> installPackages) {}
 
     /** Starts operations that this provisioner carries out. */
     public SshConnectHandler(CommandExecutor executor, ServerProvisioner provisioner, IdGenerator ids) {
@@ -74,7 +76,8 @@ public final class SshConnectHandler {
                 name,
                 zone,
                 Optional.of(NodeInputParser.roleNames(roles)),
-                Optional.of(NodeInputParser.purposeNames(purposes)));
+                Optional.of(NodeInputParser.purposeNames(purposes)),
+                body.installPackages());
     }
 
     /** Bootstraps a cluster on the server. Its name must be unused, because it is linked here afterwards. */
@@ -89,7 +92,15 @@ public final class SshConnectHandler {
         if (executor.reader().local().named(Type.CLUSTER, name).isPresent()) {
             throw new ProblemException(new Problem.AlreadyExists(Kind.CLUSTER, name));
         }
-        return started(call, ServerProvisioner.CLUSTER_CONNECT, access, name, zone, Optional.empty(), Optional.empty());
+        return started(
+                call,
+                ServerProvisioner.CLUSTER_CONNECT,
+                access,
+                name,
+                zone,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** Returns a 409 response with the server's host key, for the caller to verify. */
@@ -112,7 +123,8 @@ public final class SshConnectHandler {
             String name,
             String zone,
             Optional<String> roles,
-            Optional<String> purposes) {
+            Optional<String> purposes,
+            Optional<Boolean> installPackages) {
         if (access.hostKey().isEmpty()) {
             return unconfirmed(access);
         }
@@ -128,7 +140,8 @@ public final class SshConnectHandler {
                 name,
                 zone,
                 roles,
-                purposes);
+                purposes,
+                installPackages);
         String subject = access.user() + "@" + access.host();
         return executor.accept(call, new StartOperation(id, type, subject, parameters));
     }
@@ -138,6 +151,7 @@ public final class SshConnectHandler {
      *
      * @param role worker (the default), master, master,worker, witness or observer.
      * @param purposes What it may be given as a worker. Default: all.
+     * @param installPackages Whether to install the distribution's packages for these purposes. Default: true.
      * @param name Default: the server's host name.
      * @param zone Its failure domain.
      * @param server How to log in to it.
@@ -145,6 +159,7 @@ public final class SshConnectHandler {
     record ConnectNodeRequest(
             Optional<String> role,
             Optional<List<NodePurpose>> purposes,
+            Optional<Boolean> installPackages,
             Optional<String> name,
             Optional<String> zone,
             NodeInputParser.SshServerRequest server) {}

@@ -97,6 +97,7 @@ public final class ConnectJob implements OperationJob {
                 given.host(),
                 given.name(),
                 given.zone(),
+                given.installPackages().orElse(true),
                 dependencies.masters().get(),
                 () -> {
                     invited.set(dependencies

@@ -1,5 +1,6 @@
 package dev.covey.master.cluster.membership.ssh;
 
+import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.model.HostLiterals;
 import dev.covey.model.HostPort;
 import dev.covey.model.Problem;
@@ -15,6 +16,7 @@ import java.util.function.Supplier;
  * @param host the address that SSH uses; the node's public address unless it is private
  * @param name empty for the server's host name
  * @param zone empty for none
+ * @param installPackages whether a worker gets the packages for its purposes
  * @param masters the server must reach at least one of these
  * @param joinString creates a one-time join string for the node's roles
  * @param ready whether the node with this id is Ready
@@ -24,6 +26,7 @@ record RemoteJoin(
         String host,
         String name,
         String zone,
+        boolean installPackages,
         List<HostPort> masters,
         Supplier<String> joinString,
         Predicate<String> ready,
@@ -32,7 +35,10 @@ record RemoteJoin(
         implements PostInstallAction {
 
     private static final Duration SHORT = Duration.ofSeconds(30);
-    private static final Duration LONG = Duration.ofMinutes(5);
+
+    /** Includes the installation of packages. */
+    private static final Duration LONG = Duration.ofMinutes(20);
+
     private static final int READY_TRIES = 240;
 
     RemoteJoin {
@@ -76,8 +82,21 @@ record RemoteJoin(
         if (!zone.isEmpty()) {
             command.append(" --zone=").append(RootShell.quote(zone));
         }
-        String output = root.runChecked("join the cluster", command.toString(), joinString.get() + "\n", LONG);
-        String node = RootShell.last(output);
+        if (!installPackages) {
+            command.append(" --no-packages");
+        }
+        SshSession.Result result = root.run(command.toString(), joinString.get() + "\n", LONG);
+        if (!result.ok()) {
+            throw failed("install_failed", "Cannot join the cluster: " + result.errorLine());
+        }
+        // A worker that lacks packages has joined all the same, and its log must say so.
+        result.error()
+                .lines()
+                .filter(line -> line.contains("packages"))
+                .limit(5)
+                .map(ObservedNode::cut)
+                .forEach(progress::log);
+        String node = RootShell.last(result.output());
         progress.ended(InstallStage.JOIN, "it is node " + node);
         return node;
     }

@@ -1,0 +1,137 @@
+package dev.covey.agent.platform.packages;
+
+import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.agent.platform.host.UnconfinedCommand;
+import dev.covey.model.ProgramSet;
+import dev.covey.runtime.task.TaskRunner;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Installs the distribution's packages with apt or dnf, from the sources that the machine has. It names only packages
+ * that {@link SystemPackages} lists, so a master cannot choose what is installed. Blocks for up to a quarter of an
+ * hour.
+ *
+ * @param log receives a sentence about each step
+ */
+public record PackageInstaller(HostPrograms programs, Consumer<String> log) {
+    private static final Duration UPDATE_TIMEOUT = Duration.ofMinutes(3);
+    private static final Duration INSTALL_TIMEOUT = Duration.ofMinutes(12);
+    private static final Duration LOCK_PAUSE = Duration.ofSeconds(3);
+    private static final int LOCK_ATTEMPTS = 40;
+
+    /**
+     * Asks nothing and removes nothing. It waits for the automatic upgrades of a new server. needrestart would restart
+     * services that have nothing to do with Covey.
+     */
+    private static final String APT = "env LC_ALL=C DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 apt-get -q -y"
+            + " -o DPkg::Lock::Timeout=300 -o Dpkg::Options::=--force-confold";
+
+    /** Debian starts these programs as services. Covey starts its own processes of them. */
+    private static final Set<String> UNUSED_SERVICES = Set.of("haproxy", "keepalived");
+
+    /**
+     * Installs what is missing for these sets.
+     *
+     * @throws IOException with a message for users
+     */
+    public void install(Collection<ProgramSet> sets) throws IOException {
+        List<SystemPackages.Requirement> missing = SystemPackages.missing(programs, sets);
+        if (missing.isEmpty()) {
+            log.accept("No program is missing.");
+            return;
+        }
+        boolean apt = programs.find("apt-get").isPresent();
+        if (!HostPrograms.isRoot() || (!apt && programs.find("dnf").isEmpty())) {
+            throw new IOException("Covey installs packages only as root, with apt or dnf. Install these programs: %s."
+                    .formatted(SystemPackages.names(missing)));
+        }
+        List<String> groups =
+                missing.stream().map(each -> apt ? each.apt() : each.dnf()).toList();
+        log.accept("Installing the packages %s.".formatted(String.join(" ", groups)));
+        if (apt) {
+            updateLists();
+        }
+        try {
+            installAll(apt ? APT + " install --no-install-recommends --no-remove " : "dnf -q -y install ", groups);
+        } finally {
+            missing.stream()
+                    .map(SystemPackages.Requirement::program)
+                    .filter(program -> UNUSED_SERVICES.contains(program)
+                            && programs.find(program).isPresent())
+                    .forEach(this::disable);
+        }
+        List<SystemPackages.Requirement> left = SystemPackages.missing(programs, sets);
+        if (!left.isEmpty()) {
+            throw new IOException("The packages are installed, but these programs are still missing: %s."
+                    .formatted(SystemPackages.names(left)));
+        }
+        log.accept("The packages are installed.");
+    }
+
+    /** A package that this distribution lacks fails the whole command, and must not keep the others away. */
+    private static void installAll(String command, List<String> groups) throws IOException {
+        try {
+            run(INSTALL_TIMEOUT, command + String.join(" ", groups));
+        } catch (IOException e) {
+            String why = String.valueOf(e.getMessage());
+            List<String> failed = new ArrayList<>(groups);
+            if (why.contains("Unable to locate")
+                    || why.contains("no installation candidate")
+                    || why.contains("No match")) {
+                failed.removeIf(group -> succeeds(command + group));
+            }
+            throw new IOException(
+                    "Cannot install the packages %s: %s"
+                            .formatted(String.join(" ", failed), why.replaceFirst("^.*? (E|Error): ", "")),
+                    e);
+        }
+    }
+
+    private static boolean succeeds(String command) {
+        try {
+            run(INSTALL_TIMEOUT, command);
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /**
+     * One broken source makes the update fail, while the packages may come from another. apt does not wait for the lock
+     * of its lists, which a new server's own update holds.
+     */
+    private void updateLists() {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                run(UPDATE_TIMEOUT, APT + " update");
+                return;
+            } catch (IOException e) {
+                if (attempt == LOCK_ATTEMPTS || !String.valueOf(e.getMessage()).contains("Could not get lock")) {
+                    log.accept("'apt-get update' failed, so the old lists are used: " + e.getMessage());
+                    return;
+                }
+            }
+            TaskRunner.pause(LOCK_PAUSE);
+        }
+    }
+
+    private void disable(String service) {
+        try {
+            if (UnconfinedCommand.hasSystemd()) {
+                run(UPDATE_TIMEOUT, "systemctl disable --now --quiet " + service);
+            }
+        } catch (IOException e) {
+            log.accept("The unused service %s could not be disabled.".formatted(service));
+        }
+    }
+
+    private static void run(Duration limit, String command) throws IOException {
+        UnconfinedCommand.run(limit, List.of(command.split(" ", -1)));
+    }
+}

@@ -1,0 +1,81 @@
+package dev.covey.agent.platform.packages;
+
+import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.model.ProgramSet;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Lists what a machine lacks for some work. It looks for programs, so it does not matter how they were installed. */
+public final class SystemPackages {
+    /**
+     * A program, and the packages that provide it together with what it needs but only recommends.
+     *
+     * @param apt on Debian and Ubuntu
+     * @param dnf on the Red Hat family
+     */
+    public record Requirement(String program, String apt, String dnf) {
+        Requirement(String program, String packages) {
+            this(program, packages, packages);
+        }
+    }
+
+    private static final Requirement NFT = new Requirement("nft", "nftables");
+    private static final Requirement IP = new Requirement("ip", "iproute2", "iproute");
+    private static final Requirement WG = new Requirement("wg", "wireguard-tools");
+    private static final Requirement WG_GO = new Requirement("wireguard-go", "wireguard-go", "kernel-modules");
+    private static final Requirement PODMAN =
+            new Requirement("podman", "podman netavark aardvark-dns iptables", "podman");
+
+    private SystemPackages() {}
+
+    private static List<Requirement> of(ProgramSet set) {
+        return switch (set) {
+            case VPN -> List.of(NFT);
+            case INSTANCES -> List.of(NFT, IP, PODMAN, WG, WG_GO, new Requirement("mkfs.xfs", "xfsprogs"));
+            case BALANCER ->
+                List.of(NFT, new Requirement("haproxy", "haproxy"), new Requirement("keepalived", "keepalived"));
+            case MACHINES ->
+                List.of(
+                        NFT,
+                        IP,
+                        new Requirement("qemu-system-x86_64", "qemu-system-x86 ovmf", "qemu-system-x86 edk2-ovmf"),
+                        new Requirement("qemu-img", "qemu-utils", "qemu-img"),
+                        new Requirement("genisoimage", "genisoimage"),
+                        new Requirement("dnsmasq", "dnsmasq-base", "dnsmasq"));
+            case BACKUPS -> List.of(new Requirement("restic", "restic"));
+        };
+    }
+
+    /** Returns what is missing for these sets, each once. */
+    public static List<Requirement> missing(HostPrograms programs, Collection<ProgramSet> sets) {
+        return sets.stream()
+                .flatMap(set -> of(set).stream())
+                .distinct()
+                .filter(each -> !isMet(programs, each))
+                .toList();
+    }
+
+    /** Returns the names of missing programs, separated by commas. */
+    public static String names(List<Requirement> missing) {
+        return missing.stream().map(Requirement::program).collect(Collectors.joining(", "));
+    }
+
+    /** Returns whether this machine can make the tunnels of private networks. */
+    public static boolean canTunnel(HostPrograms programs) {
+        return Stream.of(NFT, IP, WG, WG_GO).allMatch(each -> isMet(programs, each));
+    }
+
+    private static boolean isMet(HostPrograms programs, Requirement requirement) {
+        return programs.find(requirement.program()).isPresent()
+                || (requirement.equals(PODMAN) && Files.exists(Path.of("/run/docker.sock")))
+                || (requirement.equals(WG_GO) && kernelHasWireGuard(programs));
+    }
+
+    private static boolean kernelHasWireGuard(HostPrograms programs) {
+        return Files.exists(Path.of("/sys/module/wireguard")) || programs.tryRun("modprobe", "-n", "-q", "wireguard");
+    }
+}
