@@ -12,11 +12,14 @@ import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.doctor.CheckResult;
 import dev.covey.node.doctor.CheckResult.Verdict;
 import dev.covey.node.doctor.DoctorChecks;
+import dev.covey.runtime.task.ShutdownHook;
 import dev.covey.runtime.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -33,10 +36,13 @@ final class DoctorCommand implements Runnable {
     @Mixin
     StatusOptions options = new StatusOptions();
 
+    @Option(names = "--quick", description = "Do not start containers to try them.")
+    boolean quick;
+
     @Override
     public void run() {
         DataDirectory directory = new DataDirectory(connection.dataDirectory());
-        List<CheckResult> findings = new DoctorChecks(directory, Clock.system(), options.timeout()).examine();
+        List<CheckResult> findings = examine(directory);
         ObjectNode answer = Json.object();
         ArrayNode items = answer.putArray("items");
         for (CheckResult result : findings) {
@@ -57,6 +63,20 @@ final class DoctorCommand implements Runnable {
         long bad = findings.stream().filter(f -> f.verdict() == Verdict.BAD).count();
         if (bad > 0) {
             throw new CliException(ExitCode.FAILED, bad + " of these must be fixed.");
+        }
+    }
+
+    private List<CheckResult> examine(DataDirectory directory) {
+        DoctorChecks checks = new DoctorChecks(directory, Clock.system(), options.timeout());
+        if (quick) {
+            return checks.examine();
+        }
+        // After Ctrl-C, the trial still removes its containers and rules.
+        ShutdownHook exit = new ShutdownHook(Duration.ofSeconds(20));
+        try {
+            return checks.examine(true);
+        } finally {
+            exit.done();
         }
     }
 

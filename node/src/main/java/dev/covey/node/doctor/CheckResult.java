@@ -38,6 +38,9 @@ public record CheckResult(String check, Verdict verdict, String found, String re
     }
 
     static CheckResult of(String check, HostAlert alert) {
+        if (alert.cause() == HostAlert.Cause.DEGRADED) {
+            return bad(check, "differs, and cannot be repaired", alert.text());
+        }
         Verdict verdict = alert.cause() == HostAlert.Cause.DISK_FULL ? Verdict.BAD : Verdict.WARN;
         return new CheckResult(check, verdict, alert.text(), alert.remedy());
     }

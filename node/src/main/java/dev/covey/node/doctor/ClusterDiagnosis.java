@@ -130,7 +130,7 @@ final class ClusterDiagnosis {
 
     /** Nobody updates the stored state of a node without quorum. */
     private static void forgetState(ObjectNode node) {
-        node.remove("slow");
+        node.remove(List.of("slow", "degraded"));
         ObjectNode status = node.putNull("live").withObjectProperty("status");
         if (status.has("state")) {
             status.set("lastKnown", status.path("state"));

@@ -2,15 +2,20 @@ package dev.covey.node.doctor;
 
 import static java.time.temporal.ChronoUnit.SECONDS;
 
+import dev.covey.agent.guests.docker.DockerEngine;
+import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.model.Epoch;
 import dev.covey.model.HostAlert;
+import dev.covey.model.NodePurpose;
 import dev.covey.node.contact.EpochClient;
 import dev.covey.node.contact.KnownMasters;
 import dev.covey.node.directory.DataDirectory;
 import dev.covey.node.directory.NodeFile;
 import dev.covey.node.health.NodeHealth;
 import dev.covey.node.program.XrayLocator;
+import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
+import java.nio.file.Files;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,8 +27,8 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Runs the checks of {@code covey doctor}: the status diagnosis plus clock, certificate and VPN core checks. Blocks;
- * not thread-safe.
+ * Runs the checks of {@code covey doctor}: the status diagnosis plus checks of the clock, the certificate and what a
+ * worker needs. Blocks; not thread-safe.
  */
 public final class DoctorChecks {
 
@@ -38,8 +43,15 @@ public final class DoctorChecks {
         this.timeout = timeout;
     }
 
-    /** Runs all checks and returns their findings. */
+    /** Runs the checks that change nothing on this machine, and returns their findings. */
     public List<CheckResult> examine() {
+        return examine(false);
+    }
+
+    /**
+     * Like {@link #examine()}. With {@code trial}, a worker for instances also tries containers, which takes seconds.
+     */
+    public List<CheckResult> examine(boolean trial) {
         Optional<NodeFile> node = directory.node();
         if (directory.isRetired()) {
             return List.of(CheckResult.bad(
@@ -68,6 +80,22 @@ public final class DoctorChecks {
         findings.add(certificate());
         if (node.get().worker()) {
             findings.add(core());
+            findings.addAll(worker(node.get(), seen, trial));
+        }
+        return findings;
+    }
+
+    /** Without a master's answer the purposes are unknown, and only a worker that has had containers tries them. */
+    private List<CheckResult> worker(NodeFile node, ClusterObservation seen, boolean trial) {
+        Optional<List<NodePurpose>> purposes = WorkerChecks.purposes(seen.best().at("/nodes/items"), node.nodeId());
+        List<CheckResult> findings =
+                new ArrayList<>(new WorkerChecks(node, HostPrograms.system(), clock).findings(purposes));
+        boolean forInstances = purposes.map(known -> known.contains(NodePurpose.INSTANCES))
+                .orElseGet(() -> Files.exists(directory.guests().resolve(DockerEngine.ENGINE_RECORD)));
+        if (trial && forInstances && HostPrograms.isRoot()) {
+            try (TaskRunner tasks = new TaskRunner("doctor")) {
+                new ContainerTrial(directory, node, tasks, clock).run().ifPresent(findings::add);
+            }
         }
         return findings;
     }
@@ -117,7 +145,8 @@ public final class DoctorChecks {
         return List.of(
                 alert(health, HostAlert.Cause.MACHINE_PAUSED, "pauses", "none reported"),
                 alert(health, HostAlert.Cause.CPU_STARVED, "processor", "enough time"),
-                alert(health, HostAlert.Cause.DISK_SLOW, "disk sync", "fast enough"));
+                alert(health, HostAlert.Cause.DISK_SLOW, "disk sync", "fast enough"),
+                alert(health, HostAlert.Cause.DEGRADED, "host state", "rules, routes and limits are in place"));
     }
 
     private static CheckResult alert(NodeHealth health, HostAlert.Cause cause, String check, String otherwise) {
