@@ -61,6 +61,7 @@ const BalancerSettings = lazy(() => import("~/forms/BalancerSettings"));
 const AddDomain = lazy(() => import("~/forms/AddDomain"));
 const EditInbound = lazy(() => import("~/forms/EditInbound"));
 const EditNode = lazy(() => import("~/forms/EditNode"));
+const PrepareNode = lazy(() => import("~/forms/PrepareNode"));
 const AddFallback = lazy(() => import("~/forms/AddFallback"));
 const EditRoute = lazy(() => import("~/forms/EditRoute"));
 const EditUser = lazy(() => import("~/forms/EditUser"));
@@ -111,6 +112,7 @@ const ABOUT: Record<string, KindName> = {
   "user-devices": "users",
   "revoke-user": "users",
   "edit-node": "nodes",
+  "prepare-node": "nodes",
   "delete-node": "nodes",
   "make-master": "nodes",
   "make-worker": "nodes",
@@ -143,6 +145,8 @@ function About(props: { open: OpenDialog; onClose(): void }) {
       return <RevokeUser item={item as Kinds["users"]} onClose={onClose} />;
     case "edit-node":
       return <EditNode item={item as Kinds["nodes"]} onClose={onClose} />;
+    case "prepare-node":
+      return <PrepareNode item={item as Kinds["nodes"]} onClose={onClose} />;
     case "make-master":
       return <MakeMaster item={item as Kinds["nodes"]} onClose={onClose} />;
     case "make-worker":

@@ -53,6 +53,7 @@ export type DialogKind =
   | "traffic"
   | "revoke-user"
   | "edit-node"
+  | "prepare-node"
   | "delete-node"
   | "make-master"
   | "make-worker"

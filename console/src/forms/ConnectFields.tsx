@@ -1,4 +1,5 @@
 import type { ApiProblem } from "~/api/problem";
+import { Check } from "~/ui/CheckList";
 import { FieldRow, TextArea, TextField } from "~/ui/Field";
 import { SelectField } from "~/ui/SelectField";
 import { Segments } from "~/ui/Segments";
@@ -11,6 +12,7 @@ export interface ConnectValues {
   name: string;
   role: RoleChoice;
   purposes: Purposes;
+  installPackages: boolean;
   zone: string;
   host: string;
   port: string;
@@ -66,6 +68,13 @@ export function ConnectFields(props: {
       )}
       {cluster || values.role !== "worker" ? null : (
         <PurposeField value={values.purposes} onChange={set("purposes")} />
+      )}
+      {cluster || !values.role.includes("worker") ? null : (
+        <Check
+          label="Install the distribution's packages for the worker's purposes"
+          checked={values.installPackages}
+          onChange={set("installPackages")}
+        />
       )}
       <FieldRow>
         <TextField

@@ -56,6 +56,7 @@ export function Connect(props: { purpose: Purpose; onClose(): void }) {
     name: "",
     role: "worker",
     purposes: ALL_PURPOSES,
+    installPackages: true,
     zone: "",
     host: "",
     port: "22",
@@ -129,6 +130,7 @@ function requestOf(
     name: name.trim() || undefined,
     ...(cluster ? {} : { role }),
     ...(cluster || role !== "worker" ? {} : { purposes: fields.purposes }),
+    ...(cluster || fields.installPackages ? {} : { installPackages: false }),
     zone: zone.trim(),
     server: {
       host: host.trim(),

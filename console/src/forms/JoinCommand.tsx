@@ -1,8 +1,10 @@
 import { CircleCheck } from "lucide-react";
+import { useState } from "react";
 import { Link } from "react-router";
 import type { JoinString, NewJoinString, Node } from "~/api/types/cluster";
 import { useItem, useItems } from "~/live/hooks";
 import { Button } from "~/ui/Button";
+import { Check } from "~/ui/CheckList";
 import { CopyLine } from "~/ui/Copy";
 import { Dialog, DialogBody, DialogFooter } from "~/ui/Dialog";
 import { FieldStack } from "~/ui/Field";
@@ -18,6 +20,7 @@ import { type Asked, askedWith, joinedWith, rolesOf, waiting } from "./joining";
 /** Shows the join command, the machines that wait for approval, and the nodes that have joined. */
 export function JoinCommand(props: { made: NewJoinString; onClose(): void }) {
   const { made } = props;
+  const [packages, setPackages] = useState(true);
   const now = useNow();
   const nodes = useItems("nodes").items;
   const string = useItem("join-strings", made.id);
@@ -32,7 +35,18 @@ export function JoinCommand(props: { made: NewJoinString; onClose(): void }) {
     >
       <DialogBody>
         <FieldStack>
-          <CopyLine name="Copy command" text={made.command} wrap />
+          <CopyLine
+            name="Copy command"
+            text={packages ? made.command : `${made.command} --no-packages`}
+            wrap
+          />
+          {made.roles.includes("worker") ? (
+            <Check
+              label="Install the distribution's packages for the worker's purposes"
+              checked={packages}
+              onChange={setPackages}
+            />
+          ) : null}
           {string === undefined ? (
             <Notice tone="warn">This command is revoked: no machine can join with it.</Notice>
           ) : (

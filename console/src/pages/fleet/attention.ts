@@ -167,7 +167,7 @@ function nodeConcerns(node: Node): Concern[] {
   const warnings = nodeWarnings(node).map((text, i): Concern => ({
     id: `${node.id}/${i}`,
     kind: "node",
-    tone: "warn",
+    tone: text === node.degraded ? "bad" : "warn",
     title: node.name,
     text,
     to,

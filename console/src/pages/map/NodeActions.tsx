@@ -1,4 +1,13 @@
-import { CirclePause, CirclePlay, Crown, Minus, Pencil, Plus, Trash2 } from "lucide-react";
+import {
+  CirclePause,
+  CirclePlay,
+  Crown,
+  Minus,
+  PackagePlus,
+  Pencil,
+  Plus,
+  Trash2,
+} from "lucide-react";
 import { useCallback } from "react";
 import { call } from "~/api/client";
 import { apiPath } from "~/api/paths";
@@ -92,6 +101,16 @@ export function NodeActions(props: { node: Node }) {
         >
           Edit…
         </Button>
+        {node.roles.includes("worker") ? (
+          <Button
+            icon={<PackagePlus size={15} />}
+            className={styles["wide"]}
+            reason={reason}
+            onClick={() => show("prepare-node", node.id)}
+          >
+            Install packages…
+          </Button>
+        ) : null}
         <Button
           icon={<Crown size={15} />}
           className={styles["wide"]}

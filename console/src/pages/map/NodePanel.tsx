@@ -67,7 +67,7 @@ function Warnings(props: { node: Node }) {
         </Notice>
       ) : null}
       {warnings.map((warning) => (
-        <Notice key={warning} tone="warn">
+        <Notice key={warning} tone={warning === props.node.degraded ? "bad" : "warn"}>
           {warning}
         </Notice>
       ))}

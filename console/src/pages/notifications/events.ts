@@ -9,6 +9,7 @@ const ENDS_WITH_ITS_CAUSE: ReadonlySet<string> = new Set([
   "cluster_state",
   "cluster_warning",
   "core_restarted",
+  "degraded",
   "disk_full",
   "disk_low",
   "dns_name",

@@ -23,6 +23,9 @@ export function operationTitle(
   if (type === CLUSTER_CONNECT) {
     return `Create cluster ${parameters["name"] ?? subject}`;
   }
+  if (type === "node-prepare") {
+    return `Install packages on ${subject}`;
+  }
   if (type === MIGRATION) {
     return `Migrate ${subject}`;
   }

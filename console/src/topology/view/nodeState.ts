@@ -11,6 +11,9 @@ export function nodeState(node: Node, stale: boolean): { word: string; tone: Ton
   if (node.status.state !== "Ready") {
     return { word: node.status.state, tone: node.status.state === "Lost" ? "bad" : "busy" };
   }
+  if (node.degraded !== undefined) {
+    return { word: "Degraded", tone: "bad" };
+  }
   if (node.availability !== "active") {
     return { word: node.availability, tone: "warn" };
   }
