@@ -138,14 +138,19 @@ export_cloud_init() {
 
 # Builds the images that the chosen tests boot, and tells the tests where they are.
 export_guest_images() {
-    local extra=()
-    grep -qE '(ChaosTest|Guest|VirtualMachine|Migration|Qemu)[^. ]*$' <<<"$classes" || return 0
+    local images=()
+    ! grep -qE '(ChaosTest|Guest|VirtualMachine|Migration|Qemu)[^. ]*$' <<<"$classes" ||
+        images+=(tiny)
+    [[ $classes != *.DebianGuestTest* ]] || images+=(debian)
+    ! grep -qE '\.(SharedHost|DebianPackage|Debian13)Test$' <<<"$classes" || images+=(debian13)
+    ! grep -qwFf <(journeys) <<<"$classes" || images+=(debian13)
+    [[ $classes != *.Debian13Test* ]] || images+=(debian13-vm)
+    [ ${#images[@]} != 0 ] || return 0
     if ! { is_root && grep -qsx ID=debian /etc/os-release && [ "$(machine)" = amd64 ]; }; then
-        say "Tests that boot a guest are skipped: its image needs root on Debian for amd64."
+        say "Tests that need a guest or Debian 13 are skipped: they need root on Debian for amd64."
         return 0
     fi
-    [[ $classes != *.DebianGuestTest* ]] || extra=(debian)
-    COVEY_GUEST_IMAGES=$(tools/test/guest/build "${extra[@]}") ||
+    COVEY_GUEST_IMAGES=$(tools/test/guest/build "${images[@]}") ||
         die "tools/test/guest/build failed to build the guest images."
     export COVEY_GUEST_IMAGES
 }

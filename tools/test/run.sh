@@ -8,8 +8,8 @@ all_layers=(static unit conformance scenarios store acceptance console)
 shellcheck_all=(shellcheck -a -x covey dev .ci/run tools/{gates,site}
     "$root"/node/src/main/package/bin/*
     node/src/main/resources/dev/covey/node/{bundle/install,upgrade/unpack}.sh
-    tools/package/{try-package,debian/postinst,debian/prerm}
-    e2e/src/test/resources/dev/covey/e2e/acceptance/block-storage.sh
+    tools/package/{try-package,debian/postinst,debian/prerm,debian/postrm}
+    e2e/src/test/resources/dev/covey/e2e/acceptance/{block-storage,table-data}.sh
     tools/test/{storage-guest,guest/build} "$root"/tools/test/guest/tiny/*.sh)
 
 # Maven's arguments to compile the program and its tests and to write down their class paths.
@@ -27,7 +27,7 @@ job_slots() {
 
 # junit_job JOB MODULE CLASS...
 junit_job() {
-    local job=$1 module=$2 share=() compiler=() jit=$root/node/src/main/package/share/jit
+    local job=$1 module=$2 share=() compiler=() system=() jit=$root/node/src/main/package/share/jit
     shift 2
     # Their five and more members need most of a core just to poll each other, so their sessions
     # get the weight of two and a half jobs.
@@ -36,11 +36,14 @@ junit_job() {
     # These spend much of their time on handshakes, signatures and password hashes.
     [[ $job != @(unit/@(agent|cli|master|node|pki|wire)|*/store) ]] ||
         compiler=("@$jit.options" "-XX:CompilerDirectivesFile=$jit.json")
+    # The journeys run on what users install today. The other tests keep this machine's programs.
+    [ ! -e "${COVEY_GUEST_IMAGES:-}/debian13.ext4" ] || ! journeys | grep -qx "${job#*/}" ||
+        system=(-Dcovey.system=debian13)
     # Thousands of random stories run long enough to gain from the optimizing compiler.
     [[ $job != scenarios/* || $long = no ]] || compiler=(-XX:TieredStopAtLevel=4)
     run_tests "$job" "$module" "${share[@]}" \
         "$JAVA_HOME/bin/java" "@$root/tools/test/jvm.options" "${compiler[@]}" -ea \
-        -Dcovey.root="$root" -Dcovey.etcd="$etcd" "${properties[@]}" \
+        -Dcovey.root="$root" -Dcovey.etcd="$etcd" "${system[@]}" "${properties[@]}" \
         -cp "$root/$module/target/test-classes:$root/$module/target/classes:$(
             cat "$module/target/test.classpath"
         )" org.junit.platform.console.ConsoleLauncher execute --disable-banner \

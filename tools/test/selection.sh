@@ -28,6 +28,11 @@ test_classes() {
     }'
 }
 
+# Prints the simple names of the classes with the tag "journey".
+journeys() {
+    grep -rl '^@Tag("journey")' e2e/src/test/java | xargs basename -s .java
+}
+
 # only NAME...: keeps the lines of test_classes that have one of the names as layer, job or class.
 only() {
     awk -v names=" $* " 'function named(word) { return index(names, " " word " ") }

@@ -78,7 +78,7 @@ final class AddressesTest {
         move(one, "10.77.0.41");
         move(two, "10.77.0.42");
         move(three, "10.77.0.43");
-        until("the doctor explains", () -> machines.tried(two, "doctor").contains("It needs no quorum"));
+        until("the doctor explains", () -> machines.tried(two, "doctor --quick").contains("It needs no quorum"));
         for (String change : List.of("one --link0 10.77.0.41", "two --link0 10.77.0.42", "three --link0 10.77.0.43")) {
             until("it is recorded", () -> two.exitOf(BOUND, machines.command("node readdress " + change)) == 0);
         }
@@ -146,7 +146,7 @@ final class AddressesTest {
 
         first.signal("KILL");
         until("the others go on", () -> machines.writes(two, "a") && machines.writes(three, "b"));
-        until("the worker follows", () -> machines.tried(work, "doctor").contains("reports to 't"));
+        until("the worker follows", () -> machines.tried(work, "doctor --quick").contains("reports to 't"));
 
         work.run("nft delete table inet shut");
         machines.covey(two, "master add three-2");
@@ -172,7 +172,7 @@ final class AddressesTest {
         assertThat(commandOf(machines.covey(one, "join-info -o json"))).doesNotContain("127.0.0.1");
         assertThat(connect(machines, one, work, work.address())).contains("2001:db8:77::3");
         List.of(one, two, work).forEach(host -> awaitHealthy(machines, host));
-        assertThat(machines.tried(two, "doctor")).contains("10.77.0.2 and 2001:db8:77::2");
+        assertThat(machines.tried(two, "doctor --quick")).contains("10.77.0.2 and 2001:db8:77::2");
     }
 
     private static void offline(TestMachines machines) {
@@ -182,7 +182,7 @@ final class AddressesTest {
         RunningProcess offline = run(machines, laptop, "up");
         until("it is set up", () -> offline.output().contains("Ports to open"));
         assertThat(offline.output()).contains("so the node uses 127.0.0.1");
-        assertThat(machines.tried(laptop, "doctor")).containsPattern("address +warn +127.0.0.1 is loopback");
+        assertThat(machines.tried(laptop, "doctor --quick")).containsPattern("address +warn +127.0.0.1 is loopback");
 
         // The only master gets an address while it is stopped.
         stop(laptop, offline);
@@ -223,7 +223,7 @@ final class AddressesTest {
         Awaitility.await(host.name() + "'s doctor finds no fault with the network")
                 .atMost(BOUND)
                 .pollInterval(Duration.ofSeconds(2))
-                .untilAsserted(() -> assertThat(machines.tried(host, "doctor"))
+                .untilAsserted(() -> assertThat(machines.tried(host, "doctor --quick"))
                         .containsPattern("agent +ok")
                         .containsPattern("address +ok")
                         .doesNotContainPattern("(?m)^(master \\S+|network|quorum)" + " +(warn|bad|FAIL)"));

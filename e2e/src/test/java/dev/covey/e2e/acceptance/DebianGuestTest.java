@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.covey.e2e.lab.LabHost;
+import dev.covey.e2e.lab.TestImages;
 import dev.covey.node.fixtures.ShellRunner;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,7 +24,7 @@ final class DebianGuestTest {
 
     @Test
     void debianIsConfiguredByCloudInitMovesAndShutsDown() {
-        String image = GuestLab.image("debian.qcow2");
+        String image = TestImages.path("debian.qcow2");
         TestMachines.play(machines -> {
             GuestLab lab = new GuestLab(machines, true);
             LabHost other = lab.workers("other").getFirst();
@@ -44,7 +45,7 @@ final class DebianGuestTest {
         String command = "image import debian-12 http://127.0.0.1:8000/debian.qcow2";
         assertThat(lab.refused(command)).contains("requires --checksum");
         assertThat(lab.refused("image import wrong %s --checksum sha256:%s"
-                        .formatted(GuestLab.image("tiny.iso"), "0".repeat(64))))
+                        .formatted(TestImages.path("tiny.iso"), "0".repeat(64))))
                 .contains("Nothing was imported");
         String sum = lab.master.run(COMMAND, "sha512sum <" + image).substring(0, 128);
         assertThat(lab.covey(command + " --checksum sha512:" + sum)).contains("Imported image debian-12");

@@ -4,6 +4,7 @@ import static dev.covey.e2e.acceptance.VpnTestCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.e2e.lab.LabHost;
+import dev.covey.e2e.lab.OtherProgram;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,18 +18,14 @@ final class DockerTest {
 
     @Test
     void instancesRunOnDocker() {
-        String engine = TestMachines.program("dockerd", "COVEY_DOCKERD");
-        TestMachines.play(machines -> runScenario(machines, machines.host("one", 1), engine));
+        String _ = TestMachines.program("dockerd", "COVEY_DOCKERD");
+        TestMachines.play(machines -> runScenario(machines, machines.host("one", 1)));
     }
 
-    private static void runScenario(TestMachines machines, LabHost one, String engine) {
+    private static void runScenario(TestMachines machines, LabHost one) {
         PodmanSetup.prepare(one);
-        one.start(
-                "docker",
-                engine
-                        + " --storage-driver vfs --exec-opt native.cgroupdriver=cgroupfs"
-                        + " --default-ulimit nofile=4096:4096 --default-ulimit nproc=4096:4096");
-        until("Docker listens", () -> one.exitOf(SHORT, "test -S /run/docker.sock") == 0);
+        one.run("rm -f /usr/bin/podman");
+        OtherProgram.DOCKER.start(one);
         TestMachines.ready(one, machines.start(one, "first", "create lab"));
         PodmanSetup.image(one, "/root/web.tar");
         machines.covey(one, "image import web /root/web.tar");

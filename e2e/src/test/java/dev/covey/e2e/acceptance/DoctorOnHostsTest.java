@@ -56,7 +56,7 @@ final class DoctorOnHostsTest {
                     copy.path("/var/lib").toString());
             RunningProcess process = machines.start(copy, "node", "server");
             until("the copy is told", () -> process.output().contains("--leave-current"));
-            assertThat(awaitOutput(copy, "doctor", "'work' already runs on another machine"))
+            assertThat(awaitOutput(copy, "doctor --quick", "'work' already runs on another machine"))
                     .doesNotContain("readdress");
             assertThat(machines.tried(copy, "leave --yes")).contains("would remove the original");
             awaitEvent("A copy of the disk of node 'work' runs on 10.77.0.42");
@@ -71,21 +71,22 @@ final class DoctorOnHostsTest {
             awaitEvent("Node 'work' is lost");
             process.signal("CONT");
             awaitEvent("Node 'work': This machine paused for");
-            awaitOutput(worker, "doctor", "This machine paused for", "The disk of 'three' is full");
+            awaitOutput(worker, "doctor --quick", "This machine paused for", "The disk of 'three' is full");
             cluster.three.run("umount -l /var/lib/covey/agent");
             awaitEvent("Node 'three': The disk has space again");
         }
 
         private void faultsOfThePathAreNamed() {
-            assertThat(machines.tried(worker, "doctor")).doesNotContain("MTU", "packet loss");
+            assertThat(machines.tried(worker, "doctor --quick")).doesNotContain("MTU", "packet loss");
             // The first SYN to each port is lost.
             dropOnWorker(
                     "output", "tcp flags syn add @seen { ip daddr . tcp dport limit rate 1/hour burst 1 packets }");
-            assertThat(machines.tried(worker, "doctor")).doesNotContain("cannot reach", "cut off", "does not answer");
+            assertThat(machines.tried(worker, "doctor --quick"))
+                    .doesNotContain("cannot reach", "cut off", "does not answer");
             dropOnWorker("input", "numgen random mod 100 < 3");
-            awaitOutput(worker, "doctor", "packet loss");
+            awaitOutput(worker, "doctor --quick", "packet loss");
             dropOnWorker("input", "meta length > 1300");
-            assertThat(awaitOutput(worker, "doctor", "smaller MTU", "yes (3 of 3"))
+            assertThat(awaitOutput(worker, "doctor --quick", "smaller MTU", "yes (3 of 3"))
                     .doesNotContain("frozen");
             worker.run("nft delete table inet t");
         }
@@ -110,7 +111,7 @@ final class DoctorOnHostsTest {
             }
             String quorum = "NO (3 of 3 voters run, but have no leader)";
             awaitOutput(worker, "status", quorum, "Unavailable");
-            awaitOutput(cluster.two, "doctor", quorum, "cannot reach 10.77.0.3:8445");
+            awaitOutput(cluster.two, "doctor --quick", quorum, "cannot reach 10.77.0.3:8445");
             cluster.masters().forEach(master -> master.run("nft delete table inet t"));
             until("the quorum is back", () -> machines.writes(cluster.one, "healed"));
         }

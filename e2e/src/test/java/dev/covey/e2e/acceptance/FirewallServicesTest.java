@@ -7,6 +7,7 @@ import static dev.covey.e2e.acceptance.FirewallLab.STRANGER;
 import static dev.covey.e2e.acceptance.VpnTestCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.e2e.lab.OtherProgram;
 import dev.covey.model.json.Json;
 import java.util.List;
 import java.util.Map;
@@ -24,16 +25,11 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 final class FirewallServicesTest {
     @RegisterExtension
     static final ClassCluster<FirewallLab> CLUSTER = new ClassCluster<>(machines -> {
-        String docker = TestMachines.program("dockerd", "COVEY_DOCKERD");
+        String _ = TestMachines.program("dockerd", "COVEY_DOCKERD");
         FirewallLab lab = new FirewallLab(machines);
         PodmanSetup.prepare(lab.two);
-        lab.two.start(
-                "docker",
-                docker
-                        + " --storage-driver vfs --exec-opt"
-                        + " native.cgroupdriver=cgroupfs --default-ulimit"
-                        + " nofile=4096:4096 --default-ulimit nproc=4096:4096");
-        until("Docker listens", () -> lab.two.exitOf(BOUND, "test -S /run/docker.sock") == 0);
+        lab.two.run("rm -f /usr/bin/podman");
+        OtherProgram.DOCKER.start(lab.two);
         lab.enforce(BASE + "[OPTIONS]\npolicy_out: DROP", lab.one);
         TestMachines.ready(
                 lab.two,

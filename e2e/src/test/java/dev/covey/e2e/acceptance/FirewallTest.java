@@ -167,8 +167,7 @@ final class FirewallTest {
         FirewallLab lab = CLUSTER.get();
         lab.two.run(BOUND, """
                 set -e
-                sed -i 's/^IPT_SYSCTL=.*//; s/_POLICY="DROP"/_POLICY="ACCEPT"/' /etc/default/ufw
-                ufw logging off && ufw deny 7001/tcp && ufw --force enable
+                ufw allow 7000/tcp && ufw --force enable
                 touch /var/log/auth.log
                 printf '%s\\n' '[sshd]' enabled=1 backend=polling banaction=nftables port=7000 \
                     >/etc/fail2ban/jail.local
@@ -182,6 +181,9 @@ final class FirewallTest {
                                 "test -S /run/fail2ban/fail2ban.sock && fail2ban-client set" + " sshd banip " + BANNED)
                         == 0);
         until("the ban is loaded", () -> FirewallLab.otherTables(lab.two).contains(BANNED));
+        until(
+                "instances may pass ufw",
+                () -> lab.two.run("iptables -S ufw-after-input").contains("cvy-"));
         String before = FirewallLab.otherTables(lab.two);
         assertThat(before).contains("ufw-user-input", "f2b-table", "NETAVARK");
 

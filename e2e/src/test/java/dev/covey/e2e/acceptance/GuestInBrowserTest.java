@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.e2e.lab.LabHost;
 import dev.covey.e2e.lab.RunningProcess;
+import dev.covey.e2e.lab.TestImages;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -18,7 +19,7 @@ final class GuestInBrowserTest {
 
     @Test
     void aGuestIsUsedThroughItsConsoles() {
-        String image = GuestLab.image("tiny.qcow2");
+        String image = TestImages.path("tiny.qcow2");
         String _ = TestMachines.program("qemu-system-x86_64", "COVEY_QEMU");
         BrowserStory story = new BrowserStory("guest.spec.ts");
         TestMachines.play(machines -> {

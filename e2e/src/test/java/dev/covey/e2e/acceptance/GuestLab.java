@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.covey.cli.client.CliException;
 import dev.covey.e2e.lab.LabHost;
 import dev.covey.e2e.lab.RunningProcess;
+import dev.covey.e2e.lab.TestImages;
 import dev.covey.model.json.Json;
 import dev.covey.node.fixtures.ShellRunner;
 import java.io.IOException;
@@ -19,7 +20,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 import tools.jackson.databind.JsonNode;
 
 /** A master and workers that run virtual machines and containers, with the images "tiny" and "web". */
@@ -56,7 +56,7 @@ public final class GuestLab {
     }
 
     private GuestLab(TestMachines machines, boolean worker, boolean systemd) {
-        String tiny = image("tiny.qcow2");
+        String tiny = TestImages.path("tiny.qcow2");
         TestMachines.needPodman();
         this.machines = machines;
         this.systemd = systemd;
@@ -75,14 +75,6 @@ public final class GuestLab {
         if (worker) {
             awaitCapacity(master);
         }
-    }
-
-    /** Returns the path of a guest image; skips the test if there are none. */
-    public static String image(String file) {
-        String directory = System.getenv("COVEY_GUEST_IMAGES");
-        Assumptions.assumeTrue(
-                directory != null, "needs the guest images, which ./dev test builds as root on Debian for amd64");
-        return directory + "/" + file;
     }
 
     private LabHost host(String name) {

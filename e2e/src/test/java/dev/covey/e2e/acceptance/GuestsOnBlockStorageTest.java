@@ -3,6 +3,7 @@ package dev.covey.e2e.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.e2e.lab.BuiltProgram;
+import dev.covey.e2e.lab.TestImages;
 import dev.covey.node.fixtures.ShellRunner;
 import java.time.Duration;
 import java.util.List;
@@ -17,7 +18,7 @@ final class GuestsOnBlockStorageTest {
 
     @Test
     void aVirtualMachineIsClonedGrownAndRolledBack() {
-        String _ = GuestLab.image("tiny.qcow2"); // this machine can run guests
+        String _ = TestImages.path("tiny.qcow2"); // this machine can run guests
         List<String> command = List.of(
                 System.getProperty("covey.root") + "/tools/test/storage-guest",
                 "env",

@@ -75,7 +75,7 @@ final class LinksTest {
             assertThat(cluster.count(0, "reachable")).isZero();
             String down = "link0 is down, link1 is in use to reach 'one'";
             until("the link is reported", () -> machines.covey(one, "status").contains(down));
-            String doctor = machines.tried(one, "doctor");
+            String doctor = machines.tried(one, "doctor --quick");
             System.out.println(doctor);
             assertThat(doctor).containsOnlyOnce("link0 is down").doesNotContain("Allow TCP port");
             assertThat(machines.covey(one, "events --last 200")).contains(down);

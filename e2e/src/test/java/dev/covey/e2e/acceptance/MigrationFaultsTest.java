@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.covey.e2e.lab.LabHost;
 import dev.covey.e2e.lab.RunningProcess;
+import dev.covey.e2e.lab.TestImages;
 import dev.covey.model.json.Json;
 import java.time.Duration;
 import java.util.List;
@@ -116,7 +117,7 @@ final class MigrationFaultsTest {
         MigratingGuest(GuestLab lab, List<LabHost> workers) {
             this.lab = lab;
             this.workers = workers;
-            lab.covey("image import live " + GuestLab.image("tiny.iso"));
+            lab.covey("image import live " + TestImages.path("tiny.iso"));
             lab.covey("instance create vm --image live --memory 128M --disk 4M --bridge vmbr0 --node" + " one");
             lab.awaitExec(
                     "vm",

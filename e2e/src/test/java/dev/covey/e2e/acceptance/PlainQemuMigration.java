@@ -3,6 +3,7 @@ package dev.covey.e2e.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.e2e.lab.LabHost;
+import dev.covey.e2e.lab.TestImages;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
@@ -46,7 +47,7 @@ final class PlainQemuMigration implements AutoCloseable {
                             .formatted(DIRECTORY));
         }
         source.run("cd %s && qemu-img convert %s disk.raw && %s >/dev/null"
-                .formatted(DIRECTORY, GuestLab.image("tiny.qcow2"), QEMU));
+                .formatted(DIRECTORY, TestImages.path("tiny.qcow2"), QEMU));
         VpnTestCluster.until("the plain guest has its address", () -> {
             source.run("echo 'ip address replace %s/24 dev eth0' | socat - UNIX-CONNECT:%s/serial"
                     .formatted(ADDRESS, DIRECTORY));

@@ -18,9 +18,10 @@ public final class PodmanSetup {
             default_ulimits = ["nofile=4096:4096", "nproc=4096:4096"]
             [engine]
             runtime = "runc"
-            cgroup_manager = "cgroupfs"
             events_logger = "file"
             END
+            # Podman expects systemd, which only some hosts run.
+            [ -d /run/systemd/system ] || echo 'cgroup_manager = "cgroupfs"' >>/etc/containers/containers.conf
             cat >/etc/containers/storage.conf <<'END'
             [storage]
             driver = "vfs"
@@ -98,7 +99,10 @@ public final class PodmanSetup {
 
     /** Writes a root file system with OpenSSH's server, out of the host's own. */
     public static void jumpImage(LabHost host, String file) {
-        copied(host, file, "/usr/sbin/sshd", "/usr/bin/ssh-keygen");
+        // From version 9.8 on, sshd runs these for each connection.
+        String helpers =
+                host.run("ls /usr/lib/openssh/sshd-* 2>/dev/null || :").strip().replace('\n', ' ');
+        copied(host, file, "/usr/sbin/sshd", "/usr/bin/ssh-keygen", helpers);
     }
 
     /** Writes a root file system of a bare server, on which Covey can be installed. */
@@ -117,6 +121,7 @@ public final class PodmanSetup {
                 cp "$(command -v busybox)" bin/busybox.own && mv bin/busybox.own bin/busybox
                 for each in %1$s; do rm -f "bin/${each##*/}" && cp "$each" usr/bin/; done
                 [ ! -e usr/bin/sshd ] || mv usr/bin/sshd usr/sbin/
+                [ ! -e usr/bin/sshd-session ] || { mkdir -p usr/lib/openssh && mv usr/bin/sshd-* usr/lib/openssh/; }
                 [ ! -e usr/bin/bash ] || ln -sfn /usr/bin/bash bin/bash
                 { ldd %1$s 2>/dev/null; ldd "$JAVA/lib/server/libjvm.so"; } |
                     grep -o '/[^ :]*' | sort -u |

@@ -121,7 +121,7 @@ final class PowerCutTest {
                     "the warning names the command",
                     () -> machines.tried(master, "status").contains("covey time set"));
             System.out.println(machines.covey(master, "time show"));
-            var doctor = machines.run(master, "doctor");
+            var doctor = machines.run(master, "doctor --quick");
             System.out.println(doctor.output());
             assertThat(doctor.output()).containsPattern("cluster time +bad");
             assertThat(doctor.exit()).isNotZero();
@@ -139,14 +139,14 @@ final class PowerCutTest {
 
             cutPower(master, Duration.ZERO);
             until("the warning says so", () -> machines.tried(master, "status").contains("clock is behind"));
-            assertThat(machines.exit(master, "doctor")).isNotZero();
+            assertThat(machines.exit(master, "doctor --quick")).isNotZero();
             assertThat(machines.covey(master, "time set --yes")).contains("restores 1 user");
             until("anna is active", () -> state("anna").equals("active"));
             until("the worker serves her again", this::annaDownloads);
             assertThat(statusWithToken(worker)).isEqualTo("200");
             until(
                     "all is well",
-                    () -> machines.exit(master, "doctor") == 0
+                    () -> machines.exit(master, "doctor --quick") == 0
                             && TestMachines.answer(master, "/v1/clusters/self")
                                     .at("/status/warnings")
                                     .isEmpty());

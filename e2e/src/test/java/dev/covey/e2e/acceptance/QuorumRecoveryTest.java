@@ -224,7 +224,7 @@ final class QuorumRecoveryTest {
                 assertThat(only).contains("These changes exist only here", "created  route", "theirs", "root@");
                 assertThat(only).doesNotContain("before", "anna");
                 assertThat(machines.tried(host, "quorum recover")).containsPattern("in epoch \\w{10} already");
-                assertThat(machines.tried(host, "doctor")).contains("recovered without this master");
+                assertThat(machines.tried(host, "doctor --quick")).contains("recovered without this master");
             }
             assertThat(machines.covey(three, "route list")).doesNotContain("theirs");
             assertThat(machines.exit(three, "quorum diverged")).isEqualTo(4);

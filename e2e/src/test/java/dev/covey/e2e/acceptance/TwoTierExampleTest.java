@@ -143,13 +143,14 @@ final class TwoTierExampleTest {
                 host.run("printf '%s shop.example.org blog.example.org\\n%s pebble\\n' >>/etc/hosts"
                         .formatted(FLOATING, internet.address()));
             }
-            // The database's worker gets no load balancer, so the power cut spares it.
-            data.run("rm /usr/sbin/haproxy");
+
             PodmanSetup.prepare(data);
             RunningProcess master = machines.startOptimized(data, "node", "create lab");
             PebbleServer.start(internet);
             TwoTierImages.make(data, EXAMPLE);
             TestMachines.ready(data, master);
+            // The database's worker gets no load balancer, so the power cut spares it.
+            machines.covey(data, "node update %s --purposes instances".formatted(data.name()));
             String string = machines.value(data, "join-info --role worker --uses 2");
             fronts.forEach(PodmanSetup::prepare);
             List<RunningProcess> joins = fronts.stream()

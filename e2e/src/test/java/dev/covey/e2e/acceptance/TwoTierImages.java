@@ -47,6 +47,24 @@ final class TwoTierImages {
 
     private TwoTierImages() {}
 
+    /** Writes /root/postgres.tar: the example's database with its client, which needs no password. */
+    static void postgres(LabHost host, Path example) {
+        String client = """
+                sed -i 's/--auth scram-sha-256/--auth trust/; s/^set -eu/&; DB_PASSWORD=unused/' app/start.sh
+                add /usr/lib/postgresql/15/bin/psql && tar -cf /root/postgres.tar .
+                """;
+        host.run(Duration.ofMinutes(3), "example='%s'\n".formatted(example) + BASE + DATABASE + client);
+    }
+
+    /** Writes /root/nginx.tar on a host that has nginx, with Debian's configuration. */
+    static void nginx(LabHost host) {
+        host.run(Duration.ofMinutes(3), BASE + """
+                add /usr/sbin/nginx /etc/nginx /var/www/html
+                grep ^www-data: /etc/passwd >>etc/passwd; grep ^www-data: /etc/group >>etc/group
+                mkdir -p run var/log/nginx var/lib/nginx && tar -cf /root/nginx.tar .
+                """);
+    }
+
     /** Writes {@code shop-db.tar}, {@code shop-1.tar} and {@code shop-2.tar}, which adds a column, into /root. */
     static void make(LabHost host, Path example) {
         String start = "example='%s'\n".formatted(example) + BASE;

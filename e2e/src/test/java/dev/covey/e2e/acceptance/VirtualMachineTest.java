@@ -3,6 +3,7 @@ package dev.covey.e2e.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.covey.e2e.lab.TestImages;
 import java.time.Duration;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -234,7 +235,7 @@ final class VirtualMachineTest {
     @Order(9)
     void machinesBootInOrderFromAnIsoAndWithUefi() {
         GuestLab lab = CLUSTER.get();
-        lab.covey("image import installer " + GuestLab.image("tiny.iso"));
+        lab.covey("image import installer " + TestImages.path("tiny.iso"));
         lab.covey(
                 "instance create first --image installer --memory 160M --disk 16M --boot-order 1" + " --boot-delay 1h");
         lab.covey("instance create second --image tiny --memory 192M --disk 64M --firmware uefi"

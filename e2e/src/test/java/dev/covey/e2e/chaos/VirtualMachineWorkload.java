@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.e2e.acceptance.GuestLab;
 import dev.covey.e2e.lab.LabHost;
+import dev.covey.e2e.lab.TestImages;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Matcher;
@@ -41,7 +42,7 @@ final class VirtualMachineWorkload implements ChaosWorkload {
     }
 
     static void importImage(ChaosCluster cluster) {
-        cluster.covey("image import tiny " + GuestLab.image("tiny.qcow2"));
+        cluster.covey("image import tiny " + TestImages.path("tiny.qcow2"));
     }
 
     @Override

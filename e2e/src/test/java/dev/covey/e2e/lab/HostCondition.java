@@ -30,5 +30,11 @@ public enum HostCondition {
     VOLATILE_DISK,
 
     /** The host's name is neither in {@code /etc/hosts} nor in the DNS. */
-    UNLISTED_HOST_NAME
+    UNLISTED_HOST_NAME,
+
+    /**
+     * The host has Debian 13's programs instead of this machine's, on this machine's kernel. apt's only source is a
+     * directory with the packages that Covey installs. With {@code -Dcovey.system=debian13}, every host has this.
+     */
+    DEBIAN_13
 }

@@ -29,6 +29,7 @@ public final class LabHost {
     private final Set<HostCondition> conditions;
     private final Optional<VolatileDisk> disk;
     private final Path lab;
+    private final String layers;
     private final List<String> hidden;
     private @Nullable Process holder;
     private @Nullable ProcessorLimit processor;
@@ -36,11 +37,19 @@ public final class LabHost {
     private long init;
     private volatile long systemd;
 
-    LabHost(String name, VirtualLink link, Set<HostCondition> conditions, Path lab, List<String> hidden) {
+    /** Creates a host whose files begin as {@code layers}, the lower directories of an overlay. */
+    LabHost(
+            String name,
+            VirtualLink link,
+            Set<HostCondition> conditions,
+            Path lab,
+            String layers,
+            List<String> hidden) {
         this.name = name;
         this.link = link;
         this.conditions = conditions;
         this.lab = lab;
+        this.layers = layers;
         this.hidden = hidden;
         this.disk = conditions.contains(HostCondition.VOLATILE_DISK)
                 ? Optional.of(new VolatileDisk(lab.resolve(name)))
@@ -144,6 +153,7 @@ public final class LabHost {
         command.add(lab.resolve(name).toString());
         command.add(name);
         command.add(conditions.contains(HostCondition.UNLISTED_HOST_NAME) ? "" : name);
+        command.addAll(List.of(layers, System.getProperty("java.home")));
         command.addAll(hidden);
         try {
             Path log = lab.resolve(name + ".boot.log");
@@ -328,6 +338,8 @@ public final class LabHost {
         all.addAll(List.of("nsenter", "-t", String.valueOf(firstProcess())));
         all.addAll(List.of("-m", "-u", "-p", "-n", "-r", "-w", "/usr/bin/env"));
         all.add("COVEY_JAVA_OPTS=" + BuiltProgram.flags());
+        all.add("PODMAN_IGNORE_CGROUPSV1_WARNING=1"); // they are the machine's, and its warning would be in every
+        // output
         all.addAll(clock);
         all.addAll(List.of("/bin/bash", "-c", command));
         return all;

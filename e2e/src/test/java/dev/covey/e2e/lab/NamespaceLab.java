@@ -97,10 +97,22 @@ public final class NamespaceLab implements AutoCloseable {
             }
             router.map(link.publicAddress(), link.privateAddress());
         }
-        LabHost host = new LabHost(name, link, conditions, directory, List.of(hidden));
+        boolean debian13 = conditions.contains(HostCondition.DEBIAN_13)
+                || System.getProperty("covey.system", "").equals("debian13");
+        LabHost host =
+                new LabHost(name, link, conditions, directory, debian13 ? debian13() + ":/" : "/", List.of(hidden));
         hosts.put(name, host);
         host.boot();
         return host;
+    }
+
+    /** Mounts Debian 13's files once, and returns where. They go with the lab's directory. */
+    private Path debian13() {
+        Path files = directory.resolve("debian13.files");
+        if (!Files.exists(files)) {
+            ShellRunner.must("mount", "--mkdir", "-o", "loop,ro", TestImages.path("debian13.ext4"), files.toString());
+        }
+        return files;
     }
 
     @Override

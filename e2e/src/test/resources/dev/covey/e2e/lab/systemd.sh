@@ -23,7 +23,9 @@ if [ $$ = 1 ]; then
     mount --bind /proc/sys/net /proc/sys/net && mount -o remount,bind,rw /proc/sys/net
     [ ! -e /dev/console ] || mount --bind /dev/null /dev/console
     mount --make-rshared /
-    exec env -i container=lab /lib/systemd/systemd --log-target=null
+    # From version 256 on, systemd must be told to accept this machine's control groups.
+    exec env -i container=lab SYSTEMD_PROC_CMDLINE=SYSTEMD_CGROUP_ENABLE_LEGACY_FORCE=1 \
+        /lib/systemd/systemd --log-target=null
 fi
 
 # The units that the host has installed outlast a boot. multi-user.target starts the enabled ones.
