@@ -2,9 +2,9 @@ package dev.covey.e2e.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.covey.e2e.acceptance.GuestLab;
 import dev.covey.e2e.acceptance.TestMachines;
 import dev.covey.e2e.lab.LabHost;
+import dev.covey.e2e.lab.TestImages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ final class ChaosTest {
 
     /** What CI plays. The steps are named, because a new kind of step changes what every seed draws. */
     private static final String SHORT_RUN =
-            "kill:w1+kill:w2,restart:w1,kill:active,drain:w1,resize,rollout,power-cut:holder";
+            "kill:w1+kill:w2,restart:w1,kill:active,drain:w1,resize+systemd-reload@3,flush-firewall:w1,rollout,power-cut:holder";
 
     private static final Path LOGS =
             Path.of(System.getProperty("covey.root", ".."), "build/test/acceptance/ChaosTest/nodes");
@@ -34,7 +34,7 @@ final class ChaosTest {
         long seed = Long.getLong("covey.seed", 1);
         Supplier<Optional<List<ScheduledStep>>> rounds = rounds(new ChaosSchedule(ChaosStep.all(), seed));
         TestMachines.needPodman();
-        String _ = GuestLab.image("tiny.qcow2");
+        String _ = TestImages.path("tiny.qcow2");
         System.out.println("seed " + seed);
         List<String> findings = new ArrayList<>();
         TestMachines.play(machines -> {
@@ -74,7 +74,7 @@ final class ChaosTest {
     private static void saveLogs(ChaosCluster cluster) throws IOException {
         Files.createDirectories(LOGS);
         for (LabHost node : cluster.nodes) {
-            save(node.name(), node.tried(ChaosCluster.SHORT, "grep -av IdleTracker /var/log/units.log"));
+            save(node.name(), node.tried(ChaosCluster.SHORT, "cat /var/log/units.log"));
         }
         String events = cluster.machines.tried(cluster.masters.getFirst(), "events --last 1000");
         save("events", String.join("\n", events.lines().toList().reversed()));

@@ -43,7 +43,7 @@ final class ChaosTimeline {
 
     /** A step without a target, such as an upgrade, takes each node out of service in turn. */
     private static boolean alsoRemoves(TimelineEntry fault, TimelineEntry other) {
-        return !other.is(StepKind.CHANGE)
+        return !other.is(StepKind.CHANGE, StepKind.RULES_FLUSHED)
                 && !other.node().equals(fault.node())
                 && (other.master() == fault.master() || other.node().isEmpty());
     }

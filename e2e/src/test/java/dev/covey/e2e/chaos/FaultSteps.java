@@ -27,7 +27,9 @@ final class FaultSteps {
                     .after(FaultSteps::awaitSpread),
             ChaosStep.of("damage", StepKind.POWER_CUT, FaultSteps::damageDatabase, "active", "standby"),
             ChaosStep.of("partition", StepKind.PARTITION, FaultSteps::partition, ANY),
-            ChaosStep.of("full-disk", StepKind.FULL_DISK, FaultSteps::fillDisk, ANY));
+            ChaosStep.of("full-disk", StepKind.FULL_DISK, FaultSteps::fillDisk, ANY),
+            ChaosStep.of("flush-firewall", StepKind.RULES_FLUSHED, FaultSteps::flushFirewall, "w1", "w2", "singleton"),
+            ChaosStep.of("systemd-reload", StepKind.CHANGE, FaultSteps::reloadSystemd));
 
     /** Longer than a session, a lease or an election timeout. */
     private static final Duration PAUSE = Duration.ofSeconds(15);
@@ -134,6 +136,28 @@ final class FaultSteps {
         node.run("rm -f /filler /filler.rest");
     }
 
+    /** Does what 'systemctl reload nftables' does, and waits until every table and published port is back. */
+    private static void flushFirewall(StepContext step) {
+        LabHost node = step.target();
+        // The table of a handover and that of cut UDP sessions exist only for a while.
+        String tables = "nft list tables | grep -E 'covey_(firewall|vpn)|-(egress|nat)$' || :";
+        List<String> before = node.run(tables).lines().toList();
+        node.run("nft flush ruleset");
+        step.cluster.await("the rules are back", Duration.ofMinutes(1), () -> {
+            assertThat(node.run(tables).lines()).containsAll(before);
+            assertThat(node.run("""
+                    for port in $(podman ps --format '{{.Ports}}' | grep -o ':[0-9]*->' | tr -dc '0-9\\n'); do
+                        iptables -w -t nat -S | grep -q -- "--dport $port .*DNAT" || echo $port
+                    done
+                    """)).as("published ports without a rule").isEmpty();
+        });
+    }
+
+    /** Many package upgrades do this. It must change nothing. */
+    private static void reloadSystemd(StepContext step) {
+        step.cluster.nodes.forEach(node -> node.tried(ChaosCluster.SHORT, "systemctl daemon-reload"));
+    }
+
     /** The node's state, an event and the status must name a silent node. For a master the doctor must, too. */
     private static void awaitLossReported(StepContext step, double since) {
         ChaosCluster cluster = step.cluster;
@@ -160,6 +184,6 @@ final class FaultSteps {
     }
 
     private static String doctor(ChaosCluster cluster, LabHost node) {
-        return cluster.machines.tried(node, "doctor --timeout 2s");
+        return cluster.machines.tried(node, "doctor --quick --timeout 2s");
     }
 }

@@ -52,7 +52,7 @@ final class StatusObserver implements ChaosWorkload {
                 .path("status");
         assertThat(status.path("state").asString()).as("%s", status).isEqualTo("Active");
         // The doctor is a process of its own, so the nodes take turns.
-        cluster.nodes.get(rounds % cluster.nodes.size()).run(cluster.machines.command("doctor --timeout 5s"));
+        cluster.nodes.get(rounds % cluster.nodes.size()).run(cluster.machines.command("doctor --quick --timeout 5s"));
     }
 
     @Override

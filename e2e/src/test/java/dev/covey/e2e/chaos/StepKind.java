@@ -25,12 +25,15 @@ enum StepKind {
     PARTITION,
     /** The target's disk is full. */
     FULL_DISK,
+    /** Another program on the target deletes its packet rules, so that requests may fail until the repair. */
+    RULES_FLUSHED,
+
     /** All masters are lost, and the cluster is restored from a backup. */
     RESTORE;
 
     boolean isFault() {
         return switch (this) {
-            case CHANGE, MAINTENANCE, EVACUATION, SHUTDOWN, SWAP, REMOVAL -> false;
+            case CHANGE, MAINTENANCE, EVACUATION, SHUTDOWN, SWAP, REMOVAL, RULES_FLUSHED -> false;
             case AGENT_FAULT, POWER_CUT, PARTITION, FULL_DISK, RESTORE -> true;
         };
     }
@@ -39,6 +42,10 @@ enum StepKind {
     boolean mayOverlap(StepKind other) {
         Set<StepKind> both = EnumSet.of(this, other);
         if (both.contains(RESTORE)) {
+            return false;
+        }
+        // The lab makes a partition with rules, which a flush would end.
+        if (both.equals(EnumSet.of(RULES_FLUSHED, PARTITION))) {
             return false;
         }
         if (both.contains(CHANGE)) {

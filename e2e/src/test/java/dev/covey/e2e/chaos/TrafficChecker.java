@@ -13,6 +13,9 @@ final class TrafficChecker {
 
     private static final double FAILOVER_SECONDS = 3;
 
+    /** Ten seconds for the repair, and five for the health checks to notice it. */
+    private static final double REPAIR_SECONDS = 15;
+
     /** A client notices the end of a silent connection only after its timeout. */
     private static final double NOTICE_SECONDS = 35;
 
@@ -46,7 +49,10 @@ final class TrafficChecker {
     private static boolean excused(Failure failure, Map<TimelineEntry, Integer> lostWithPower, ChaosTimeline timeline) {
         boolean workerIsOff = timeline.during(failure.earliestCause(), failure.end)
                 .anyMatch(entry -> !entry.master() && entry.is(StepKind.POWER_CUT, StepKind.SHUTDOWN));
-        return (workerIsOff && timeline.twoAreOut(false, failure.earliestCause(), failure.end))
+        boolean awaitsRepair = timeline.during(failure.earliestCause(), failure.end)
+                .anyMatch(entry -> entry.is(StepKind.RULES_FLUSHED) && failure.start < entry.start() + REPAIR_SECONDS);
+        return awaitsRepair
+                || (workerIsOff && timeline.twoAreOut(false, failure.earliestCause(), failure.end))
                 || timeline.during(failure.earliestCause(), failure.end)
                         .filter(entry -> entry.is(StepKind.POWER_CUT) && !entry.master())
                         .filter(cut -> failure.start < cut.start() + FAILOVER_SECONDS)
