@@ -96,6 +96,26 @@ final class VirtualMachineTest {
 
     @Test
     @Order(3)
+    void aMachinesNetworkIsRepairedAfterOtherProgramsHaveChangedIt() {
+        GuestLab lab = CLUSTER.get();
+        lab.covey("instance update vm --bridge vmbr0");
+        lab.awaitExec("vm", "ip address replace 10.77.0.100/24 dev eth1 && ip link set eth1 up");
+
+        lab.master.run("""
+                nft flush ruleset
+                for tap in /sys/class/net/cvy-*/tun_flags; do
+                    tap=${tap%/*} && ip link set ${tap##*/} down nomaster && ip address flush dev ${tap##*/}
+                done
+                """);
+
+        String both = "curl -fsm 2 http://10.77.0.100/ && curl -fsm 2 http://10.77.0.1:8081/";
+        VpnTestCluster.until("both cards answer", () -> lab.master.exitOf(Duration.ofSeconds(20), both) == 0);
+        lab.covey("instance update vm --bridge=");
+        lab.awaitExec("vm", "! ip link show eth1");
+    }
+
+    @Test
+    @Order(3)
     void volumesAreAttachedGrownAndDetachedWhileAMachineRuns() {
         GuestLab lab = CLUSTER.get();
         lab.covey("volume create extra --size 8M");

@@ -1,0 +1,204 @@
+package dev.covey.e2e.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.covey.e2e.lab.LabHost;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Runs every command that prints a table against a cluster with data. A column that is always empty reads a wrong
+ * field.
+ */
+@Tag("acceptance")
+final class TableColumnsTest {
+    /** Each command, and after a bar the columns that are rightly empty in this cluster. */
+    private static final String COMMANDS = """
+            admin list
+            token list
+            audit
+            backup list
+            backup repository list | LAST FAILURE
+            backup instance list
+            cert list
+            cluster list
+            cluster simulate shop --load 0:1.5 --load 20:6
+            cluster delete shop --plan
+            config ls notes
+            config history notes/motd.txt
+            config results
+            config rule list
+            firewall status
+            firewall apply /root/other.fw --plan
+            firewall rules one
+            firewall log one
+            firewall macros
+            instance failures
+            instance domain list blog | WHY
+            operation show OPERATION | MESSAGE
+            join-info --list
+            join-info --pending
+            links
+            nodes | WARNINGS
+            masters
+            top
+            events
+            operations
+            quorum show
+            upgrade status
+            user traffic anna
+            user devices anna
+            volume snapshots pages
+            doctor --quick
+            flavor list
+            image list
+            inbound list | WHY
+            instance list
+            keypair list
+            loadbalancer list | WHY
+            network list
+            panel list
+            plan list
+            pool list
+            route list
+            secret list
+            splitlist list | COUNTRIES, DOWNLOADED, ERROR
+            user list
+            volume list | WHY
+            """;
+
+    /** The tables that need a cluster in another state, by their headings, with what they need. */
+    private static final Map<String, String> ELSEWHERE = Map.of(
+            "USER,INBOUND,DESTINATION,FIRST,LAST", "a connection of a VPN user",
+            "NAME,STATE,ZONE,ENTRIES BEHIND,LAST CONTACT MS,ID", "an observer",
+            "NODE,ROLE,FROM,TO", "another release",
+            "REVISION,WHEN,WHAT,KIND,NAME,BY", "a master that a recovery has left out",
+            "MASTER,ANSWERS,REVISION,LAST CHANGE,NO QUORUM FOR,PLAN", "a lost quorum");
+
+    private static final Pattern HEADINGS = Pattern.compile("[A-Z][A-Z/ -]*  [A-Z][A-Z/ -]*");
+    private static final Pattern HEADING = Pattern.compile("\\S+( \\S+)*");
+
+    @Test
+    void noColumnIsAlwaysEmpty() {
+        TestMachines.needPodman();
+        TestMachines.play(machines -> {
+            LabHost one = fill(machines);
+            String operation =
+                    TestMachines.asked(one, "operations").at("/items/0/id").asString();
+            Set<String> seen = new HashSet<>();
+            List<String> open = new ArrayList<>(
+                    COMMANDS.replace("OPERATION", operation).lines().toList());
+            List<String> faults = new ArrayList<>();
+            // Some figures arrive with the next heartbeat.
+            Awaitility.await().atMost(Duration.ofMinutes(2)).pollInSameThread().untilAsserted(() -> {
+                faults.clear();
+                open.removeIf(line -> {
+                    List<String> parts = List.of(line.split(" \\| ", -1));
+                    String output = machines.tried(one, parts.getFirst());
+                    Map<String, Boolean> columns = columns(output);
+                    seen.add(String.join(",", columns.keySet()));
+                    List<String> empty = new ArrayList<>(columns.keySet());
+                    empty.removeIf(heading -> columns.get(heading)
+                            || List.of(parts.getLast().split(", ", -1)).contains(heading));
+                    boolean complete = !columns.isEmpty() && empty.isEmpty();
+                    if (!complete) {
+                        faults.add("covey %s has nothing in %s:%n%s".formatted(parts.getFirst(), empty, output));
+                    }
+                    return complete;
+                });
+                assertThat(faults)
+                        .withFailMessage(() -> String.join("\n", faults))
+                        .isEmpty();
+            });
+            assertThat(tablesInTheSources())
+                    .as("tables that no command of this test prints")
+                    .filteredOn(table -> seen.stream()
+                            .noneMatch(
+                                    printed -> List.of(printed.split(",", -1)).containsAll(table)))
+                    .map(table -> String.join(",", table))
+                    .containsExactlyInAnyOrderElementsOf(ELSEWHERE.keySet());
+        });
+    }
+
+    private static LabHost fill(TestMachines machines) {
+        LabHost one = machines.host("one", 1);
+        LabHost two = machines.host("two", 2);
+        LabHost three = machines.host("three", 3);
+        List.of(one, two).forEach(PodmanSetup::prepare);
+        one.address("10.78.0.1/24");
+        two.address("10.78.0.2/24");
+        three.address("10.78.0.3/24");
+        PodmanSetup.image(one, "/root/web.tar");
+        machines.startSite(three, 443);
+        TestMachines.ready(
+                one,
+                machines.start(
+                        one, "create", "create lab --node-name one --zone a --link0 10.77.0.1 --link1 10.78.0.1"));
+        String join = "join --node-name two --zone b --link0 10.77.0.2 --link1 10.78.0.2 "
+                + machines.value(one, "join-info --role master,worker");
+        TestMachines.ready(two, machines.start(two, "join", join));
+        String script = Objects.requireNonNull(TableColumnsTest.class.getResource("table-data.sh"))
+                .getPath();
+        one.run(Duration.ofMinutes(10), "covey() { %s; }; . %s".formatted(machines.command("\"$@\""), script));
+        machines.start(three, "join", "join " + machines.value(one, "join-info --approval"));
+        three.run("curl -fsk -H 'x-hwid: 1234567890' -H 'x-device-os: Android' -H 'x-device-model: Pixel' '%s'"
+                .formatted(machines.value(one, "user link anna")));
+        three.tried(Duration.ofSeconds(20), "curl -m 2 10.77.0.1:7");
+        return one;
+    }
+
+    /** Returns the headings of the first table in a command's output, and whether each has a value in some row. */
+    private static Map<String, Boolean> columns(String output) {
+        List<String> lines = output.lines()
+                .dropWhile(HEADINGS.asMatchPredicate().negate())
+                .takeWhile(line -> !line.isEmpty())
+                .toList();
+        Map<String, Boolean> columns = new LinkedHashMap<>();
+        if (!lines.isEmpty()) {
+            HEADING.matcher(lines.getFirst())
+                    .results()
+                    .forEach(heading -> columns.put(
+                            heading.group(),
+                            lines.stream()
+                                    .skip(1)
+                                    .anyMatch(row ->
+                                            row.length() > heading.start() && row.charAt(heading.start()) != ' ')));
+        }
+        return columns;
+    }
+
+    /** Returns the fixed headings of each table that is written by hand. The others follow from the kinds. */
+    private static List<List<String>> tablesInTheSources() throws IOException {
+        Path root = Path.of(System.getProperty("covey.root", ".."));
+        List<List<String>> tables = new ArrayList<>();
+        for (String module : List.of("cli", "node")) {
+            try (Stream<Path> files = Files.walk(root.resolve(module).resolve("src/main/java"))) {
+                for (Path file : files.filter(Files::isRegularFile).toList()) {
+                    Pattern.compile("new TextTable\\([^;]*")
+                            .matcher(Files.readString(file))
+                            .results()
+                            .forEach(table -> tables.add(Pattern.compile("Column(?:\\.\\w+)?\\(\\s*\"([^\"]+)\"")
+                                    .matcher(table.group())
+                                    .results()
+                                    .map(found -> found.group(1))
+                                    .toList()));
+                }
+            }
+        }
+        return tables;
+    }
+}
