@@ -21,6 +21,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,10 +50,12 @@ final class HaproxyDriverTest {
     private final CountDownLatch slow = new CountDownLatch(1);
     private final CountDownLatch arrived = new CountDownLatch(1);
     private int port;
+    private Path directory;
     private HaproxyDriver haproxy;
 
     @BeforeEach
     void begin(@TempDir Path directory) throws IOException {
+        this.directory = directory;
         haproxy = new HaproxyDriver(directory, System.getenv(), Clock.system());
         assumeTrue(haproxy.isAvailable(), "haproxy is not installed");
         port = freePort();
@@ -226,6 +229,19 @@ final class HaproxyDriverTest {
         assertThat(plain.statusCode()).isEqualTo(308);
         assertThat(plain.headers().firstValue("Location"))
                 .contains("https://127.0.0.1:%d/x?y".formatted(secure.getTlsPort()));
+    }
+
+    @Test
+    void theNumberOfConnectionsIsLimitedAndFitsTheFileLimit() throws Exception {
+        until(balancer(member("one")), "one", MemberStatus.newBuilder().setUp(true));
+        long expected = HaproxyConfig.maxConnections(Files.readString(Path.of("/proc/self/limits")));
+
+        assertThat(new HaproxyRuntimeApi(directory.resolve("b/run/api")).info("Maxconn"))
+                .contains(Long.toString(expected));
+        assertThat(HaproxyConfig.maxConnections("Max open files 1024 1048576 files\n"))
+                .isEqualTo(50_000);
+        assertThat(HaproxyConfig.maxConnections("Max open files 1024 4096 files\n"))
+                .isEqualTo(1638);
     }
 
     @Test
