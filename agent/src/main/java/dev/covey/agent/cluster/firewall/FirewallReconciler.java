@@ -25,12 +25,9 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Keeps the kernel's rules equal to the assigned ones, and reports on them. Thread-safe. */
 public final class FirewallReconciler implements StepLoop.Step, AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(FirewallReconciler.class);
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
     private static final Duration IDLE = Duration.ofHours(1);
     private static final Duration MAX_TRIAL = Duration.ofSeconds(60);

@@ -97,8 +97,9 @@ final class EngineNetworking implements HostResource {
         for (Endpoint each : endpoints) {
             if (bridges.remove(each.bridge())
                     && NetworkDevice.find(each.bridge()).isPresent()) {
-                String commands = "link set dev %1$s up\naddress replace %2$s dev %1$s\n";
-                programs.pipe(commands.formatted(each.bridge(), each.gateway()), "ip", "-batch", "-");
+                String commands = "link set dev %1$s up\naddress replace %2$s dev %1$s\n"
+                        .formatted(each.bridge(), each.gateway());
+                programs.pipe(commands, "ip", "-batch", "-");
             }
         }
         List<Endpoint> broken = broken(endpoints, brokenBridges(endpoints));
