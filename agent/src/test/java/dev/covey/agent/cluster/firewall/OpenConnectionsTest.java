@@ -56,7 +56,8 @@ final class OpenConnectionsTest {
         for (FirewallChain chain : List.of(FirewallChain.NODE_IN, FirewallChain.NODE_OUT)) {
             rules.addRules(FirewallRule.newBuilder().setId("1").setChain(chain).setAction(FirewallAction.DROP));
         }
-        Path nft = Files.writeString(place.resolve("nft"), new NftablesScript("t", 1, Map.of()).render(rules.build()));
+        Path nft = Files.writeString(
+                place.resolve("nft"), new NftablesScript("inet t", 1, Map.of()).render(rules.build()));
         Path script = Files.writeString(place.resolve("script"), SCRIPT);
 
         assertThat(run("timeout -s KILL 120 unshare -nmp --kill-child bash %s %s".formatted(script, nft))
