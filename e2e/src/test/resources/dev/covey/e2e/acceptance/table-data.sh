@@ -9,7 +9,8 @@ openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 30 \
 ssh-keygen -q -t ed25519 -N '' -f key
 
 covey admin create maria --role reseller
-covey token create shop --role reseller --kinds users --verbs read,create --owner maria --expires 90d
+covey token create shop --role reseller --kinds users --verbs read,create \
+    --owner maria --expires 90d
 covey join-info --approval
 covey backup schedule --to /root/backups --passphrase-file passphrase
 

@@ -32,8 +32,9 @@ record NftablesPassage(HostPrograms programs, String owner) implements FirewallP
     private static final Pattern RULE = Pattern.compile("^\\t\\t(.*) # handle (\\d+)$", Pattern.MULTILINE);
 
     /** A rule that ends every packet, perhaps after counting and logging it. */
-    private static final Pattern REFUSES_ALL = Pattern.compile(
-            "(?:(?:counter|log|level \\w+|flags \\w+|prefix \"[^\"]*\") )*(?:drop|reject(?: with [\\w -]+)?)(?: comment \".*\")?");
+    private static final Pattern REFUSES_ALL =
+            Pattern.compile("(?:(?:counter|log|level \\w+|flags \\w+|prefix \"[^\"]*\") )*"
+                    + "(?:drop|reject(?: with [\\w -]+)?)(?: comment \".*\")?");
 
     /** Programs that manage these have a passage of their own, or let guests pass anyway. */
     private static final Pattern OTHER_TABLES = Pattern.compile("inet (?:firewalld |netavark |cvy-|covey_).*");
