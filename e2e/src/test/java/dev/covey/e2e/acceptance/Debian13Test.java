@@ -38,7 +38,7 @@ final class Debian13Test {
     static final ClassCluster<Lab> CLUSTER = new ClassCluster<>(Lab::new);
 
     /** A master with this machine's programs, the virtual machine, and a neighbour that is client and web site. */
-    private static final class Lab {
+    static final class Lab {
         final TestMachines machines;
         final LabHost master;
         final LabHost neighbour;
@@ -261,9 +261,8 @@ final class Debian13Test {
         lab.vm.run(
                 "systemctl start nftables; echo 'deb [trusted=yes] http://10.77.0.20:8000 ./' >/etc/apt/sources.list.d/covey.list");
 
-        assertThat(
-                        lab.show(
-                                "apt-get update -qq 2>/dev/null; apt-get upgrade -qq 2>&1 && apt-get install -qq --reinstall nftables 2>&1"))
+        assertThat(lab.show("apt-get update -qq 2>/dev/null; apt-get upgrade -qq 2>&1"
+                        + " && apt-get install -qq --reinstall nftables 2>&1"))
                 .contains("Setting up covey (0.1.1)", "restarting covey.service");
 
         lab.awaitNetwork();

@@ -112,7 +112,7 @@ final class TableColumnsTest {
                     Map<String, Boolean> columns = columns(output);
                     seen.add(String.join(",", columns.keySet()));
                     List<String> empty = new ArrayList<>(columns.keySet());
-                    empty.removeIf(heading -> columns.get(heading)
+                    empty.removeIf(heading -> columns.getOrDefault(heading, false)
                             || List.of(parts.getLast().split(", ", -1)).contains(heading));
                     boolean complete = !columns.isEmpty() && empty.isEmpty();
                     if (!complete) {
@@ -120,7 +120,7 @@ final class TableColumnsTest {
                     }
                     return complete;
                 });
-                assertThat(faults)
+                assertThat(open)
                         .withFailMessage(() -> String.join("\n", faults))
                         .isEmpty();
             });

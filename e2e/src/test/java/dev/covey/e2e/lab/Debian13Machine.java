@@ -16,21 +16,6 @@ public final class Debian13Machine {
     /** For a boot or a command in emulation, on a busy machine. */
     public static final Duration BOUND = Duration.ofMinutes(20);
 
-    /**
-     * The address and the key come from the kernel's command line (systemd-network-generator(8),
-     * systemd.system-credentials(7)). The mitigations and the tests of ciphers only cost time in emulation.
-     */
-    private static final String QEMU = """
-            exec qemu-system-x86_64 %s -smp 2 -m 3G -nodefaults -display none -serial stdio \\
-                -kernel %s -initrd %s -drive file=/root/vm/disk.qcow2,if=virtio,cache=unsafe \\
-                -netdev tap,id=lan,ifname=tap0,script=no -device virtio-net-pci,netdev=lan -device virtio-rng-pci \\
-                -append "root=/dev/vda ro console=ttyS0 quiet mitigations=off cryptomgr.notests
-                    no_timer_check net.ifnames=0
-                    ip=%s::10.77.0.254:255.255.255.0:vm:eth0:none systemd.hostname=vm
-                    systemd.set_credential_binary=ssh.authorized_keys.root:$(base64 -w0 /root/vm/key.pub)
-                    systemd.set_credential_binary=systemd.unit-dropin.ssh.service:$(printf '%s' | base64 -w0)"
-            """;
-
     /** The image has no host keys, as a cloud's image has none. */
     private static final String HOST_KEYS = "[Service]\\nExecStartPre=\\nExecStartPre=/usr/bin/ssh-keygen -A\\n";
 
@@ -60,18 +45,34 @@ public final class Debian13Machine {
                 ip link set eth0 master br0; ip link set tap0 master br0 up; ip link set br0 up
                 ip address add %s/24 dev br0
                 """.formatted(TestImages.path("debian13-vm.qcow2"), hypervisor.address()));
-        String script =
-                QEMU.formatted(accelerator(kernel), kernel, TestImages.path("debian13-vm.initrd"), address, HOST_KEYS);
-        qemu = hypervisor.start("qemu", "bash -c " + quoted(script));
+        qemu = hypervisor.start("qemu", "bash -c " + quoted(qemuCommand(kernel)));
         awaitBoot("");
+    }
+
+    /**
+     * The address and the key come from the kernel's command line (systemd-network-generator(8),
+     * systemd.system-credentials(7)). The mitigations and the tests of ciphers only cost time in emulation.
+     */
+    private String qemuCommand(String kernel) {
+        return """
+            exec qemu-system-x86_64 %s -smp 2 -m 3G -nodefaults -display none -serial stdio \\
+                -kernel %s -initrd %s -drive file=/root/vm/disk.qcow2,if=virtio,cache=unsafe \\
+                -netdev tap,id=lan,ifname=tap0,script=no -device virtio-net-pci,netdev=lan -device virtio-rng-pci \\
+                -append "root=/dev/vda ro console=ttyS0 quiet mitigations=off cryptomgr.notests
+                    no_timer_check net.ifnames=0
+                    ip=%s::10.77.0.254:255.255.255.0:vm:eth0:none systemd.hostname=vm
+                    systemd.set_credential_binary=ssh.authorized_keys.root:$(base64 -w0 /root/vm/key.pub)
+                    systemd.set_credential_binary=systemd.unit-dropin.ssh.service:$(printf '%s' | base64 -w0)"
+            """.formatted(accelerator(kernel), kernel, TestImages.path("debian13-vm.initrd"), address, HOST_KEYS);
     }
 
     /** Some machines have a /dev/kvm that runs only special kernels, so it must get as far as looking for its root. */
     private String accelerator(String kernel) {
         String kvm = "-accel kvm -cpu host";
-        String trial = "timeout 15 qemu-system-x86_64 %s -nodefaults -display none -serial stdio -no-reboot -kernel %s"
-                + " -append 'console=ttyS0 panic=-1' </dev/null";
-        boolean works = hypervisor.tried(BOUND, trial.formatted(kvm, kernel)).contains("Unable to mount root");
+        String trial = """
+                timeout 15 qemu-system-x86_64 %s -nodefaults -display none -serial stdio -no-reboot -kernel %s \
+                -append 'console=ttyS0 panic=-1' </dev/null""".formatted(kvm, kernel);
+        boolean works = hypervisor.tried(BOUND, trial).contains("Unable to mount root");
         System.out.println("Debian 13 runs " + (works ? "with KVM" : "in emulation"));
         return works ? kvm : "-accel tcg,tb-size=1024 -cpu Westmere";
     }

@@ -27,6 +27,7 @@ import dev.covey.wire.v1.NetworkAttachmentItem;
 import dev.covey.wire.v1.PortItem;
 import dev.covey.wire.v1.RunCommand;
 import dev.covey.wire.v1.SegmentItem;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -279,20 +280,21 @@ final class ContainerTrial {
     }
 
     private void signal(DockerEngine engine, String instance) throws InstanceException {
-        CommandOutput output = new CommandOutput(new StringBuffer());
+        CommandOutput output = new CommandOutput(new ByteArrayOutputStream());
         RunCommand command = RunCommand.newBuilder().addAllCommand(SIGNALS).build();
         if (engine.operations(tasks).run(instance, command, _ -> InputStream.nullInputStream(), output) != 0) {
-            throw new InstanceException(output.text().toString().strip());
+            throw new InstanceException(
+                    output.text().toString(StandardCharsets.UTF_8).strip());
         }
     }
 
-    private record CommandOutput(StringBuffer text) implements InstanceOperations.Output {
+    private record CommandOutput(ByteArrayOutputStream text) implements InstanceOperations.Output {
         @Override
         public void begun() {}
 
         @Override
         public void output(byte[] bytes) {
-            text.append(new String(bytes, StandardCharsets.UTF_8));
+            text.writeBytes(bytes);
         }
 
         @Override

@@ -47,8 +47,9 @@ sealed interface TapDevice extends HostResource {
 
     /** Creates an interface that a user may open. Its alias lets a later agent find all devices of the machine. */
     static NetworkDevice create(HostPrograms programs, String name, String alias, int user) throws IOException {
-        String commands = "tuntap add dev %1$s mode tap vnet_hdr user %2$d\nlink set dev %1$s alias %3$s\n";
-        programs.pipe(commands.formatted(name, user, alias), "ip", "-batch", "-");
+        String commands = "tuntap add dev %1$s mode tap vnet_hdr user %2$d\nlink set dev %1$s alias %3$s\n"
+                .formatted(name, user, alias);
+        programs.pipe(commands, "ip", "-batch", "-");
         return NetworkDevice.find(name)
                 .orElseThrow(() -> new IOException("The interface %s is missing.".formatted(name)));
     }

@@ -12,17 +12,15 @@ import java.util.List;
  */
 record NetworkIsolationRules(String node, String device, List<SegmentItem> segments) {
 
-    /** Docker masquerades all that leaves a bridge. The first translation wins, and this one changes nothing. */
-    private static final String KEEP_SOURCE = """
-            chain tunnel {
-            type nat hook postrouting priority 97; policy accept;
-            iifname "cvy-*" oifname "%s" snat ip to ip saddr
-            }
-            """;
-
     /** Returns the content of the table. */
     String rules() {
-        StringBuilder text = new StringBuilder(KEEP_SOURCE.formatted(device));
+        // Docker masquerades all that leaves a bridge. The first translation wins, and this one changes nothing.
+        StringBuilder text = new StringBuilder("""
+                chain tunnel {
+                type nat hook postrouting priority 97; policy accept;
+                iifname "cvy-*" oifname "%s" snat ip to ip saddr
+                }
+                """.formatted(device));
         text.append("chain forward {\ntype filter hook forward priority -10; policy accept;\n");
         for (SegmentItem segment : segments) {
             text.append("""
