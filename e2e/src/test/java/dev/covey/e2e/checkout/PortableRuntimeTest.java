@@ -40,7 +40,8 @@ final class PortableRuntimeTest {
         BashRunner.program(work.resolve("bin/java"), "GLIBC_2.2.5");
         BashRunner.program(work.resolve("lib/server/libjvm.so"), versions);
         return BashRunner.withTools(work, Map.of(), """
-                cache_dir() { echo "$root/cache"; }; get_temurin() { %s; }; runtime_for() { false; }; apt_install() { false; }
+                cache_dir() { echo "$root/cache"; }; get_temurin() { %s; }
+                runtime_for() { false; }; apt_install() { false; }
                 portable_runtime "$root"
                 """.formatted(download));
     }
