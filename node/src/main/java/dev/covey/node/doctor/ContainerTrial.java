@@ -120,7 +120,8 @@ final class ContainerTrial {
 
     private CheckResult failure(String why) {
         String found = "%s failed: %s".formatted(step, why);
-        String remedy = "'journalctl -k' shows what AppArmor or SELinux denied, and 'nft list ruleset' the firewalls.";
+        String remedy = "If the error names no cause, look for denials of AppArmor or SELinux in 'journalctl -k',"
+                + " and for another firewall in 'nft list ruleset'.";
         // A node that has never had a container may not be meant to.
         return Files.exists(record) ? CheckResult.bad(CHECK, found, remedy) : CheckResult.warn(CHECK, found, remedy);
     }
