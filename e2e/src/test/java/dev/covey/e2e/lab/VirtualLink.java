@@ -91,6 +91,8 @@ final class VirtualLink {
     void build() {
         String port = "p" + number;
         ShellRunner.must("ip", "netns", "add", net);
+        // A new namespace would inherit this machine's value, and Docker's rules depend on it.
+        ShellRunner.must("ip", "netns", "exec", net, "sysctl", "-qw", "net.ipv4.ip_forward=0");
         int mtu = conditions.contains(SMALL_MTU) ? 1280 : 1500;
         ip(net, "link add eth0 address %s mtu %d type veth peer name %s netns %s".formatted(mac, mtu, port, sw));
         ip(sw, "link set %s mtu %d master %s up".formatted(port, mtu, bridge));
