@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.e2e.lab.LabHost;
 import dev.covey.e2e.lab.RunningProcess;
+import dev.covey.model.ShellWords;
 import dev.covey.model.json.Json;
 import java.time.Duration;
 import java.util.List;
@@ -29,6 +30,16 @@ final class CertificatesTest {
     private static final Duration SHORT = Duration.ofSeconds(20);
     private static final Duration IN_USE = Duration.ofSeconds(10);
     private static final String DATA = "/var/lib/covey";
+
+    private static final String HTTP_1_REQUESTS = """
+            for _ in {1..128}; do printf 'GET /healthz HTTP/1.1\\r\\nHost: x\\r\\n\\r\\n'; sleep 4; done""";
+
+    /** The preface with empty settings, and a frame with {@code POST https /} for each stream (RFC 9113, RFC 7541). */
+    private static final String HTTP_2_REQUESTS = """
+            printf 'PRI * HTTP/2.0\\r\\n\\r\\nSM\\r\\n\\r\\n\\0\\0\\0\\4\\0\\0\\0\\0\\0'
+            for stream in {1..255..2}; do
+                printf '\\0\\0\\3\\1\\5\\0\\0\\0%b\\203\\207\\204' "\\\\0$(printf %o $stream)"; sleep 4
+            done""";
 
     @Test
     void certificatesAreRotatedWithoutAnOutage() {
@@ -103,7 +114,7 @@ final class CertificatesTest {
             // The database's port takes no worker's certificate at all.
             assertThat(four.tried(SHORT, client(one, 8445) + " </dev/null 2>&1"))
                     .contains("alert certificate unknown");
-            // The agents' port comes last, because it closes a connection without calls after 15 s.
+
             for (int port : new int[] {8443, 8444}) {
                 List.of(one, two, three).forEach(master -> hold(master, port));
             }
@@ -122,16 +133,12 @@ final class CertificatesTest {
                     .allSatisfy(i -> assertThat(i.path("state").asString()).isEqualTo("revoked"));
         }
 
-        /** Speaks enough of the port's protocol to get an answer and to stay connected. */
+        /** Repeats a request of the port's protocol, so that no idle timeout ends the connection. */
         private void hold(LabHost master, int port) {
-            String words = port == 8443
-                    ? "GET /healthz HTTP/1.1\\r\\nHost: x\\r\\n\\r\\n"
-                    : "PRI * HTTP/2.0\\r\\n\\r\\nSM\\r\\n\\r\\n\\0\\0\\0\\4\\0\\0\\0\\0\\0";
             String name = master.name() + "-" + port;
-            four.start(
-                    "held-" + name,
-                    "bash -c \"{ printf '%s'; sleep 600; } | %s >/root/answer-%s\""
-                            .formatted(words, client(master, port), name));
+            String script = "{ %s; } | %s >/root/answer-%s"
+                    .formatted(port == 8443 ? HTTP_1_REQUESTS : HTTP_2_REQUESTS, client(master, port), name);
+            four.start("held-" + name, "bash -c " + ShellWords.quote(script));
         }
 
         private static String client(LabHost master, int port) {
