@@ -150,6 +150,7 @@ final class QuorumRecoveryTest {
             assertThat(machines.tried(three, "status")).contains("covey quorum recover");
 
             String plan = machines.tried(three, "quorum recover");
+            PrintedTable.assertFilled(plan);
             System.out.println(plan);
             assertThat(plan)
                     .contains("is this one", "one", "two", "no: ", "goes on alone")
@@ -221,6 +222,7 @@ final class QuorumRecoveryTest {
             for (LabHost host : lost) {
                 String only = machines.covey(host, "quorum diverged");
                 System.out.println(only);
+                PrintedTable.assertFilled(only);
                 assertThat(only).contains("These changes exist only here", "created  route", "theirs", "root@");
                 assertThat(only).doesNotContain("before", "anna");
                 assertThat(machines.tried(host, "quorum recover")).containsPattern("in epoch \\w{10} already");

@@ -101,7 +101,7 @@ final class StandbyTest {
 
         void anObserverFollowsAndNeverVotes() {
             until("it follows", this::isUpToDate);
-            System.out.println(machines.covey(one, "standby status"));
+            PrintedTable.assertFilled(machines.covey(one, "standby status"));
             machines.covey(one, "route create first");
             until("it has it", () -> machines.covey(far, "route list").contains("first"));
             machines.covey(far, "route create by-way-of-it");

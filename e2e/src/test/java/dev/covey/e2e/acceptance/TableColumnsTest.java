@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -67,6 +66,7 @@ final class TableColumnsTest {
             flavor list
             image list
             inbound list | WHY
+            inbound who 11.77.0.21 --node one
             instance list
             keypair list
             loadbalancer list | WHY
@@ -81,16 +81,12 @@ final class TableColumnsTest {
             volume list | WHY
             """;
 
-    /** The tables that need a cluster in another state, by their headings, with what they need. */
-    private static final Map<String, String> ELSEWHERE = Map.of(
-            "USER,INBOUND,DESTINATION,FIRST,LAST", "a connection of a VPN user",
-            "NAME,STATE,ZONE,ENTRIES BEHIND,LAST CONTACT MS,ID", "an observer",
-            "NODE,ROLE,FROM,TO", "another release",
-            "REVISION,WHEN,WHAT,KIND,NAME,BY", "a master that a recovery has left out",
-            "MASTER,ANSWERS,REVISION,LAST CHANGE,NO QUORUM FOR,PLAN", "a lost quorum");
-
-    private static final Pattern HEADINGS = Pattern.compile("[A-Z][A-Z/ -]*  [A-Z][A-Z/ -]*");
-    private static final Pattern HEADING = Pattern.compile("\\S+( \\S+)*");
+    /** The tables that need a cluster in another state, by their headings, with the test that checks them. */
+    private static final Map<String, Class<?>> ELSEWHERE = Map.of(
+            "NAME,STATE,ZONE,ENTRIES BEHIND,LAST CONTACT MS,ID", StandbyTest.class,
+            "NODE,ROLE,FROM,TO", UpgradeTest.class,
+            "REVISION,WHEN,WHAT,KIND,NAME,BY", QuorumRecoveryTest.class,
+            "MASTER,ANSWERS,REVISION,LAST CHANGE,NO QUORUM FOR,PLAN", QuorumRecoveryTest.class);
 
     @Test
     void noColumnIsAlwaysEmpty() {
@@ -99,7 +95,7 @@ final class TableColumnsTest {
             LabHost one = fill(machines);
             String operation =
                     TestMachines.asked(one, "operations").at("/items/0/id").asString();
-            Set<String> seen = new HashSet<>();
+            Set<List<String>> seen = new HashSet<>();
             List<String> open = new ArrayList<>(
                     COMMANDS.replace("OPERATION", operation).lines().toList());
             List<String> faults = new ArrayList<>();
@@ -109,12 +105,11 @@ final class TableColumnsTest {
                 open.removeIf(line -> {
                     List<String> parts = List.of(line.split(" \\| ", -1));
                     String output = machines.tried(one, parts.getFirst());
-                    Map<String, Boolean> columns = columns(output);
-                    seen.add(String.join(",", columns.keySet()));
-                    List<String> empty = new ArrayList<>(columns.keySet());
-                    empty.removeIf(heading -> columns.getOrDefault(heading, false)
-                            || List.of(parts.getLast().split(", ", -1)).contains(heading));
-                    boolean complete = !columns.isEmpty() && empty.isEmpty();
+                    PrintedTable table = PrintedTable.in(output);
+                    seen.add(table.headings());
+                    List<String> empty = new ArrayList<>(table.emptyColumns());
+                    empty.removeAll(List.of(parts.getLast().split(", ", -1)));
+                    boolean complete = !table.headings().isEmpty() && empty.isEmpty();
                     if (!complete) {
                         faults.add("covey %s has nothing in %s:%n%s".formatted(parts.getFirst(), empty, output));
                     }
@@ -126,9 +121,7 @@ final class TableColumnsTest {
             });
             assertThat(tablesInTheSources())
                     .as("tables that no command of this test prints")
-                    .filteredOn(table -> seen.stream()
-                            .noneMatch(
-                                    printed -> List.of(printed.split(",", -1)).containsAll(table)))
+                    .filteredOn(table -> seen.stream().noneMatch(printed -> printed.containsAll(table)))
                     .map(table -> String.join(",", table))
                     .containsExactlyInAnyOrderElementsOf(ELSEWHERE.keySet());
         });
@@ -155,30 +148,17 @@ final class TableColumnsTest {
                 .getPath();
         one.run(Duration.ofMinutes(10), "covey() { %s; }; . %s".formatted(machines.command("\"$@\""), script));
         machines.start(three, "join", "join " + machines.value(one, "join-info --approval"));
+
         three.run("curl -fsk -H 'x-hwid: 1234567890' -H 'x-device-os: Android' -H 'x-device-model: Pixel' '%s'"
                 .formatted(machines.value(one, "user link anna")));
+        three.address("11.77.0.21/32");
+        two.route("11.77.0.21 via 10.77.0.3");
+        machines.startWeb(three);
+        VpnSubscriber user = new VpnSubscriber(three, machines.value(one, "user link boris"));
+        user.start(TestMachines.program("sing-box", "COVEY_SING_BOX"));
+        VpnTestCluster.until("a user downloads", () -> user.downloads(10));
         three.tried(Duration.ofSeconds(20), "curl -m 2 10.77.0.1:7");
         return one;
-    }
-
-    /** Returns the headings of the first table in a command's output, and whether each has a value in some row. */
-    private static Map<String, Boolean> columns(String output) {
-        List<String> lines = output.lines()
-                .dropWhile(HEADINGS.asMatchPredicate().negate())
-                .takeWhile(line -> !line.isEmpty())
-                .toList();
-        Map<String, Boolean> columns = new LinkedHashMap<>();
-        if (!lines.isEmpty()) {
-            HEADING.matcher(lines.getFirst())
-                    .results()
-                    .forEach(heading -> columns.put(
-                            heading.group(),
-                            lines.stream()
-                                    .skip(1)
-                                    .anyMatch(row ->
-                                            row.length() > heading.start() && row.charAt(heading.start()) != ' ')));
-        }
-        return columns;
     }
 
     /** Returns the fixed headings of each table that is written by hand. The others follow from the kinds. */

@@ -43,6 +43,7 @@ final class UpgradeTest {
         lab.awaitVersions("0.1.0", "0.1.0", "0.1.0");
         lab.awaitThreeVotes();
 
+        PrintedTable.assertFilled(lab.run(a, "covey upgrade --from /srv/covey-0.1.1 --plan"));
         lab.runDocumented(a, "--plan");
         lab.awaitVersions("0.2.0", "0.2.0", "0.2.0");
         assertThat(TestMachines.asked(a, "operations").toString()).contains("taken over");

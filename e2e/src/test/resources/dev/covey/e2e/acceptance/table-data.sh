@@ -17,9 +17,10 @@ covey backup schedule --to /root/backups --passphrase-file passphrase
 covey route create europe
 covey splitlist create home --domain bank.example
 covey inbound create door --node one --port 443 --masquerade 10.77.0.3:443 --route europe
-covey inbound update door --hop two
+covey inbound update door --hop two --connection-log 1d
 covey plan create basic --limit 100GB --reset monthly --duration 90d
 covey user create anna --limit 50GB --expires 30d --note 'paid in May' --device-limit 2
+covey user create boris
 covey panel create old --software xui --link-url http://vpn.example.org:2096/sub
 
 covey image import web web.tar
