@@ -20,6 +20,11 @@ final class BuiltPackages {
                 root='%1$s' && . "$root/tools/lib.sh" && . "$root/tools/package.sh" && mkdir -p /root/packages &&
                 ln -sf '%2$s' /root/packages/covey-linux-%3$s.tar.gz && make_deb /root/packages %3$s %4$s
                 """.formatted(root, tarball.file(), PackageBuilder.architecture(), version));
+        return fileName(version);
+    }
+
+    /** Returns the file name of the package with a version. */
+    static String fileName(String version) {
         return "covey_%s_%s.deb".formatted(version, PackageBuilder.architecture());
     }
 }

@@ -85,7 +85,25 @@ final class Debian13Test {
             String shown = script.replaceAll("covey1-\\S+", "STRING");
             System.out.printf(
                     "vm# %s  (%d s)%n%s",
-                    shown, Duration.ofNanos(System.nanoTime() - start).toSeconds(), output);
+                    shown,
+                    Duration.ofNanos(System.nanoTime() - start).toSeconds(),
+                    output.replaceAll("(?m)^(debconf: |\\(Reading database).*\\R", ""));
+            return output;
+        }
+
+        /**
+         * Runs and shows a script that installs a package of Covey. An emulated machine is too slow to make its class
+         * caches, so it gets those that the same package makes on the neighbour.
+         */
+        String install(String file, String script) {
+            if (!vm.isEmulated()) {
+                return show(script);
+            }
+            neighbour.run(
+                    Debian13Machine.BOUND,
+                    "cd /root/packages && dpkg -i %s && tar -cf caches.tar -C /usr/lib/covey cache".formatted(file));
+            String output = show("export COVEY_WARM=no; " + script);
+            vm.run("curl -fs 10.77.0.20:8000/caches.tar | tar -x -C /usr/lib/covey");
             return output;
         }
 
@@ -152,8 +170,10 @@ final class Debian13Test {
         assertThat(lab.show("uname -r; stat -fc %T /sys/fs/cgroup; aa-enabled; command -v podman haproxy wg; :"))
                 .containsPattern("^6\\.12.*\ncgroup2fs\nYes\n$");
 
-        lab.show("cd /srv && curl -fsO 10.77.0.20:8000/%1$s && apt-get install -qq ./%1$s >/dev/null 2>&1"
-                .formatted(lab.deb));
+        lab.install(
+                lab.deb,
+                "cd /srv && curl -fsO 10.77.0.20:8000/%1$s && apt-get install -qq ./%1$s >/dev/null 2>&1"
+                        .formatted(lab.deb));
 
         assertThat(lab.show("covey join --service " + lab.machines.value(lab.master, "join-info")))
                 .contains("Installing the packages podman", "haproxy", "The packages are installed.");
@@ -177,7 +197,7 @@ final class Debian13Test {
                 .contains("covey-container", "NoNewPrivs:\t1");
         assertThat(lab.exec("web", "/usr/sbin/nginx -s reload").exit()).isZero();
 
-        lab.covey("volume create data --size 400M --node vm");
+        lab.covey("volume create data --size 400M");
         lab.covey(
                 "instance create db --image postgres --memory 512M --node vm --volume data:/data --no-wait -- sh /app/start.sh");
         lab.awaitExec("db", PSQL + " -c 'SELECT 1'");
@@ -218,11 +238,12 @@ final class Debian13Test {
     @Order(4)
     void aSiteAndTheVpnWorkAndAnIdleMachineIsQuiet() {
         Lab lab = CLUSTER.get();
+        lab.covey("flavor create small --cpu 1 --memory 128M");
         lab.covey(
-                "cluster create site --image nginx --memory 128M --min 2 --max 2 --port 8000 --instance-port 80 --no-wait -- "
+                "cluster create site --image nginx --flavor small --min 2 --max 2 --port 8000 --instance-port 80 --no-wait -- "
                         + NGINX);
         lab.covey("route create main");
-        lab.covey("inbound create door --node vm --port 443 --masquerade 10.77.0.20:443 --route main --no-wait");
+        lab.covey("inbound create door --node vm --port 443 --masquerade 10.77.0.20:443 --route main");
         lab.covey("user create anna");
 
         lab.awaitPage(8000);
@@ -261,8 +282,10 @@ final class Debian13Test {
         lab.vm.run(
                 "systemctl start nftables; echo 'deb [trusted=yes] http://10.77.0.20:8000 ./' >/etc/apt/sources.list.d/covey.list");
 
-        assertThat(lab.show("apt-get update -qq 2>/dev/null; apt-get upgrade -qq 2>&1"
-                        + " && apt-get install -qq --reinstall nftables 2>&1"))
+        assertThat(lab.install(
+                        newer,
+                        "apt-get update -qq 2>/dev/null; apt-get upgrade -qq 2>&1"
+                                + " && apt-get install -qq --reinstall nftables 2>&1"))
                 .contains("Setting up covey (0.1.1)", "restarting covey.service");
 
         lab.awaitNetwork();
@@ -293,7 +316,7 @@ final class Debian13Test {
     void theSameServerBecomesAMaster() {
         Lab lab = CLUSTER.get();
         lab.vm.run("podman rm -af; rm -r /var/lib/covey");
-        lab.show("apt-get install -qq covey >/dev/null 2>&1");
+        lab.install(BuiltPackages.fileName("0.1.1"), "apt-get install -qq covey >/dev/null 2>&1");
 
         lab.vm.run("covey up --service --masquerade 10.77.0.20:443");
 

@@ -24,9 +24,15 @@ public final class Debian13Machine {
                     + " -o ConnectTimeout=60 -o ServerAliveInterval=30 -o ControlMaster=auto -o ControlPath=/root/vm/ssh"
                     + " -o ControlPersist=1h root@";
 
+    private static final String KVM = "-accel kvm -cpu host -smp 2";
+
+    /** With two processors, QEMU 7.2 may run code that the other one is patching, which crashes Java. */
+    private static final String EMULATION = "-accel tcg,tb-size=1024 -cpu Westmere -smp 1";
+
     private final LabHost hypervisor;
     private final String address;
     private final RunningProcess qemu;
+    private final boolean emulated;
 
     /**
      * Boots a new machine.
@@ -45,6 +51,8 @@ public final class Debian13Machine {
                 ip link set eth0 master br0; ip link set tap0 master br0 up; ip link set br0 up
                 ip address add %s/24 dev br0
                 """.formatted(TestImages.path("debian13-vm.qcow2"), hypervisor.address()));
+        emulated = !hasKvm(kernel);
+        System.out.println("Debian 13 runs " + (emulated ? "in emulation" : "with KVM"));
         qemu = hypervisor.start("qemu", "bash -c " + quoted(qemuCommand(kernel)));
         awaitBoot("");
     }
@@ -55,7 +63,7 @@ public final class Debian13Machine {
      */
     private String qemuCommand(String kernel) {
         return """
-            exec qemu-system-x86_64 %s -smp 2 -m 3G -nodefaults -display none -serial stdio \\
+            exec qemu-system-x86_64 %s -m 3G -nodefaults -display none -serial stdio \\
                 -kernel %s -initrd %s -drive file=/root/vm/disk.qcow2,if=virtio,cache=unsafe \\
                 -netdev tap,id=lan,ifname=tap0,script=no -device virtio-net-pci,netdev=lan -device virtio-rng-pci \\
                 -append "root=/dev/vda ro console=ttyS0 quiet mitigations=off cryptomgr.notests
@@ -63,18 +71,16 @@ public final class Debian13Machine {
                     ip=%s::10.77.0.254:255.255.255.0:vm:eth0:none systemd.hostname=vm
                     systemd.set_credential_binary=ssh.authorized_keys.root:$(base64 -w0 /root/vm/key.pub)
                     systemd.set_credential_binary=systemd.unit-dropin.ssh.service:$(printf '%s' | base64 -w0)"
-            """.formatted(accelerator(kernel), kernel, TestImages.path("debian13-vm.initrd"), address, HOST_KEYS);
+            """.formatted(
+                        emulated ? EMULATION : KVM, kernel, TestImages.path("debian13-vm.initrd"), address, HOST_KEYS);
     }
 
     /** Some machines have a /dev/kvm that runs only special kernels, so it must get as far as looking for its root. */
-    private String accelerator(String kernel) {
-        String kvm = "-accel kvm -cpu host";
+    private boolean hasKvm(String kernel) {
         String trial = """
                 timeout 15 qemu-system-x86_64 %s -nodefaults -display none -serial stdio -no-reboot -kernel %s \
-                -append 'console=ttyS0 panic=-1' </dev/null""".formatted(kvm, kernel);
-        boolean works = hypervisor.tried(BOUND, trial).contains("Unable to mount root");
-        System.out.println("Debian 13 runs " + (works ? "with KVM" : "in emulation"));
-        return works ? kvm : "-accel tcg,tb-size=1024 -cpu Westmere";
+                -append 'console=ttyS0 panic=-1' </dev/null""".formatted(KVM, kernel);
+        return hypervisor.tried(BOUND, trial).contains("Unable to mount root");
     }
 
     private static String quoted(String text) {
@@ -92,6 +98,11 @@ public final class Debian13Machine {
                     assertThat(boot.exit()).as(qemu::output).isZero();
                     assertThat(boot.output()).isNotEqualTo(earlierBoot);
                 });
+    }
+
+    /** Returns whether it runs without KVM, and so executes Java about fifty times more slowly. */
+    public boolean isEmulated() {
+        return emulated;
     }
 
     /** Returns its IP address. */
