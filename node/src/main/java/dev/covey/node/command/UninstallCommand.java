@@ -46,7 +46,7 @@ final class UninstallCommand implements Runnable {
             stopWitnesses(directory);
             connection
                     .output()
-                    .note("The cluster still lists this machine: 'covey node remove %s' on a master removes it there."
+                    .note("If the cluster goes on without this machine, run 'covey node remove %s' on a master."
                             .formatted(ShellWords.lastArgument(node.name())));
             if (!keepData) {
                 erase(directory);
