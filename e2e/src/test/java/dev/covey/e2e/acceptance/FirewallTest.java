@@ -213,6 +213,15 @@ final class FirewallTest {
         FirewallLab lab = CLUSTER.get();
         lab.two.run("nft flush ruleset");
         lab.expect("DROP", STRANGER, lab.two, 80);
+        String sets = "nft list ruleset inet | grep -c elements";
+        String filled = lab.two.run(sets);
+        lab.two.run("""
+                table=$(nft list tables | grep -o 'covey_firewall.*')
+                for set in $(nft list table inet $table | awk '$1 == "set" {print $2}'); do
+                    echo flush set inet $table $set
+                done | nft -f -
+                """);
+        until("the sets are filled again", () -> lab.two.run(sets).equals(filled));
         lab.machines.covey(lab.two, "firewall stop");
         lab.awaitState(lab.two, "stopped");
         lab.expect("ACCEPT", STRANGER, lab.two, 80);

@@ -31,6 +31,7 @@ public final class HostState implements AutoCloseable {
     private final OnDemandTimer timer;
     private final Set<ResourceKeeper> keepers = ConcurrentHashMap.newKeySet();
     private final Map<ResourceKeeper, String> problems = new LinkedHashMap<>();
+    private final DeletedTables deletedTables;
     private Optional<String> lastRepair = Optional.empty();
     private Consumer<List<HostAlert>> listener = _ -> {};
     private volatile boolean closed;
@@ -41,6 +42,7 @@ public final class HostState implements AutoCloseable {
         this.tasks = tasks;
         this.clock = clock;
         this.timer = tasks.whileNeeded(INTERVAL, this::checkAll);
+        this.deletedTables = new DeletedTables(programs, new ResourceKeeper(this));
     }
 
     /** Returns a state that applies resources but never checks them, for a command that runs beside no agent. */
@@ -78,6 +80,10 @@ public final class HostState implements AutoCloseable {
         long now = clock.nanos();
         keepers.forEach(keeper -> tasks.execute(() -> keeper.check(now)));
         return !keepers.isEmpty();
+    }
+
+    DeletedTables deletedTables() {
+        return deletedTables;
     }
 
     boolean isClosed() {

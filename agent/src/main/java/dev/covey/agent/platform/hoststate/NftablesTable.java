@@ -4,12 +4,21 @@ import dev.covey.agent.platform.host.HostPrograms;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** One of Covey's own tables of nftables, which is restored whenever another program changes it. Thread-safe. */
 public final class NftablesTable {
+    /** A set or a map in nft's listing. */
+    private static final Pattern SET = Pattern.compile("(?ms)^\\t(set|map) .*?^\\t}");
+
+    private static final Pattern CHANGING_SET = Pattern.compile("\\b(timeout|dynamic)\\b");
+
     private final String name;
     private final HostPrograms programs;
     private final ResourceKeeper keeper;
+    private final DeletedTables deletedTables;
 
     /** What {@link #apply} loaded last; empty while that is unknown, as it is after an agent's start. */
     private Optional<String> content = Optional.empty();
@@ -23,6 +32,7 @@ public final class NftablesTable {
         this.name = name;
         this.programs = host.programs();
         this.keeper = host.keeper();
+        this.deletedTables = host.deletedTables();
     }
 
     /**
@@ -49,6 +59,7 @@ public final class NftablesTable {
      *     each repair, on another thread, and must take no lock
      */
     public synchronized void load(Supplier<String> script) throws IOException {
+        deletedTables.remove(name);
         content = Optional.empty();
         keeper.apply(new LoadedTable(script));
     }
@@ -56,7 +67,9 @@ public final class NftablesTable {
     /** Deletes the table, if it exists and this process may. */
     public synchronized void delete() {
         keeper.release();
-        delete(programs, name);
+        if (programs.tryRun("nft", "delete table " + name)) {
+            deletedTables.add(name);
+        }
         content = Optional.of("");
     }
 
@@ -90,6 +103,22 @@ public final class NftablesTable {
         }
     }
 
+    /** Returns the table's rules, and the elements of those sets that do not change by themselves. */
+    private String listWithElements() throws IOException {
+        String rules = list(programs, name);
+        return constantSets(rules).isEmpty()
+                ? rules
+                : rules + constantSets(programs.output("nft", "--stateless", "list table " + name));
+    }
+
+    private static String constantSets(String listing) {
+        return SET.matcher(listing)
+                .results()
+                .map(MatchResult::group)
+                .filter(CHANGING_SET.asPredicate().negate())
+                .collect(Collectors.joining());
+    }
+
     /** nft prints rules in a form of its own, so the table is compared with its listing from just after the load. */
     private final class LoadedTable implements HostResource {
         private final Supplier<String> script;
@@ -105,8 +134,8 @@ public final class NftablesTable {
         }
 
         @Override
-        public Optional<String> drift() {
-            String actual = list(programs, name);
+        public Optional<String> drift() throws IOException {
+            String actual = listWithElements();
             if (actual.isEmpty()) {
                 return Optional.of("The nftables table '%s' was deleted.".formatted(name))
                         .filter(_ -> !script.get().equals(deletion(name)));
@@ -118,7 +147,7 @@ public final class NftablesTable {
         @Override
         public void apply() throws IOException {
             programs.pipe(script.get(), "nft", "-f", "-");
-            listing = list(programs, name);
+            listing = listWithElements();
         }
 
         @Override
