@@ -9,14 +9,21 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * The processor and memory limits of a running container. Podman 4.3 has no Docker-compatible call to change them.
+ * The processor, memory and process limits of a running container. Podman 4.3 has no Docker-compatible call to change
+ * them.
  *
  * @param groups belongs to this container, and is used by one thread at a time
  * @param container the engine's id
  * @param cpuMillis thousandths of a processor
  */
 record CgroupLimits(
-        ControlGroups groups, HostPrograms programs, String name, String container, int cpuMillis, long memoryBytes)
+        ControlGroups groups,
+        HostPrograms programs,
+        String name,
+        String container,
+        int cpuMillis,
+        long memoryBytes,
+        long processes)
         implements HostResource {
     /** The kernel rounds a limit down to whole pages, which have at most this size. */
     private static final long PAGE_BYTES = 64 << 10;
@@ -30,9 +37,14 @@ record CgroupLimits(
     @Override
     public Optional<String> drift() {
         return groups.limits(container)
-                .filter(actual ->
-                        actual.cpuMillis() != cpuMillis || Math.abs(actual.memoryBytes() - memoryBytes) > PAGE_BYTES)
+                .filter(actual -> actual.cpuMillis() != cpuMillis
+                        || Math.abs(actual.memoryBytes() - memoryBytes) > PAGE_BYTES
+                        || hasOtherProcessLimit())
                 .map(_ -> "Instance '%s' had other limits than it was given.".formatted(name));
+    }
+
+    private boolean hasOtherProcessLimit() {
+        return groups.processLimit(container).orElse(processes) != processes;
     }
 
     /** systemd writes its own values into the files of its scopes whenever it reloads, so it is asked as well. */
@@ -53,9 +65,13 @@ record CgroupLimits(
                     "--runtime",
                     scope.get(),
                     "MemoryMax=" + memoryBytes,
+                    "TasksMax=" + processes,
                     "CPUQuota=" + cpuMillis / 10 + "." + cpuMillis % 10 + "%");
         }
         groups.limit(container, cpuMillis, memoryBytes);
+        if (hasOtherProcessLimit()) {
+            groups.limitProcesses(container, processes);
+        }
     }
 
     @Override

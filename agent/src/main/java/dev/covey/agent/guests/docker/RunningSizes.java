@@ -105,7 +105,8 @@ final class RunningSizes {
                 sizes.getName(),
                 one.container(),
                 sizes.getCpuMillis(),
-                sizes.getMemoryBytes());
+                sizes.getMemoryBytes(),
+                ContainerLimits.processes(sizes));
     }
 
     private boolean limit(Running one, InstanceItem sizes) {

@@ -115,6 +115,28 @@ public final class ControlGroups {
                 memory.equals("max") ? Long.MAX_VALUE : Long.parseLong(memory)));
     }
 
+    /** Returns how many processes and threads a running container may have; empty if that cannot be read. */
+    public OptionalLong processLimit(String container) {
+        String limit = file(hierarchy("pids"), container, "pids.max").strip();
+        return limit.isEmpty()
+                ? OptionalLong.empty()
+                : OptionalLong.of(limit.equals("max") ? Long.MAX_VALUE : Long.parseLong(limit));
+    }
+
+    /** Sets how many processes and threads a running container may have. */
+    public void limitProcesses(String container, long processes) throws IOException {
+        for (Path each : withSubgroup(find(hierarchy("pids"), container))) {
+            Files.writeString(each.resolve("pids.max"), String.valueOf(processes));
+        }
+    }
+
+    /** Under systemd, crun repeats the limits in a subgroup. */
+    private static List<Path> withSubgroup(Path group) {
+        return Stream.of(group, group.resolve("container"))
+                .filter(Files::isDirectory)
+                .toList();
+    }
+
     /** Returns how much of a container's memory is no cache that the kernel could drop. */
     public long unreclaimableBytes(String container) {
         String stat = "\n" + memoryFile(container, "memory.stat");
@@ -139,11 +161,7 @@ public final class ControlGroups {
         long periodMicros = QUOTA_PERIOD_NANOS / NANOS_PER_MICRO;
         String quota = String.valueOf(cpuMillis * periodMicros / 1000);
         if (Files.exists(root.resolve("cgroup.controllers"))) {
-            Path group = find(root, container);
-            // Under systemd, crun repeats the limits in a subgroup.
-            for (Path each : Stream.of(group, group.resolve("container"))
-                    .filter(Files::isDirectory)
-                    .toList()) {
+            for (Path each : withSubgroup(find(root, container))) {
                 Files.writeString(each.resolve("cpu.max"), quota + " " + periodMicros);
                 Files.writeString(each.resolve("memory.max"), String.valueOf(memoryBytes));
             }
