@@ -2,7 +2,6 @@ package dev.covey.agent.guests.forwarding;
 
 import dev.covey.agent.guests.network.BridgeNames;
 import dev.covey.agent.platform.hoststate.HostState;
-import dev.covey.agent.platform.hoststate.KernelSettings;
 import dev.covey.agent.platform.hoststate.NftablesTable;
 import dev.covey.agent.platform.hoststate.ResourceKeeper;
 import java.io.IOException;
@@ -56,7 +55,7 @@ public final class GuestForwarding {
      * @param guardedPorts published ports that only load balancers can reach, so that no other firewall needs a rule
      */
     public synchronized void enable(Set<Integer> guardedPorts) throws IOException {
-        setting.apply(new KernelSettings(List.of(KernelSettings.Setting.ipv4("ip_forward", "1"))));
+        setting.apply(new KernelForwarding());
         masquerade.apply(MASQUERADE);
         List<FirewallPassage> kept = passages(Set.copyOf(guardedPorts));
         for (int i = 0; i < kept.size(); i++) {

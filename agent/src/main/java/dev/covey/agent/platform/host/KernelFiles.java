@@ -15,8 +15,13 @@ public final class KernelFiles {
 
     /** Returns the text, or an empty one if the file cannot be read. */
     public static String read(Path file) {
+        return read(file, Integer.MAX_VALUE);
+    }
+
+    /** Like {@link #read(Path)}, but returns only the beginning of a longer file. */
+    public static String read(Path file, int maxBytes) {
         try (InputStream in = new FileInputStream(file.toFile())) {
-            return new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
+            return new String(in.readNBytes(maxBytes), StandardCharsets.ISO_8859_1);
         } catch (IOException e) {
             return "";
         }

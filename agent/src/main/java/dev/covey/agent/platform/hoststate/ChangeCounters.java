@@ -2,12 +2,8 @@ package dev.covey.agent.platform.hoststate;
 
 import dev.covey.agent.platform.host.KernelFiles;
 import dev.covey.agent.platform.host.NftablesGeneration;
-import java.io.FileInputStream;
-import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.OptionalInt;
 
 /** Numbers that show, without starting a program, that a part of the machine may have changed. Thread-safe. */
@@ -36,11 +32,7 @@ public final class ChangeCounters {
      * Changes with the main IPv4 routing table, and so when an interface with a route goes down or loses its address.
      */
     public static long routes(long now) {
-        try (InputStream in = new FileInputStream("/proc/net/route")) {
-            byte[] table = in.readNBytes(MAX_ROUTE_BYTES);
-            return table.length < MAX_ROUTE_BYTES ? Arrays.hashCode(table) : periodic(now);
-        } catch (IOException e) {
-            return periodic(now);
-        }
+        String table = KernelFiles.read(Path.of("/proc/net/route"), MAX_ROUTE_BYTES);
+        return table.isEmpty() || table.length() == MAX_ROUTE_BYTES ? periodic(now) : table.hashCode();
     }
 }
