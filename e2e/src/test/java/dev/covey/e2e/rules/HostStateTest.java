@@ -28,6 +28,7 @@ final class HostStateTest {
     /** The classes that name one of them without being a resource, with the reason. */
     private static final Map<String, String> ALLOWED = Map.of(
             "SystemPackages", "only looks for the programs",
+            "WireGuardStatus", "only reads",
             "HostFirewall", "loads and deletes the table for local commands, while no agent may run",
             "BridgeGateway", "pins a MAC address once; a change of it harms only for seconds");
 

@@ -7,23 +7,23 @@ import dev.covey.agent.platform.hoststate.NetworkDevice;
 import dev.covey.runtime.process.DetachedCommand;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The tunnel device with its peers and the routes to their instances.
  *
  * @param port the UDP port; 0 for any
+ * @param publicKey in base64
  * @param configuration for wg(8); it contains the private key
  */
-record WireGuardDevice(HostPrograms programs, String name, int port, String configuration, WireGuardPeers peers)
+record WireGuardDevice(
+        HostPrograms programs, String name, int port, String publicKey, String configuration, WireGuardPeers peers)
         implements HostResource {
     /** Leaves room for WireGuard's overhead on typical internet paths. */
     private static final String MTU = "1420";
@@ -35,37 +35,45 @@ record WireGuardDevice(HostPrograms programs, String name, int port, String conf
 
     @Override
     public Optional<String> drift() throws IOException {
+        return difference().map(what -> "The tunnel %s of private networks %s.".formatted(name, what));
+    }
+
+    private Optional<String> difference() throws IOException {
         Optional<NetworkDevice> device = NetworkDevice.find(name);
-        String what;
         if (device.isEmpty()) {
-            what = "was deleted";
-        } else if (!device.get().isUp() || !device.get().attribute("mtu").equals(MTU)) {
-            what = "was down, or had another MTU";
-        } else if (!routes().equals(peers.addresses())) {
-            what = "had other routes";
-        } else if (!actualPeers().equals(wantedPeers())) {
-            what = "had other peers";
-        } else if (port != 0
-                && !programs.output("wg", "show", name, "listen-port").equals(String.valueOf(port))) {
-            what = "had another port";
-        } else {
-            return Optional.empty();
+            return Optional.of("was deleted");
         }
-        return Optional.of("The tunnel %s of private networks %s.".formatted(name, what));
+        if (!device.get().isUp() || !device.get().attribute("mtu").equals(MTU)) {
+            return Optional.of("was down, or had another MTU");
+        }
+        if (!routes().equals(peers.addresses())) {
+            return Optional.of("had other routes");
+        }
+        if (isBypassed()) {
+            return Optional.of("is bypassed by a routing rule");
+        }
+        WireGuardStatus status = WireGuardStatus.read(programs, name);
+        if (!status.publicKey().equals(publicKey) || (port != 0 && status.port() != port)) {
+            return Optional.of("had another key or port");
+        }
+        return Optional.of("had other peers").filter(_ -> !status.addresses().equals(wantedAddresses()));
     }
 
-    /** Returns each peer's key and each of its allowed addresses. */
-    private Set<String> actualPeers() throws IOException {
-        return Stream.of(programs.output("wg", "show", name, "allowed-ips").split("\\s+"))
-                .filter(word -> word.endsWith("=") || word.endsWith("/32"))
-                .collect(Collectors.toSet());
+    /** Another VPN's client may add a rule that comes before the main table. It would divert all, so one is tried. */
+    private boolean isBypassed() {
+        try {
+            Optional<String> address = peers.addresses().stream().findFirst();
+            return address.isPresent()
+                    && !programs.output("ip", "route", "get", address.get()).contains(" dev " + name + " ");
+        } catch (IOException e) {
+            return true; // a route of the type blackhole or unreachable
+        }
     }
 
-    private Set<String> wantedPeers() {
-        return Stream.concat(
-                        peers.byKey().keySet().stream(),
-                        peers.addresses().stream().map(each -> each + "/32"))
-                .collect(Collectors.toSet());
+    private Map<String, Set<String>> wantedAddresses() {
+        Map<String, Set<String>> byKey = new HashMap<>();
+        peers.byKey().forEach((key, peer) -> byKey.put(key, peer.addresses()));
+        return byKey;
     }
 
     private Set<String> routes() throws IOException {
@@ -104,17 +112,6 @@ record WireGuardDevice(HostPrograms programs, String name, int port, String conf
         }
     }
 
-    /** Returns the time of each peer's last handshake, by its endpoint; the epoch if there was none. */
-    static Map<String, Instant> handshakes(HostPrograms programs, String name) throws IOException {
-        Map<String, Instant> all = new TreeMap<>();
-        programs.output("wg", "show", name, "dump")
-                .lines()
-                .map(line -> line.split("\t", -1))
-                .filter(fields -> fields.length == 8) // see wg(8); the first line is the device's own
-                .forEach(fields -> all.put(fields[2], Instant.ofEpochSecond(Long.parseLong(fields[4]))));
-        return all;
-    }
-
     /** Deletes the device with its routes. */
     static void delete(HostPrograms programs, String name) throws IOException {
         programs.output("ip", "link", "delete", name);
@@ -122,7 +119,9 @@ record WireGuardDevice(HostPrograms programs, String name, int port, String conf
 
     @Override
     public String remedy() {
-        return "Run 'covey node prepare NODE --for instances'.";
+        return NetworkDevice.find(name).isPresent() && isBypassed()
+                ? "Run 'ip rule add priority 1 lookup main suppress_prefixlength 31', or delete that rule."
+                : "Run 'covey node prepare NODE --for instances'.";
     }
 
     @Override

@@ -67,7 +67,8 @@ public final class WireGuardDriver implements TunnelDriver {
     /** Returns the time of the last handshake with each peer of a node, by its endpoint; empty if it has no tunnel. */
     public static Optional<Map<String, Instant>> handshakes(HostPrograms programs, String node) {
         try {
-            return Optional.of(WireGuardDevice.handshakes(programs, BridgeNames.tunnel(node)));
+            return Optional.of(
+                    WireGuardStatus.read(programs, BridgeNames.tunnel(node)).handshakes());
         } catch (IOException e) {
             return Optional.empty();
         }
@@ -108,8 +109,8 @@ public final class WireGuardDriver implements TunnelDriver {
         // First, so that the networks are closed even if there can be no tunnel.
         isolation.apply(new NetworkIsolationRules(node, device, segments).rules());
         isolated = true;
-        tunnel.apply(
-                new WireGuardDevice(programs, device, port, peers.configuration(privateKey, port, deferred), peers));
+        String configuration = peers.configuration(privateKey, port, deferred);
+        tunnel.apply(new WireGuardDevice(programs, device, port, publicKey, configuration, peers));
         // A bridge exists only while it has containers.
         proxyArp.apply(new KernelSettings(segments.stream()
                 .flatMap(segment -> NetworkDevice.find(BridgeNames.name(node, segment.getNetwork())).stream())
