@@ -29,6 +29,7 @@ final class HostStateTest {
     private static final Map<String, String> ALLOWED = Map.of(
             "SystemPackages", "only looks for the programs",
             "WireGuardStatus", "only reads",
+            "PortForwardRules", "only reads; StaleForwards runs the commands that delete its rules",
             "HostFirewall", "loads and deletes the table for local commands, while no agent may run",
             "BridgeGateway", "pins a MAC address once; a change of it harms only for seconds");
 

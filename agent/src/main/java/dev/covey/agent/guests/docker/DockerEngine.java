@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
@@ -79,6 +80,9 @@ public final class DockerEngine implements InstanceEngine {
     private final RunningSizes sizes;
     private final EngineNetworking networking;
     private final ResourceKeeper networkKeeper;
+    private final StaleForwards staleForwards;
+    private final ResourceKeeper forwardsKeeper;
+    private final AtomicInteger starting = new AtomicInteger();
     private final AppArmorProfile profile;
     private final ResourceKeeper profileKeeper;
 
@@ -132,6 +136,8 @@ public final class DockerEngine implements InstanceEngine {
         this.sizes = new RunningSizes(access, storage, host);
         this.networking = new EngineNetworking(node, access, programs);
         this.networkKeeper = host.keeper();
+        this.staleForwards = new StaleForwards(node, access, programs, () -> starting.get() > 0);
+        this.forwardsKeeper = host.keeper();
         this.profile = new AppArmorProfile(programs);
         this.profileKeeper = host.keeper();
         this.roots = new ContainerRoots(access, repository + "-root");
@@ -184,11 +190,13 @@ public final class DockerEngine implements InstanceEngine {
         }
         if (choice.isSystemEngine() && all.values().stream().anyMatch(Container::running)) {
             networkKeeper.watch(networking);
+            forwardsKeeper.watch(staleForwards);
             if (profile.isSupported() && choice.isPodman()) {
                 profileKeeper.watch(profile); // an earlier agent may have started them
             }
         } else {
             networkKeeper.release();
+            forwardsKeeper.release();
         }
         return all;
     }
@@ -473,6 +481,7 @@ public final class DockerEngine implements InstanceEngine {
     public void start(InstanceItem instance) throws InstanceException {
         sizes.forget(instance.getId());
         access.call("to start the container", docker -> {
+            starting.incrementAndGet();
             try {
                 var _ = loadProfile(docker);
                 if (UserNamespaces.has(docker, instance.getId())) {
@@ -487,6 +496,8 @@ public final class DockerEngine implements InstanceEngine {
                 networks.pinMacAddresses(docker, instance.getId());
             } catch (EngineRequest.Refused e) {
                 e.rethrowUnless(304); // already running
+            } finally {
+                starting.decrementAndGet();
             }
             return null;
         });

@@ -8,27 +8,29 @@ import dev.covey.agent.platform.host.UnconfinedCommand;
 import dev.covey.agent.platform.hoststate.ChangeCounters;
 import dev.covey.agent.platform.hoststate.HostResource;
 import dev.covey.agent.platform.hoststate.NetworkDevice;
-import dev.covey.agent.platform.hoststate.NftablesTable;
-import dev.covey.model.CidrBlock;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The bridges and the packet rules that the engine has set up for a node's running containers. An engine does that when
- * a container starts, and never looks again. Podman can be asked to repeat it. Docker does so only when it restarts,
- * which would also stop the administrator's own containers.
+ * The bridges, the packet rules and the name server that the engine has set up for a node's running containers. An
+ * engine does that when a container starts, and never looks again. Podman can be asked to repeat it. Docker does so
+ * only when it restarts, which would also stop the administrator's own containers.
  */
 final class EngineNetworking implements HostResource {
     private static final Duration RELOAD_TIMEOUT = Duration.ofMinutes(1);
@@ -36,7 +38,7 @@ final class EngineNetworking implements HostResource {
     /** A reload interrupts a container's traffic for a moment, so it is not repeated without end. */
     private static final int MAX_RELOADS = 10;
 
-    private static final List<String> ENGINE_TABLES = List.of("inet netavark", "ip docker-bridges", "inet firewalld");
+    private static final Path NAME_SERVER = Path.of("/run/containers/networks/aardvark-dns");
     private static final Pattern RULES_OFF = Pattern.compile("\"iptables\"\\s*:\\s*false");
 
     private final String node;
@@ -44,24 +46,9 @@ final class EngineNetworking implements HostResource {
     private final HostPrograms programs;
 
     /** How often each container has been reloaded since it was last found intact. */
-    private final Map<Endpoint, Integer> reloads = new HashMap<>();
+    private final Map<ContainerEndpoint, Integer> reloads = new HashMap<>();
 
     private boolean podman = true;
-
-    /**
-     * A container's place on a bridge.
-     *
-     * @param gateway the bridge's address with its prefix length
-     */
-    private record Endpoint(String container, String bridge, String address, String gateway, boolean published) {
-        String subnet() {
-            return CidrBlock.parse(gateway).network().toString();
-        }
-
-        boolean hasRules(String rules) {
-            return rules.contains(subnet()) && (!published || rules.contains(" " + address + ":"));
-        }
-    }
 
     EngineNetworking(String node, DockerConnection docker, HostPrograms programs) {
         this.node = node;
@@ -71,44 +58,42 @@ final class EngineNetworking implements HostResource {
 
     @Override
     public long changeCounter(long now) {
-        return Objects.hash(ChangeCounters.netfilter(now), ChangeCounters.routes(now));
+        List<NetworkDevice> ports = NetworkDevice.startingWith(BridgeNames.PREFIX).stream()
+                .flatMap(EngineNetworking::portsUp)
+                .toList();
+        return Objects.hash(ChangeCounters.netfilter(now), ChangeCounters.routes(now), ports, nameServerRuns());
     }
 
     @Override
     public Optional<String> drift() throws IOException {
         podman = docker.isPodman();
-        List<Endpoint> endpoints = endpoints();
-        Set<String> brokenBridges = brokenBridges(endpoints);
-        List<Endpoint> broken = broken(endpoints, brokenBridges);
-        reloads.keySet().retainAll(broken);
-        return broken.stream()
-                .findFirst()
-                .map(first -> brokenBridges.contains(first.bridge())
-                        ? "The containers' bridge %s was deleted, down or without its address."
-                                .formatted(first.bridge())
-                        : "%s's firewall rules for the containers were deleted."
-                                .formatted(podman ? "Podman" : "Docker"));
+        Map<ContainerEndpoint, String> faults = faults(endpoints());
+        reloads.keySet().retainAll(faults.keySet());
+        return faults.values().stream().findFirst();
     }
 
     @Override
     public void apply() throws IOException {
-        List<Endpoint> endpoints = endpoints();
+        List<ContainerEndpoint> endpoints = endpoints();
         Set<String> bridges = brokenBridges(endpoints);
-        for (Endpoint each : endpoints) {
+        for (ContainerEndpoint each : endpoints) {
             if (bridges.remove(each.bridge())
                     && NetworkDevice.find(each.bridge()).isPresent()) {
-                String commands = "link set dev %1$s up\naddress replace %2$s dev %1$s\n"
-                        .formatted(each.bridge(), each.gateway());
+                String commands = """
+                        link set dev %1$s up
+                        address replace %2$s dev %1$s
+                        route replace %3$s dev %1$s proto kernel scope link
+                        """.formatted(each.bridge(), each.gateway(), each.subnet());
                 programs.pipe(commands, "ip", "-batch", "-");
             }
         }
-        List<Endpoint> broken = broken(endpoints, brokenBridges(endpoints));
+        Set<ContainerEndpoint> broken = faults(endpoints).keySet();
         if (!podman && !broken.isEmpty()) {
             throw new IOException("Published ports may not answer, and new containers may not start.");
         }
         // A container that cannot be repaired must not hold up the others.
         Optional<IOException> failure = Optional.empty();
-        for (Endpoint each : broken) {
+        for (ContainerEndpoint each : broken) {
             try {
                 if (reloads.merge(each, 1, Integer::sum) <= MAX_RELOADS) {
                     reload(each);
@@ -123,77 +108,122 @@ final class EngineNetworking implements HostResource {
     }
 
     /** The API has no such call. The container keeps its addresses. */
-    private void reload(Endpoint endpoint) throws IOException {
+    private void reload(ContainerEndpoint endpoint) throws IOException {
         Path program = programs.find("podman").orElseThrow(() -> new IOException("The program podman is missing."));
         UnconfinedCommand.run(RELOAD_TIMEOUT, List.of(program.toString(), "network", "reload", endpoint.container()));
         String gateway = endpoint.gateway().replaceFirst("/.*", "");
         var _ = new BridgeGateway(InetAddress.ofLiteral(gateway), programs).pinMacAddress();
     }
 
-    /** Lists the containers again, because one that has stopped meanwhile has lost its rules for a good reason. */
-    private List<Endpoint> broken(List<Endpoint> endpoints, Set<String> brokenBridges) throws IOException {
+    /**
+     * Returns each container that lacks something, with a sentence that says what. It lists the containers again,
+     * because one that has stopped meanwhile has lost its rules for a good reason.
+     */
+    private Map<ContainerEndpoint, String> faults(List<ContainerEndpoint> endpoints) throws IOException {
+        Map<ContainerEndpoint, String> faults = new LinkedHashMap<>();
+        Set<String> bridges = brokenBridges(endpoints);
+        endpoints.stream()
+                .filter(each -> bridges.contains(each.bridge()))
+                .forEach(each -> faults.put(
+                        each,
+                        "The containers' bridge %s was deleted, down, or without its address or route."
+                                .formatted(each.bridge())));
+        withoutRules(endpoints)
+                .forEach(each -> faults.putIfAbsent(
+                        each,
+                        "%s's firewall rules for the containers were deleted."
+                                .formatted(podman ? "Podman" : "Docker")));
+        unplugged(endpoints)
+                .forEach(each -> faults.putIfAbsent(
+                        each, "The container at %s was cut off from its bridge.".formatted(each.address())));
+        withoutNameServer(endpoints)
+                .ifPresent(each -> faults.putIfAbsent(each, "Podman's name server aardvark-dns had ended."));
+        if (!faults.isEmpty()) {
+            faults.keySet().retainAll(endpoints());
+        }
+        return faults;
+    }
+
+    private List<ContainerEndpoint> withoutRules(List<ContainerEndpoint> endpoints) {
         boolean hasNoRules = !podman
                 && RULES_OFF
                         .matcher(KernelFiles.read(Path.of("/etc/docker/daemon.json")))
                         .find();
-        String rules = endpoints.isEmpty() || hasNoRules ? "" : rules();
-        List<Endpoint> broken = new ArrayList<>(endpoints);
-        broken.removeIf(each -> !brokenBridges.contains(each.bridge()) && (hasNoRules || each.hasRules(rules)));
-        if (!broken.isEmpty()) {
-            broken.retainAll(endpoints());
+        if (endpoints.isEmpty() || hasNoRules) {
+            return List.of();
         }
-        return broken;
+        List<PortForwardRules> tables = PortForwardRules.read(programs);
+        return endpoints.stream().filter(each -> !each.hasRules(tables)).toList();
     }
 
-    private Set<String> brokenBridges(List<Endpoint> endpoints) {
+    private Set<String> brokenBridges(List<ContainerEndpoint> endpoints) {
         Map<String, Boolean> intact = new HashMap<>();
         endpoints.forEach(each -> intact.computeIfAbsent(each.bridge(), _ -> isRouted(each)));
         intact.values().removeIf(Boolean::booleanValue);
         return new HashSet<>(intact.keySet());
     }
 
-    private boolean isRouted(Endpoint endpoint) {
+    private boolean isRouted(ContainerEndpoint endpoint) {
         try {
-            return !programs.output("ip", "-4", "route", "show", endpoint.subnet(), "dev", endpoint.bridge())
+            return !programs.output(
+                            "ip", "-4", "route", "show", endpoint.subnet().toString(), "dev", endpoint.bridge())
                     .isEmpty();
         } catch (IOException e) {
             return false;
         }
     }
 
-    /** Returns the rules of every place where an engine keeps them, as text. */
-    private String rules() {
-        StringBuilder text = new StringBuilder();
-        ENGINE_TABLES.forEach(table -> text.append(NftablesTable.list(programs, table)));
-        try {
-            text.append(programs.output("iptables", "-w", "5", "-t", "nat", "-S"));
-        } catch (IOException e) {
-            // The engine does not use iptables either.
-        }
-        return text.toString();
+    /** Returns the containers whose virtual cable is gone, down or out of its bridge. */
+    private List<ContainerEndpoint> unplugged(List<ContainerEndpoint> endpoints) {
+        List<ContainerEndpoint> found = new ArrayList<>();
+        endpoints.stream()
+                .collect(Collectors.groupingBy(ContainerEndpoint::bridge))
+                .forEach((bridge, attached) -> {
+                    List<NetworkDevice> ports = NetworkDevice.find(bridge).stream()
+                            .flatMap(EngineNetworking::portsUp)
+                            .toList();
+                    if (ports.size() < attached.size()) {
+                        attached.stream()
+                                .filter(each -> isUnplugged(each, ports))
+                                .forEach(found::add);
+                    }
+                });
+        return found;
     }
 
-    private List<Endpoint> endpoints() throws IOException {
-        List<Endpoint> all = new ArrayList<>();
-        for (JsonNode container : docker.containersOf(node).json()) {
-            boolean published = container
-                    .path("Ports")
-                    .valueStream()
-                    .anyMatch(port -> port.path("PublicPort").asInt(0) > 0);
-            for (var network : container.at("/NetworkSettings/Networks").properties()) {
-                JsonNode settings = network.getValue();
-                String gateway = settings.path("Gateway").asString("");
-                if (network.getKey().startsWith(BridgeNames.PREFIX) && !gateway.isEmpty()) {
-                    all.add(new Endpoint(
-                            container.required("Id").asString(),
-                            network.getKey(),
-                            settings.path("IPAddress").asString(""),
-                            gateway + "/" + settings.path("IPPrefixLen").asInt(0),
-                            published));
-                }
-            }
+    private static Stream<NetworkDevice> portsUp(NetworkDevice bridge) {
+        return bridge.ports().stream().filter(NetworkDevice::isUp);
+    }
+
+    /** The container's end of the cable is named after the index of the other end, as in {@code eth0@if7}. */
+    private boolean isUnplugged(ContainerEndpoint endpoint, List<NetworkDevice> ports) {
+        try {
+            JsonNode details = docker.request("GET", "/containers/%s/json".formatted(endpoint.container()))
+                    .json();
+            String pid = details.at("/State/Pid").asString("0");
+            String links = programs.output("nsenter", "--net=/proc/" + pid + "/ns/net", "ip", "-oneline", "link");
+            return ports.stream().noneMatch(port -> links.contains("@if" + port.index() + ":"));
+        } catch (IOException e) {
+            return false; // it has just stopped
         }
-        return all;
+    }
+
+    /** Podman's name server runs while a network has a file in its directory. The reload of any container starts it. */
+    private static Optional<ContainerEndpoint> withoutNameServer(List<ContainerEndpoint> endpoints) {
+        return endpoints.stream()
+                .filter(each -> Files.exists(NAME_SERVER.resolve(each.bridge())))
+                .findFirst()
+                .filter(_ -> !nameServerRuns());
+    }
+
+    private static boolean nameServerRuns() {
+        String pid = KernelFiles.read(NAME_SERVER.resolve("aardvark.pid")).strip();
+        return pid.matches("\\d+")
+                && !KernelFiles.read(Path.of("/proc", pid, "cmdline")).isEmpty();
+    }
+
+    private List<ContainerEndpoint> endpoints() throws IOException {
+        return ContainerEndpoint.ofNode(docker, node);
     }
 
     @Override

@@ -1,0 +1,110 @@
+package dev.covey.agent.guests.docker;
+
+import dev.covey.agent.guests.docker.PortForwardRules.Forward;
+import dev.covey.agent.guests.docker.PortForwardRules.Rule;
+import dev.covey.agent.platform.host.HostPrograms;
+import dev.covey.agent.platform.hoststate.ChangeCounters;
+import dev.covey.agent.platform.hoststate.HostResource;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The absence of the engine's forwarding rules for containers that no longer run. Restoring a saved rule set brings
+ * such rules back. They would take over a published port, or publish the container that has their address now.
+ */
+final class StaleForwards implements HostResource {
+    /** Podman removes a container's rules a moment after its end. */
+    private static final int COMPARISONS_UNTIL_STALE = 3;
+
+    private final String node;
+    private final DockerConnection docker;
+    private final HostPrograms programs;
+    private final BooleanSupplier isStarting;
+
+    /** The rules without a container, and in how many comparisons in a row each was found. */
+    private final Map<Rule, Integer> suspects = new HashMap<>();
+
+    /**
+     * Describes the rules that concern a node's containers.
+     *
+     * @param isStarting whether a container is being started, which has its rules before it is listed as running
+     */
+    StaleForwards(String node, DockerConnection docker, HostPrograms programs, BooleanSupplier isStarting) {
+        this.node = node;
+        this.docker = docker;
+        this.programs = programs;
+        this.isStarting = isStarting;
+    }
+
+    @Override
+    public long changeCounter(long now) {
+        return suspects.isEmpty() ? ChangeCounters.netfilter(now) : now;
+    }
+
+    @Override
+    public Optional<String> drift() throws IOException {
+        List<Rule> rules = PortForwardRules.read(programs).stream()
+                .flatMap(table -> table.rules().stream())
+                .filter(rule -> rule.forward().isPresent())
+                .toList();
+        boolean starting = isStarting.getAsBoolean();
+        List<Rule> found = rules.isEmpty() ? rules : withoutContainer(rules);
+        suspects.keySet().retainAll(found);
+        found.forEach(rule -> suspects.merge(rule, starting ? 0 : 1, Integer::sum));
+        return stale().stream()
+                .findFirst()
+                .flatMap(Rule::forward)
+                .map(first -> "An old rule of the container engine forwarded port %d to %s."
+                        .formatted(first.outside(), first.address()));
+    }
+
+    /** The administrator's own containers keep their rules, also on Covey's bridges. */
+    private List<Rule> withoutContainer(List<Rule> rules) throws IOException {
+        List<ContainerEndpoint> own = ContainerEndpoint.ofNode(docker, node);
+        List<Rule> found = new ArrayList<>(rules);
+        found.removeIf(rule -> own.stream().noneMatch(each -> concerns(rule, each)) || belongsTo(rule, own));
+        if (!found.isEmpty()) {
+            List<ContainerEndpoint> all = ContainerEndpoint.of(
+                    docker.request("GET", "/containers/json").json());
+            found.removeIf(rule -> belongsTo(rule, all));
+        }
+        return found;
+    }
+
+    private static boolean concerns(Rule rule, ContainerEndpoint endpoint) {
+        Forward forward = rule.forward().orElseThrow();
+        return endpoint.subnet().contains(InetAddress.ofLiteral(forward.address()))
+                || endpoint.published().stream().anyMatch(port -> port.outside() == forward.outside());
+    }
+
+    private static boolean belongsTo(Rule rule, List<ContainerEndpoint> endpoints) {
+        Forward forward = rule.forward().orElseThrow();
+        return endpoints.stream().anyMatch(each -> each.published().contains(forward));
+    }
+
+    private List<Rule> stale() {
+        return suspects.entrySet().stream()
+                .filter(each -> each.getValue() >= COMPARISONS_UNTIL_STALE)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    @Override
+    public void apply() throws IOException {
+        for (Rule rule : stale()) {
+            programs.output(rule.deletion().toArray(String[]::new));
+            suspects.remove(rule);
+        }
+    }
+
+    @Override
+    public String remedy() {
+        return "Delete the rule that 'nft list ruleset' shows for that port.";
+    }
+}
