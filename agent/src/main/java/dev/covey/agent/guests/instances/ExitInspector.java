@@ -26,7 +26,7 @@ public record ExitInspector(OomKillLog oomKills, RunRecords runs, LongSupplier c
     /** Describes the end of an instance's process; empty means that the engine has lost it. */
     InstanceExit inspect(InstanceItem instance, Optional<InstanceEngine.Container> process) {
         if (process.isEmpty()) {
-            return exit(ExitReason.EXITED, -1, "Its container was deleted outside Covey");
+            return exit(ExitReason.EXITED, -1, "Its container was deleted outside Covey, and its disk with it");
         }
         int code = process.get().exitCode();
         Optional<OomKillLog.OomKill> oom = oomKills.take(process.get().id());

@@ -48,6 +48,9 @@ final class InstanceLifecycle {
     /** Whether it is known never to have run here. It has no data, so masters may move it. */
     private boolean neverStarted;
 
+    /** Whether the engine had it at the last step, and Covey has done nothing since that may delete it. */
+    private boolean existed;
+
     /** Whether a restored cluster was looking for its disk at the last step. */
     private boolean wasSought;
 
@@ -148,6 +151,7 @@ final class InstanceLifecycle {
     /** A migration may stop the instance, which is no crash and no change of state. */
     private ItemStatus migrating(InstanceItem one, String why) {
         started = false;
+        existed = false;
         return report(one, lastState, why);
     }
 
@@ -161,6 +165,11 @@ final class InstanceLifecycle {
         restart.ifPresent(
                 asked -> asked.complete(one.getRunning() ? "" : "The instance is stopped. Start it instead."));
         Optional<InstanceEngine.Container> container = work.isPresent() ? finishWork(one) : listed;
+        if (existed && container.isEmpty() && !started && !one.hasMachine()) {
+            // As by 'podman system prune'. It is created again, which must not pass for its old disk.
+            lastExit = Optional.of(dependencies.exits().inspect(one, container));
+        }
+        existed = false;
         if (!one.getError().isEmpty()) {
             throw new InstanceException(one.getError());
         }
@@ -178,6 +187,7 @@ final class InstanceLifecycle {
             marks.clear(one.getId());
             container = Optional.empty();
         }
+        existed = container.isPresent();
         boolean running = container.filter(InstanceEngine.Container::running).isPresent();
         neverStarted &= !running;
         if (firstStep && !running && one.getRunning() && !marks.hasExited(one.getId())) {
@@ -471,6 +481,7 @@ final class InstanceLifecycle {
             throws InstanceException {
         CompletableFuture<Optional<InstanceException>> result = new CompletableFuture<>();
         work = Optional.of(new BackgroundWork(result, state, why));
+        existed = false;
         dependencies.background().execute(() -> {
             try {
                 call.run();
