@@ -19,12 +19,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("acceptance")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class SharedHostTest {
-    /** Names the tunnel, the bridge and the control groups of the web server for the scripts below. */
+    /** Names what belongs to the web server, for the scripts below. */
     private static final String NAMES = """
             tunnel=$(nft list tables | sed -n 's/^table inet \\(cvy-.*\\)-egress$/\\1/p')
             container=$(podman ps -q --no-trunc --filter label=covey.node | head -n 1)
             bridge=$(podman ps --format '{{.Networks}}' --filter id=$container)
             memory=$(find /sys/fs/cgroup/memory -name "libpod-$container.scope")/memory.limit_in_bytes
+            pids=$(find /sys/fs/cgroup/pids -name "libpod-$container.scope")/pids.max
+            key=$(wg show $tunnel public-key)
+            ports=NETAVARK-HOSTPORT-DNAT dns=/run/containers/networks/aardvark-dns net=/sys/class/net
             """;
 
     private static final String COVEYS_PORTS = "8443:8447";
@@ -93,19 +96,27 @@ final class SharedHostTest {
             nft flush table inet $tunnel-egress         ; nft list table inet $tunnel-egress | grep -q refuse
             nft insert rule inet $tunnel forward accept ; ! nft list chain inet $tunnel forward | grep -qx '.*\\taccept'
             nft delete table inet netavark              ; nft list table inet netavark
+            nft flush chain inet netavark PREROUTING    ; nft list chain inet netavark PREROUTING | grep -q jump
+            nft flush chain inet netavark $ports        ; nft list chain inet netavark $ports | grep -q jump
+            kill $(cat $dns/aardvark.pid)               ; grep -q aardvark /proc/$(cat $dns/aardvark.pid)/cmdline
+            sysctl net.ipv4.conf.eth0.forwarding=0      ; grep -q 1 /proc/sys/net/ipv4/conf/eth0/forwarding
             sysctl net.ipv4.ip_forward=0                ; grep -q 1 /proc/sys/net/ipv4/ip_forward
             sysctl net.ipv4.conf.$bridge.proxy_arp=0    ; grep -q 1 /proc/sys/net/ipv4/conf/$bridge/proxy_arp
             ip route flush dev $tunnel                  ; ip route show dev $tunnel | grep -q .
             ip link delete $tunnel                      ; ip route show dev $tunnel | grep -q .
             wg set $tunnel peer $(wg show $tunnel peers) remove ; wg show $tunnel peers | grep -q .
+            wg set $tunnel private-key <(wg genkey)     ; wg show $tunnel public-key | grep -qF $key
             ip link set $bridge down                    ; ip route show dev $bridge | grep -q .
+            ip route flush dev $bridge                  ; ip route show dev $bridge | grep -q .
+            ip link set $(ls $net/$bridge/brif) nomaster ; ls $net/$bridge/brif | grep -q .
             ip link delete $bridge                      ; ip route show dev $bridge | grep -q .
             echo 32M >$memory                           ; grep -q 67108864 $memory
+            echo max >$pids                             ; ! grep -q max $pids
             umount -l /etc/covey/cluster                ; mountpoint /etc/covey/cluster
             """)
     void aChangeByAnotherProgramIsRepaired(String change, String undone) {
         SharedHostLab lab = CLUSTER.get();
-        String names = lab.one.run(NAMES + "declare -p tunnel bridge memory");
+        String names = lab.one.run(NAMES + "declare -p tunnel bridge memory pids key ports dns net");
         long start = System.nanoTime();
 
         lab.one.run(names + change);
@@ -252,6 +263,60 @@ final class SharedHostTest {
         assertThat(lab.one.run("cat /var/lib/covey/agent/balancers/*/haproxy.cfg"))
                 .containsPattern("maxconn \\d+");
         assertThat(lab.one.run("cat /var/log/units.log")).doesNotContain("IdleTracker");
+    }
+
+    @Test
+    @Order(14)
+    void aRestoredRuleSetBringsBackNothingThatWasDeleted() {
+        SharedHostLab lab = CLUSTER.get();
+        String create = "instance create %s --image web --memory 64M --cpu 0.1 --node one %s -- httpd -f -h /bin";
+        lab.covey(create.formatted("old", "--port 9000:80"));
+        lab.one.run(
+                "printf '[OPTIONS]\\nenable: 1\\npolicy_in: ACCEPT\\n' >/root/on.fw; sed s/1/0/ /root/on.fw >/root/off.fw");
+        lab.covey("firewall apply /root/on.fw");
+        lab.awaitSuccess("the firewall", lab.one, "nft list tables | grep covey_firewall");
+        lab.covey("firewall confirm --force");
+        lab.one.run(
+                "{ echo flush ruleset; nft list tables | grep -E 'netavark|firewall_' | xargs -L1 nft list; } >/root/saved");
+        lab.covey("firewall apply /root/off.fw");
+        lab.covey("instance delete old --yes");
+        String gone = "! nft list ruleset | grep -E 'dport 9000 dnat|covey_firewall'";
+        lab.awaitSuccess("their rules are gone", lab.one, gone);
+        lab.covey(create.formatted("private", ""));
+
+        lab.one.run("grep -q 'dport 9000 dnat' /root/saved && nft -f /root/saved");
+
+        lab.awaitSuccess("the repair", lab.one, gone);
+        lab.awaitNetwork(lab.one);
+        assertThat(lab.answers("-I 10.77.0.1:9000/busybox")).isFalse();
+    }
+
+    @Test
+    @Order(15)
+    void aDiskThatWasPrunedIsAnEvent() {
+        SharedHostLab lab = CLUSTER.get();
+        lab.covey("instance stop private");
+        assertThat(lab.one.run(SharedHostLab.BOUND, "podman container prune --force --filter 'label!=covey.node'"))
+                .isEmpty();
+
+        lab.one.run(SharedHostLab.BOUND, "podman container prune --force");
+
+        until("the event", () -> lab.covey("events").contains("deleted outside Covey, and its disk with it"));
+        lab.covey("instance delete private --yes");
+    }
+
+    @Test
+    @Order(16)
+    void aRoutingRuleThatBypassesTheTunnelMakesTheNodeDegraded() {
+        SharedHostLab lab = CLUSTER.get();
+        lab.one.run("ip route add default dev lo table 52; ip rule add to %s lookup 52"
+                .formatted(lab.addressOf("web-two")));
+
+        until("the node is degraded", () -> lab.degradation(lab.one).contains("bypassed by a routing rule"));
+        lab.one.run(lab.degradation(lab.one).replaceFirst(".*Run '([^']*)'.*", "$1"));
+
+        until("the node is well", () -> lab.degradation(lab.one).isEmpty());
+        lab.awaitNetwork(lab.one);
     }
 
     @Test
