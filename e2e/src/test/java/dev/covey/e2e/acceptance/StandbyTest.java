@@ -71,7 +71,7 @@ final class StandbyTest {
             RunningProcess _ = TestMachines.ready(one, machines.start(one, "first", "create lab --no-worker"));
             assertThat(machines.tried(far, "standby follow " + line(one, "worker")))
                     .contains("--role observer");
-            observer = join(far, "standby follow", line(one, "observer"));
+            observer = join(far, "standby follow --zone far", line(one, "observer"));
             work = join(worker, "join", line(one, "worker"));
         }
 
