@@ -283,12 +283,19 @@ final class SharedHostTest {
         String gone = "! nft list ruleset | grep -E 'dport 9000 dnat|covey_firewall'";
         lab.awaitSuccess("their rules are gone", lab.one, gone);
         lab.covey(create.formatted("private", ""));
+        // Podman's list of containers leaves out the second of these ports.
+        lab.covey(create.formatted("pair", "--port 9079:79 --port 9080:80"));
 
         lab.one.run("grep -q 'dport 9000 dnat' /root/saved && nft -f /root/saved");
 
         lab.awaitSuccess("the repair", lab.one, gone);
         lab.awaitNetwork(lab.one);
         assertThat(lab.answers("-I 10.77.0.1:9000/busybox")).isFalse();
+        until("the second port answers", () -> lab.answers("-I 10.77.0.1:9080/busybox"));
+        assertThat(lab.one.run("cat /var/log/units.log"))
+                .contains("forwarded port 9000")
+                .doesNotContain("forwarded port 9080");
+        lab.covey("instance delete pair --yes");
     }
 
     @Test

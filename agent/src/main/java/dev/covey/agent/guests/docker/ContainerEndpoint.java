@@ -12,6 +12,7 @@ import tools.jackson.databind.JsonNode;
  *
  * @param container the engine's id
  * @param gateway the bridge's address with its prefix length
+ * @param published Podman lists only the first of consecutive ports; see {@link #allPublished}
  */
 record ContainerEndpoint(
         String container, String bridge, String address, String gateway, List<PortForwardRules.Forward> published) {
@@ -54,6 +55,25 @@ record ContainerEndpoint(
         return of(docker.containersOf(node).json()).stream()
                 .filter(each -> each.bridge().startsWith(BridgeNames.PREFIX))
                 .toList();
+    }
+
+    /** Asks the engine for the container's details. */
+    JsonNode inspect(DockerConnection docker) throws IOException {
+        return docker.request("GET", "/containers/%s/json".formatted(container)).json();
+    }
+
+    /** Asks the engine for each published TCP port. */
+    List<PortForwardRules.Forward> allPublished(DockerConnection docker) throws IOException {
+        List<PortForwardRules.Forward> all = new ArrayList<>();
+        for (var port : inspect(docker).at("/NetworkSettings/Ports").properties()) {
+            if (port.getKey().endsWith("/tcp")) {
+                int inside = Integer.parseInt(port.getKey().replace("/tcp", ""));
+                port.getValue()
+                        .forEach(binding -> all.add(new PortForwardRules.Forward(
+                                binding.path("HostPort").asInt(0), address, inside)));
+            }
+        }
+        return all;
     }
 
     CidrBlock subnet() {

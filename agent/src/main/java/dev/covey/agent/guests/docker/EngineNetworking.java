@@ -25,7 +25,6 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 
 /**
  * The bridges, the packet rules and the name server that the engine has set up for a node's running containers. An
@@ -198,9 +197,7 @@ final class EngineNetworking implements HostResource {
     /** The container's end of the cable is named after the index of the other end, as in {@code eth0@if7}. */
     private boolean isUnplugged(ContainerEndpoint endpoint, List<NetworkDevice> ports) {
         try {
-            JsonNode details = docker.request("GET", "/containers/%s/json".formatted(endpoint.container()))
-                    .json();
-            String pid = details.at("/State/Pid").asString("0");
+            String pid = endpoint.inspect(docker).at("/State/Pid").asString("0");
             String links = programs.output("nsenter", "--net=/proc/" + pid + "/ns/net", "ip", "-oneline", "link");
             return ports.stream().noneMatch(port -> links.contains("@if" + port.index() + ":"));
         } catch (IOException e) {

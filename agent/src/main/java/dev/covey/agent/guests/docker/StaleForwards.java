@@ -68,24 +68,27 @@ final class StaleForwards implements HostResource {
     private List<Rule> withoutContainer(List<Rule> rules) throws IOException {
         List<ContainerEndpoint> own = ContainerEndpoint.ofNode(docker, node);
         List<Rule> found = new ArrayList<>(rules);
-        found.removeIf(rule -> own.stream().noneMatch(each -> concerns(rule, each)) || belongsTo(rule, own));
+        found.removeIf(rule -> own.stream().noneMatch(each -> concerns(forward(rule), each))
+                || own.stream().anyMatch(each -> each.published().contains(forward(rule))));
         if (!found.isEmpty()) {
-            List<ContainerEndpoint> all = ContainerEndpoint.of(
-                    docker.request("GET", "/containers/json").json());
-            found.removeIf(rule -> belongsTo(rule, all));
+            for (ContainerEndpoint each : ContainerEndpoint.of(
+                    docker.request("GET", "/containers/json").json())) {
+                if (found.stream().anyMatch(rule -> forward(rule).address().equals(each.address()))) {
+                    List<Forward> published = each.allPublished(docker);
+                    found.removeIf(rule -> published.contains(forward(rule)));
+                }
+            }
         }
         return found;
     }
 
-    private static boolean concerns(Rule rule, ContainerEndpoint endpoint) {
-        Forward forward = rule.forward().orElseThrow();
-        return endpoint.subnet().contains(InetAddress.ofLiteral(forward.address()))
-                || endpoint.published().stream().anyMatch(port -> port.outside() == forward.outside());
+    private static Forward forward(Rule rule) {
+        return rule.forward().orElseThrow();
     }
 
-    private static boolean belongsTo(Rule rule, List<ContainerEndpoint> endpoints) {
-        Forward forward = rule.forward().orElseThrow();
-        return endpoints.stream().anyMatch(each -> each.published().contains(forward));
+    private static boolean concerns(Forward forward, ContainerEndpoint endpoint) {
+        return endpoint.subnet().contains(InetAddress.ofLiteral(forward.address()))
+                || endpoint.published().stream().anyMatch(port -> port.outside() == forward.outside());
     }
 
     private List<Rule> stale() {
