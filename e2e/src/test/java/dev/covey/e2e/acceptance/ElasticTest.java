@@ -103,6 +103,9 @@ final class ElasticTest {
                     "its instances are back",
                     () -> web().path("healthy").asInt(0) == web().path("size").asInt(1));
             assertThat(failures()).as("failed requests").isEmpty();
+            assertThat(machines.covey(master, "events --last 1000"))
+                    .as("no other program has changed a worker")
+                    .doesNotContain("has repaired");
             machines.covey(master, "cluster delete web --yes");
             until(
                     "nothing is left",
@@ -313,7 +316,7 @@ final class ElasticTest {
                 String url = "http://%s:8000/cgi-bin/work?[1-100]".formatted((i % 2 == 0 ? one : two).address());
                 clients.add(master.start("load" + i, """
                         sh -c 'while curl -fsS --fail-early -m 30 -H "Connection: close" "%s" >/dev/null \
-                        2>/root/load.%2$d; do :; done; echo $? >/root/failed.%2$d'""".formatted(url, i)));
+                        2>/root/load.%2$d; do :; done; date >/root/failed.%2$d'""".formatted(url, i)));
             }
         }
 

@@ -8,7 +8,7 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A running container's place on a bridge.
+ * A container's place on a bridge, which it has from its start to its end.
  *
  * @param container the engine's id
  * @param gateway the bridge's address with its prefix length

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The absence of the engine's forwarding rules for containers that no longer run. Restoring a saved rule set brings
@@ -71,8 +72,10 @@ final class StaleForwards implements HostResource {
         found.removeIf(rule -> own.stream().noneMatch(each -> concerns(forward(rule), each))
                 || own.stream().anyMatch(each -> each.published().contains(forward(rule))));
         if (!found.isEmpty()) {
-            for (ContainerEndpoint each : ContainerEndpoint.of(
-                    docker.request("GET", "/containers/json").json())) {
+            // One that is shutting down is not listed as running, but still has its address.
+            JsonNode all =
+                    docker.request("GET", "/containers/json").query("all", true).json();
+            for (ContainerEndpoint each : ContainerEndpoint.of(all)) {
                 if (found.stream().anyMatch(rule -> forward(rule).address().equals(each.address()))) {
                     List<Forward> published = each.allPublished(docker);
                     found.removeIf(rule -> published.contains(forward(rule)));
