@@ -59,7 +59,7 @@ record WireGuardDevice(
         return Optional.of("had other peers").filter(_ -> !status.addresses().equals(wantedAddresses()));
     }
 
-    /** Another VPN's client may add a rule that comes before the main table. It would divert all, so one is tried. */
+    /** Returns whether a policy routing rule, such as another VPN's, diverts traffic. Only one address is looked up. */
     private boolean isBypassed() {
         try {
             Optional<String> address = peers.addresses().stream().findFirst();
