@@ -36,6 +36,9 @@ final class HaproxyLoadBalancer implements AutoCloseable {
     /** The drain timeout for a server that the masters have dropped without draining it first. */
     private static final Duration LATE_DRAIN = Duration.ofMinutes(1);
 
+    /** Longer than HAProxy needs to notice that a connection's member is gone: see {@link HaproxyConfig#defaults}. */
+    private static final Duration LAST_CONNECTIONS = Duration.ofSeconds(10);
+
     private final HaproxyProcess process;
     private final Clock clock;
     private final String backend;
@@ -45,6 +48,9 @@ final class HaproxyLoadBalancer implements AutoCloseable {
 
     /** Since when such servers have been drained, in monotonic nanoseconds. */
     private final Map<String, Long> drainedLate = new HashMap<>();
+
+    /** Since when servers that are being removed have got no new connections, in monotonic nanoseconds. */
+    private final Map<String, Long> disabled = new HashMap<>();
 
     /** What this agent was told first. It may come from a disk that is behind the process. */
     private @Nullable BalancerItem initial;
@@ -158,6 +164,7 @@ final class HaproxyLoadBalancer implements AutoCloseable {
             syncMembers(member, weight, unlisted.remove(member.getInstance()), options);
         }
         drainedLate.keySet().retainAll(unlisted.keySet());
+        disabled.keySet().retainAll(present.keySet());
         if (updated) {
             for (HaproxyRuntimeApi.Server server : unlisted.values()) {
                 retire(server);
@@ -175,7 +182,7 @@ final class HaproxyLoadBalancer implements AutoCloseable {
                 || !server.isUp()
                 || server.isIdle()
                 || clock.since(since).compareTo(LATE_DRAIN) >= 0) {
-            remove(server.name());
+            remove(server);
         }
     }
 
@@ -188,8 +195,8 @@ final class HaproxyLoadBalancer implements AutoCloseable {
             }
         } else if (server.status().startsWith("MAINT")
                 || !address.orElse(server.address()).equals(server.address())) {
-            // The next pass adds it again.
-            remove(server.name());
+            // A later pass adds it again.
+            remove(server);
         } else if (server.weight() != weight) {
             sendCommand("set weight %s " + weight, server.name());
         }
@@ -234,9 +241,19 @@ final class HaproxyLoadBalancer implements AutoCloseable {
         LOG.debug("add {}: {}", instance, answer);
     }
 
-    /** Closes remaining connections, which have had their time to finish. */
-    private void remove(String instance) throws IOException {
+    /**
+     * Removes a server once it has no connections. HAProxy retries a connect that times out, but it drops the client of
+     * a connect that it is told to abort. So the connections to a dead member are left to fail first.
+     */
+    private void remove(HaproxyRuntimeApi.Server server) throws IOException {
+        String instance = server.name();
         sendCommand("set server %s state maint", instance);
+        long since = disabled.computeIfAbsent(instance, _ -> clock.nanos());
+        boolean unused = server.isIdle() || (!server.isUp() && server.connections() == 0);
+        if (!unused && clock.since(since).compareTo(LAST_CONNECTIONS) < 0) {
+            return;
+        }
+        disabled.remove(instance);
         sendCommand("shutdown sessions server %s", instance);
         sendCommand("del server %s", instance);
         StickySessions.forget(api, instance);

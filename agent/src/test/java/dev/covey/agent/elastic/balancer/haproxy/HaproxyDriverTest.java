@@ -121,8 +121,18 @@ final class HaproxyDriverTest {
     }
 
     private String get(String path) throws IOException, InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-                .build();
+        return send(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+                .build());
+    }
+
+    /** The client repeats a GET whose connection closes without an answer, but not a POST. */
+    private String post() throws IOException, InterruptedException {
+        return send(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port))
+                .POST(HttpRequest.BodyPublishers.noBody())
+                .build());
+    }
+
+    private String send(HttpRequest request) throws IOException, InterruptedException {
         HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
         assertThat(response.statusCode()).isEqualTo(200);
         return response.body();
@@ -294,6 +304,32 @@ final class HaproxyDriverTest {
             backend.losePower();
             assertThat(threads.submit(this::answers).get(BOUND.toSeconds(), TimeUnit.SECONDS))
                     .containsExactly("one");
+        }
+    }
+
+    /** The masters drop a killed instance at once, while the last connects to it have not timed out yet. */
+    @Test
+    void requestsThatStillConnectToADroppedMemberAreAnsweredByAnother() throws Exception {
+        try (UnresponsiveBackend backend = new UnresponsiveBackend("true")) {
+            MemberItem.Builder far = MemberItem.newBuilder()
+                    .setInstance("far")
+                    .setHost(UnresponsiveBackend.ADDRESS)
+                    .setPort(UnresponsiveBackend.PORT);
+            BalancerItem both =
+                    balancer(member("one"), far).toBuilder().setHealthPath("").build();
+            until(both, "far", MemberStatus.newBuilder().setUp(true));
+            backend.losePower();
+            List<Future<String>> asked = new ArrayList<>();
+            await().atMost(BOUND).pollInterval(Duration.ofMillis(50)).until(() -> {
+                asked.add(threads.submit(this::post));
+                return !haproxy.serve(both).getLast().getUp();
+            });
+
+            haproxy.serve(both.toBuilder().removeMembers(1).build());
+
+            for (Future<String> each : asked) {
+                assertThat(each.get(BOUND.toSeconds(), TimeUnit.SECONDS)).isEqualTo("one");
+            }
         }
     }
 
