@@ -4,15 +4,24 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.File;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /** The programs that these tests run for real, where they are to be had. */
 final class RealCore {
+
+    /** Below the ports that the system gives to outgoing connections, which could take one before a core opens it. */
+    private static final int FIRST_PORT = 11_000;
+
+    private static final int PORTS = 9_000;
+    private static final AtomicInteger NEXT_PORT =
+            new AtomicInteger((int) (ProcessHandle.current().pid() * 997 % PORTS));
 
     private RealCore() {}
 
@@ -29,9 +38,14 @@ final class RealCore {
     }
 
     static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
+        for (int attempt = 0; attempt < PORTS; attempt++) {
+            try (ServerSocket socket = new ServerSocket(FIRST_PORT + NEXT_PORT.getAndIncrement() % PORTS)) {
+                return socket.getLocalPort();
+            } catch (BindException e) {
+                // Another test has it.
+            }
         }
+        throw new IOException("no port is free");
     }
 
     private static Optional<Path> program(String variable, String name) {
