@@ -121,8 +121,8 @@ record InboundKeys(StoreSealer seals) {
         }
         if (given.selfSigned() && (otherIssuer || !ordered)) {
             P256Key key = P256Key.generate();
-            Instant from = change.context().now().minus(Duration.ofDays(1));
-            return held(List.of(PlaceholderCertificate.of(key, name, from, SELF_SIGNED_LIFE)), key.pem(), change.key());
+            Instant now = change.context().now();
+            return held(List.of(PlaceholderCertificate.of(key, name, now, SELF_SIGNED_LIFE)), key.pem(), change.key());
         }
         FieldChecks.require(
                 otherIssuer || ordered || spec.tls().isEmpty(),

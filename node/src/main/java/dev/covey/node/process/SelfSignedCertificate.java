@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -24,7 +23,6 @@ final class SelfSignedCertificate {
 
     private static final Logger LOG = LoggerFactory.getLogger(SelfSignedCertificate.class);
     private static final Duration LIFE = Duration.ofDays(365);
-    private static final long MAX_BACKDATING_SECONDS = Duration.ofDays(90).toSeconds();
 
     private final NodeContext context;
     private final Path file;
@@ -52,6 +50,7 @@ final class SelfSignedCertificate {
             return SecretFile.readText(file, PemCodec.MAX_LENGTH)
                     .map(text -> PemCodec.certificates(text).getFirst())
                     .filter(this::isValid)
+                    .filter(PlaceholderCertificate::isCurrent)
                     .filter(stored -> stored.getPublicKey()
                             .equals(context.store().serverKey().publicKey()));
         } catch (ProblemException e) {
@@ -65,13 +64,11 @@ final class SelfSignedCertificate {
                 && now.isBefore(certificate.getNotAfter().toInstant());
     }
 
-    /** Its dates are random, because nodes that were set up together must not share them. */
     private X509Certificate create() {
-        Instant from = context.clock().instant().minusSeconds(context.ids().below(MAX_BACKDATING_SECONDS));
         X509Certificate created = PlaceholderCertificate.of(
                 context.store().serverKey(),
                 context.node().publicAddress(),
-                from.truncatedTo(ChronoUnit.SECONDS),
+                context.clock().instant(),
                 LIFE);
         try {
             SecretFile.write(file, PemCodec.text(List.of(created)));

@@ -112,11 +112,15 @@ record CertificateBuilder(BigInteger serial, Instant from, Instant until) {
                 : new GeneralName(GeneralName.dNSName, host);
         try {
             var spki = SubjectPublicKeyInfo.getInstance(key.publicKey().getEncoded());
-            return signed(
-                    builder(name, name, spki)
-                            .addExtension(Extension.subjectAlternativeName, false, new GeneralNames(alternative)),
-                    key);
-        } catch (IOException e) {
+            var ids = new JcaX509ExtensionUtils();
+            // The extensions of OpenSSL's default configuration, in its order.
+            var builder = builder(name, name, spki)
+                    .addExtension(Extension.subjectKeyIdentifier, false, ids.createSubjectKeyIdentifier(spki))
+                    .addExtension(Extension.authorityKeyIdentifier, false, ids.createAuthorityKeyIdentifier(spki))
+                    .addExtension(Extension.basicConstraints, true, new BasicConstraints(true))
+                    .addExtension(Extension.subjectAlternativeName, false, new GeneralNames(alternative));
+            return signed(builder, key);
+        } catch (IOException | NoSuchAlgorithmException e) {
             throw impossible(e);
         }
     }

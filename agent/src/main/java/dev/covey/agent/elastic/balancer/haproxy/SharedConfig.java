@@ -24,7 +24,7 @@ final class SharedConfig {
     static final String TO_STREAM = "to-stream";
 
     /** The file of the certificate for unknown names. */
-    static final String PLACEHOLDER = "placeholder.pem";
+    static final String PLACEHOLDER = "default.pem";
 
     /** A browser may reuse a connection for any name in its certificate; 421 makes it connect again (RFC 9110). */
     private static final String COMMON = """
