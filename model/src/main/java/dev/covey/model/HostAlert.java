@@ -21,6 +21,8 @@ public record HostAlert(Cause cause, String text) {
         CORE_RESTARTED,
         /** Another program changed something that Covey needs, and Covey has repaired it. */
         HOST_REPAIRED,
+        /** The active master has deleted rows of the database that were written without the masters' key. */
+        FORGED_ROWS,
         /** Something that Covey needs is missing and cannot be repaired. The text includes the remedy. */
         DEGRADED;
 
@@ -55,6 +57,7 @@ public record HostAlert(Cause cause, String text) {
                 "If this repeats, reduce the machine's load ('vmstat 1' shows it) or move the" + " node.";
             case CPU_STARVED -> "Give the machine more processor time, or reduce its load ('vmstat 1' shows" + " it).";
             case CORE_RESTARTED -> "Apps reconnect automatically.";
+            case FORGED_ROWS -> "Somebody has root on a witness or a master. See the threat model.";
             case HOST_REPAIRED -> "Nothing needs to be done.";
             case DEGRADED -> "'covey doctor' on that node shows more.";
             case DISK_SLOW -> "Find what else uses the disk ('iostat -x 1'), or move to a faster one.";

@@ -31,6 +31,9 @@ final class RowMaintenance {
     private final LeadershipTracker leadership;
     private volatile Optional<String> forgeries = Optional.empty();
 
+    /** Only the thread that deletes forged rows uses it. */
+    private long deleted;
+
     RowMaintenance(LocalMember local, LeadershipTracker leadership) {
         this.local = local;
         this.leadership = leadership;
@@ -50,12 +53,14 @@ final class RowMaintenance {
         String key = forged.getFirst().key().utf8().replaceAll("[^!-~]", "?");
         String quoted = key.substring(0, Math.min(key.length(), MAX_QUOTED_CHARS));
         LOG.error("deleting {} forged rows, such as '{}'", forged.size(), quoted);
-        forgeries = forgeries.or(() -> Optional.of(
-                ("Rows such as '%s' were written without the masters' key, and have been deleted. Somebody has root"
-                                + " on a witness or a master: see the threat model. A restart of this node ends this warning.")
-                        .formatted(quoted)));
         try {
-            boolean _ = replace(forged, row -> new KvTransaction.Write(row.key(), null));
+            if (replace(forged, row -> new KvTransaction.Write(row.key(), null))) {
+                // The count changes the text, so that each further attempt is reported too.
+                deleted += forged.size();
+                forgeries = Optional.of(
+                        "It has deleted rows such as '%s', %d since it started, which were written without the masters' key."
+                                .formatted(quoted, deleted));
+            }
         } catch (UnavailableException e) {
             LOG.debug("deleting forged rows will be tried again", e);
         }

@@ -52,7 +52,9 @@ class EncryptionTest {
                 forge(cluster, etcd, "r/token/2", genuine);
                 forge(cluster, etcd, "r/token/2", RawEtcd.withChecksum("r/token/2", genuine));
                 forge(cluster, etcd, "k/2", RawEtcd.withChecksum("k/2", etcd.get("k/1")));
-                assertThat(cluster.active().forgeries().orElseThrow()).contains("'r/token/2'");
+                until(
+                        "the last is reported",
+                        () -> cluster.active().forgeries().orElse("").contains("'k/2', 4 since"));
                 cluster.write("r/token/2", "by a master");
                 etcd.put("z/a/2", RawEtcd.withChecksum("z/a/2", genuine));
                 byte[] diskRow = etcd.get("z/a/1");

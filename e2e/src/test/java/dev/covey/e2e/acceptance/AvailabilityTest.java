@@ -7,6 +7,7 @@ import dev.covey.cli.client.ExitCode;
 import dev.covey.e2e.lab.LabHost;
 import dev.covey.e2e.lab.RunningProcess;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -101,6 +102,7 @@ final class AvailabilityTest {
             assertThat(machines.covey(two, "status")).contains("2 masters, 1 witness");
             assertThat(machines.covey(two, "cert rotate --database")).contains("the database's key is now");
             theWitnessSeesNamesButNoContent();
+            new RowForgery(machines, List.of(two, spare), witness).assertTheAlarmArrives();
             spare.powerOff();
             until("a master and the witness write", () -> machines.writes(two, "with-the-witness"));
         }

@@ -127,6 +127,7 @@ final class AgentComponent implements AutoCloseable {
                 leases,
                 Optional.of(stack.add(drivers.prober(report))));
         manager.onWarnings(now -> report.warnings("master", now));
+        manager.onAlerts(now -> report.alerts("master", now));
         MasterAddressBook book = new MasterAddressBook(storage, certificates, Optional.of(own()));
         connector = new MasterConnector(
                 links, book, dependencies, (code, why) -> end.accept(new Problem.Forbidden(code, why)));

@@ -1,5 +1,6 @@
 package dev.covey.node.process;
 
+import dev.covey.model.HostAlert;
 import dev.covey.model.NodeRole;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -46,6 +47,7 @@ final class NodeRoleManager implements AutoCloseable {
 
     private volatile AssignedRole role = AssignedRole.UNKNOWN;
     private volatile Consumer<List<String>> warningListener = _ -> {};
+    private volatile Consumer<List<HostAlert>> alertListener = _ -> {};
     private NodeContext context;
     private Optional<AgentComponent> agent = Optional.empty();
     private List<String> storeWarnings = List.of();
@@ -89,6 +91,11 @@ final class NodeRoleManager implements AutoCloseable {
         warningListener = listener;
     }
 
+    /** Registers a listener for the alerts of this node's database. */
+    void onAlerts(Consumer<List<HostAlert>> listener) {
+        alertListener = listener;
+    }
+
     /** Records the role that the active master assigned to this node. */
     void onRoleAssigned(boolean master, boolean member) {
         AssignedRole other = member ? AssignedRole.MEMBER_STILL : AssignedRole.WORKER;
@@ -124,13 +131,15 @@ final class NodeRoleManager implements AutoCloseable {
 
     /** A damaged copy is replaced and forged rows are deleted without help, but operators must hear of both. */
     private void reportStoreWarnings() {
-        List<String> now = Stream.concat(
-                        store()
-                                .flatMap(EtcdStore::damage)
-                                .map(why -> "Its copy of the database is unusable: " + why)
-                                .stream(),
-                        store().flatMap(EtcdStore::forgeries).stream())
-                .toList();
+        alertListener.accept(
+                store()
+                        .flatMap(EtcdStore::forgeries)
+                        .map(text -> new HostAlert(HostAlert.Cause.FORGED_ROWS, text))
+                        .stream()
+                        .toList());
+        List<String> now =
+                store().flatMap(EtcdStore::damage).map(why -> "Its copy of the database is unusable: " + why).stream()
+                        .toList();
         if (!now.equals(storeWarnings)) {
             storeWarnings = now;
             warningListener.accept(now);

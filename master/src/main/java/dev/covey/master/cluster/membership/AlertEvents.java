@@ -65,7 +65,9 @@ final class AlertEvents {
     }
 
     private static Severity severity(Cause cause, NodeSpec node) {
-        if (cause == Cause.DEGRADED || (cause == Cause.DISK_FULL && node.mayVote())) {
+        if (cause == Cause.DEGRADED
+                || (cause == Cause.DISK_FULL && node.mayVote())
+                || (cause == Cause.FORGED_ROWS && node.master())) {
             return Severity.ALARM;
         }
         return cause == Cause.HOST_REPAIRED ? Severity.NOTICE : Severity.WARNING;
@@ -74,7 +76,7 @@ final class AlertEvents {
     private static Optional<String> cleared(Cause cause) {
         return switch (cause) {
             case DEGRADED -> Optional.of("It is no longer degraded.");
-            case MACHINE_PAUSED, CORE_RESTARTED, HOST_REPAIRED, CPU_STARVED, DISK_SLOW -> Optional.empty();
+            case MACHINE_PAUSED, CORE_RESTARTED, HOST_REPAIRED, FORGED_ROWS, CPU_STARVED, DISK_SLOW -> Optional.empty();
             case DISK_LOW, DISK_FULL -> Optional.of("The disk has space again.");
         };
     }
