@@ -39,6 +39,11 @@ public record Key(Kind kind, String id) implements Comparable<Key> {
         return "n/" + kind.word() + "/" + DisplayNames.normalized(name);
     }
 
+    /** Returns the resource whose specification a store key holds; empty for any other row. */
+    public static Optional<Key> ofSpecRow(String row) {
+        return row.startsWith(SPECS) ? parse(row.substring(SPECS.length())) : Optional.empty();
+    }
+
     /** Parses what {@link #toString} returns; empty for any other text. */
     public static Optional<Key> parse(String text) {
         String[] parts = text.split("/", 2);

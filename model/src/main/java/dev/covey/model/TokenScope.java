@@ -1,6 +1,9 @@
 package dev.covey.model;
 
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Narrows what a token's role allows.
@@ -41,6 +44,31 @@ public record TokenScope(List<String> kinds, List<Verb> verbs) {
                         && !kind.equals(ALL_KINDS)
                         && (kinds.isEmpty() || kinds.contains(kind))
                         && (verbs.isEmpty() || verbs.contains(verb)));
+    }
+
+    /** Returns the form for an HTTP header, such as {@code plans,users/read,update}. */
+    public String header() {
+        return String.join(",", kinds) + "/"
+                + verbs.stream()
+                        .map(Verb::name)
+                        .collect(Collectors.joining(","))
+                        .toLowerCase(Locale.ROOT);
+    }
+
+    /** Reads what {@link #header} returns, or refuses it with a problem. */
+    public static TokenScope ofHeader(String text) {
+        String verb = "(read|create|update|delete)";
+        FieldChecks.text("scope", text, 1, 1000);
+        FieldChecks.that(
+                text.matches("[a-z,-]*/(%1$s(,%1$s)*)?".formatted(verb)), "scope", "like users/read,update", text);
+        String[] parts = text.split("/", 2);
+        return new TokenScope(
+                words(parts[0]).toList(),
+                words(parts[1].toUpperCase(Locale.ROOT)).map(Verb::valueOf).toList());
+    }
+
+    private static Stream<String> words(String list) {
+        return Stream.of(list.split(",", -1)).filter(word -> !word.isEmpty());
     }
 
     /** Returns whether a kind in the plural is that of administrators or tokens. */

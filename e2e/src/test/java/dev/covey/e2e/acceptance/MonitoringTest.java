@@ -21,26 +21,35 @@ final class MonitoringTest {
     void theClustersMetricsAndHistoryMoveWithTheActiveMaster() {
         assumeTrue(TestMachines.onPath("promtool").isPresent(), "needs promtool");
         SharedCluster.borrow(cluster -> {
-            until("all nodes are exported", () -> scrape(cluster.one).contains("cpu_usage_ratio{node=\"three\"}"));
-            assertThat(scrape(cluster.one)).contains("covey_quorum_voters 3.0", "name=\"two\",use=\"node\"");
-            assertThat(scrape(cluster.two)).contains("covey_master_active 0.0").doesNotContain("covey_node_");
+            String token = cluster.machines.value(cluster.one, "token create scraper --role viewer");
+            assertThat(cluster.one.run("curl -sk -o /dev/null -w '%{http_code}' https://127.0.0.1:8443/metrics"))
+                    .isEqualTo("401");
+            until(
+                    "all nodes are exported",
+                    () -> scrape(cluster.one, token).contains("cpu_usage_ratio{node=\"three\"}"));
+            assertThat(scrape(cluster.one, token)).contains("covey_quorum_voters 3.0", "name=\"two\",use=\"node\"");
+            assertThat(scrape(cluster.two, token))
+                    .contains("covey_master_active 0.0")
+                    .doesNotContain("covey_node_");
             int known = history(cluster.one).size();
             until("a whole step has passed", () -> history(cluster.one).size() >= known + 2);
             String lastStep = history(cluster.one).getLast();
 
             until("two is the active master", () -> {
                 String _ = cluster.machines.tried(cluster.one, "master transfer two");
-                return scrape(cluster.two).contains("covey_node_state");
+                return scrape(cluster.two, token).contains("covey_node_state");
             });
 
             assertThat(history(cluster.two).getFirst()).isLessThan(lastStep);
+            cluster.machines.covey(cluster.one, "token delete scraper --yes");
         });
     }
 
     /** Fails unless promtool finds nothing to object to. */
-    private static String scrape(LabHost host) {
-        return host.run("curl -fsSk https://127.0.0.1:8443/metrics >/tmp/metrics"
-                + " && promtool check metrics </tmp/metrics && cat /tmp/metrics");
+    private static String scrape(LabHost host, String token) {
+        return host.run(
+                "curl -fsSk -H 'Authorization: Bearer %s' https://127.0.0.1:8443/metrics >/tmp/metrics".formatted(token)
+                        + " && promtool check metrics </tmp/metrics && cat /tmp/metrics");
     }
 
     /** The starts of the steps. */

@@ -81,7 +81,7 @@ public final class SystemEndpoints {
                         this::ready),
                 ApiEndpoint.reads(
                         "/metrics",
-                        AccessLevel.NEARBY,
+                        AccessLevel.VIEWER,
                         EndpointDoc.reads(TokenScope.METRICS, "Returns metrics in Prometheus format.", TEXT),
                         call -> ApiResponse.of(200, MetricsPage.CONTENT_TYPE, exporter.scrape())),
                 ApiEndpoint.reads(

@@ -171,12 +171,13 @@ public final class MasterApi implements AutoCloseable {
                 dependencies.self(),
                 dependencies.machine().time());
         var links = new SubscriptionRoute(access::publishedPaths, new OldLinkTable(clock), wiring::subscription);
+        ApiRouter router = wiring.router();
         handler = wiring.requests.around(new ConsoleGate(
                 access,
                 links,
                 wiring.reader::local,
                 Optional.ofNullable(dependencies.trust().root()),
-                wiring.router()));
+                router));
         var policy = new ListenerPolicy(access::trustedProxies, access::admits, true);
         server = EmbeddedHttpServer.start(listen.with(listen.port(), policy), handler, clock, tasks);
         var terse = forLinks.apply(links.oldLinks()).with(0, ListenerPolicy.terse(access::trustedProxies));
@@ -187,7 +188,11 @@ public final class MasterApi implements AutoCloseable {
                 terse.with(at.port(), terse.policy()), wiring.requests.around(links::onOwnPort), clock, tasks);
         subscriptionPort = new SubscriptionListener(
                 wiring.reader::local, dependencies.self(), listen.host(), new ListenerSet(onlyLinks, clock));
-        local = socket.flatMap(path -> listenLocally(path, handler, dependencies.machine()));
+        // The permissions of the socket's directory decide who sees the console there.
+        local = socket.flatMap(path -> listenLocally(
+                path,
+                wiring.requests.around(request -> links.onHttpsPort(request).orElseGet(() -> router.apply(request))),
+                dependencies.machine()));
         backgroundTasks = List.of(
                 tasks.every(PORT_CHECK_INTERVAL, () -> {
                     oldLinkPorts.reconcile();

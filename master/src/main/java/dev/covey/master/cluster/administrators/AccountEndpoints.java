@@ -79,7 +79,7 @@ public record AccountEndpoints(
                         AccessLevel.ADMIN,
                         EndpointDoc.reads(
                                 "admins",
-                                "Resets an administrator's password and removes their second factor.",
+                                "Resets an administrator's password, and deletes their second factor, tokens and join strings.",
                                 AdminWithSecretView.class),
                         this::reset));
     }

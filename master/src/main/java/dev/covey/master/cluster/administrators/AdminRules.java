@@ -58,18 +58,24 @@ final class AdminRules {
                 .forEach(builder::delete);
     }
 
-    /** Deletes their sessions, tokens and join strings. Any that do not fit stay, but are no longer accepted. */
-    static void endAccess(TransactionBuilder builder, CommandContext context, String admin) {
+    /**
+     * Deletes their sessions, tokens and join strings, and returns whether all of them fit into the transaction. The
+     * rest are not accepted once their owner is deleted.
+     */
+    static boolean endAccess(TransactionBuilder builder, CommandContext context, String admin) {
         endSessions(builder, context, admin, "");
-        context.resources().list(Type.TOKEN).stream()
+        var tokens = context.resources().list(Type.TOKEN).stream()
                 .filter(token -> token.spec().owner().equals(admin))
+                .toList();
+        var strings = context.resources().list(Type.JOIN_STRING).stream()
+                .filter(string -> string.spec().owner().equals(admin))
+                .toList();
+        tokens.stream()
                 .limit(MAX_DELETED)
                 .forEach(token -> builder.delete(token)
                         .delete(SecretIndex.TOKEN.row(token.spec().tokenHash())));
-        context.resources().list(Type.JOIN_STRING).stream()
-                .filter(string -> string.spec().owner().equals(admin))
-                .limit(MAX_DELETED)
-                .forEach(builder::delete);
+        strings.stream().limit(MAX_DELETED).forEach(builder::delete);
+        return Math.max(tokens.size(), strings.size()) <= MAX_DELETED;
     }
 
     /** Refuses if the account has changed since its password or code was checked. */

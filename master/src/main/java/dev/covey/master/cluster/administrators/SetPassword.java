@@ -16,7 +16,7 @@ import java.util.Optional;
  *
  * @param admin id or name
  * @param mustChange true if the password was chosen for, not by, the administrator; that also removes their second
- *     factor
+ *     factor, their tokens and their join strings, which an intruder may have created
  * @param keep id of a session to keep open
  */
 public record SetPassword(String admin, String passwordHash, boolean mustChange, Optional<String> keep)
@@ -37,6 +37,9 @@ public record SetPassword(String admin, String passwordHash, boolean mustChange,
         Resource<AdminSpec, NoStatus> old = context.resources().find(Type.ADMIN, admin);
         AdminRules.requireLocal(old, "password");
         TransactionBuilder builder = context.newTransaction();
+        if (mustChange && !AdminRules.endAccess(builder, context, old.id())) {
+            return CommandPlan.of(builder, old.key(), "name " + old.name()).partial();
+        }
         builder.update(
                 old,
                 new AdminSpec(
@@ -46,7 +49,9 @@ public record SetPassword(String admin, String passwordHash, boolean mustChange,
                         old.spec().totp().filter(_ -> !mustChange),
                         Optional.empty(),
                         old.spec().quota()));
-        AdminRules.endSessions(builder, context, old.id(), keep.orElse(""));
+        if (!mustChange) {
+            AdminRules.endSessions(builder, context, old.id(), keep.orElse(""));
+        }
         return CommandPlan.of(builder, old.key(), "name " + old.name());
     }
 

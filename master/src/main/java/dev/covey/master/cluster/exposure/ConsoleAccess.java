@@ -72,18 +72,19 @@ public final class ConsoleAccess {
     }
 
     /**
-     * Returns whether a list of networks admits an address. VPN users and instances arrive from the cluster's own
-     * addresses, so a range does not admit the nodes and instances in it; a single address does.
+     * Returns whether a list of networks admits an address. VPN users, instances and the visitors of a masquerade site
+     * arrive from the cluster's own addresses or from loopback. So a range does not admit those addresses; a single
+     * address does.
      */
     static boolean isListed(List<CidrBlock> networks, InetAddress address, Supplier<FirewallInventory> inventory) {
-        return address.isLoopbackAddress()
-                || networks.stream()
-                        .filter(network -> network.contains(address))
-                        .anyMatch(network -> network.isSingleAddress() || !isOwn(inventory.get(), address));
+        return networks.stream()
+                .filter(network -> network.contains(address))
+                .anyMatch(network -> network.isSingleAddress() || !isOwn(inventory.get(), address));
     }
 
     private static boolean isOwn(FirewallInventory inventory, InetAddress address) {
-        return inventory.nodeAt(address).isPresent()
+        return address.isLoopbackAddress()
+                || inventory.nodeAt(address).isPresent()
                 || inventory.instanceAt(address).isPresent();
     }
 
@@ -119,14 +120,13 @@ public final class ConsoleAccess {
             if (!networks.isEmpty()) {
                 return isListed(networks, address, () -> firewall().inventory());
             }
-            return address.isLoopbackAddress()
-                    || resources.view().get(StoredFirewall.ROW).isEmpty()
-                    || !bypassesFirewall(address);
+            return resources.view().get(StoredFirewall.ROW).isEmpty() || !bypassesFirewall(address);
         }
 
-        /** The firewall always admits nodes, and with them whoever sends traffic through one. */
+        /** The firewall always admits nodes and loopback, and with them whoever sends traffic through one. */
         private synchronized boolean bypassesFirewall(InetAddress address) {
-            return firewall().inventory().nodeAt(address).isPresent()
+            return (address.isLoopbackAddress()
+                            || firewall().inventory().nodeAt(address).isPresent())
                     && closedByFamily.computeIfAbsent(
                             address instanceof Inet4Address, _ -> firewall().closesHttpsPort(self, address));
         }

@@ -10,6 +10,7 @@ import dev.covey.pki.Sha256Digests;
 import dev.covey.pki.join.AccessTicket;
 import dev.covey.runtime.resource.Resources;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -34,6 +35,9 @@ public record ConsoleGate(
     private static final Pattern JOIN_PATHS =
             Pattern.compile("/install\\.sh|/package/covey-linux-\\w+\\.tar\\.gz|/v1/join(:check|:dial)?");
 
+    /** Every node answers these on loopback, so that one check fits all of them. */
+    private static final Set<String> HEALTH_CHECKS = Set.of("/healthz", "/readyz");
+
     @Override
     public ApiResponse apply(ApiRequest request) {
         return subscriptions
@@ -46,7 +50,9 @@ public record ConsoleGate(
         return !request.peer().chain().isEmpty()
                 || access.admits(request.peer())
                 || root.filter(known -> known.hasSent(request)).isPresent()
-                || hasTicket(request.target());
+                || hasTicket(request.target())
+                || (request.peer().isLocal()
+                        && HEALTH_CHECKS.contains(request.target().path()));
     }
 
     private boolean hasTicket(RequestTarget target) {

@@ -75,6 +75,7 @@ public final class HttpsLinkedClusterForwarder implements LinkedClusterForwarder
             call.request().header(name).ifPresent(value -> headers.put(name, value));
         }
         headers.put(OnBehalfHeaders.ROLE, EnumNames.of(call.caller().actor().permission()));
+        headers.put(OnBehalfHeaders.SCOPE, call.caller().actor().scope().header());
         headers.put(
                 OnBehalfHeaders.WHO,
                 OnBehalfHeaders.header(call.caller().actor().name()));

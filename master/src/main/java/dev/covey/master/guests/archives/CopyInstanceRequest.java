@@ -4,12 +4,14 @@ import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.guests.scheduler.WorkerInventory;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandPreconditions;
+import dev.covey.master.platform.kinds.KindCommand;
 import dev.covey.master.platform.operations.StartOperation;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Kind;
 import dev.covey.model.PoolSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.TokenScope;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import java.util.Comparator;
@@ -31,8 +33,12 @@ public record CopyInstanceRequest(
 
     /** Returns the command that checks this target and starts an operation, whose parameters include it. */
     public Command start(String id, String type, String verb, Record parameters) {
-        return new CheckedOperation(
+        Command start = new CheckedOperation(
                 verb, new StartOperation(id, type, name, parameters), (resources, _) -> check(resources));
+        return new KindCommand(start.kind(), verb, start.action(), context -> {
+            context.actor().require(TokenScope.Verb.CREATE, Kind.INSTANCE.plural());
+            return start.plan(context);
+        });
     }
 
     void check(Resources resources) {

@@ -7,6 +7,7 @@ import dev.covey.master.platform.operations.StartOperation;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.ImageChecksum;
 import dev.covey.model.Kind;
+import dev.covey.model.TokenScope;
 
 /**
  * Starts an operation that downloads an image.
@@ -41,6 +42,7 @@ public record StartImageDownload(
 
     @Override
     public CommandPlan plan(CommandContext context) {
+        context.actor().require(TokenScope.Verb.CREATE, Kind.IMAGE.plural());
         if (!lacksContent) {
             ImageChecks.expectFree(context.resources(), image);
         }

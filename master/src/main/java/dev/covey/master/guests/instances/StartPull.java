@@ -6,6 +6,7 @@ import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.operations.StartOperation;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Kind;
+import dev.covey.model.TokenScope;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 
@@ -58,6 +59,7 @@ public record StartPull(String id, String image, String reference, String login,
 
     @Override
     public CommandPlan plan(CommandContext context) {
+        context.actor().require(TokenScope.Verb.CREATE, Kind.IMAGE.plural());
         if (!lacksContent) {
             ImageChecks.expectFree(context.resources(), image);
         }

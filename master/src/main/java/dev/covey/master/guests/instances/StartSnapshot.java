@@ -6,6 +6,7 @@ import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.operations.StartOperation;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Kind;
+import dev.covey.model.TokenScope;
 import dev.covey.model.Type;
 
 /**
@@ -45,6 +46,7 @@ public record StartSnapshot(String id, String instance, String image) implements
         var of = context.resources().find(Type.INSTANCE, instance);
         boolean inCloud = of.spec().runsInCloud();
         if (!inCloud) {
+            context.actor().require(TokenScope.Verb.CREATE, Kind.IMAGE.plural());
             ImageChecks.expectFree(context.resources(), image);
         }
         Parameters parameters = new Parameters(of.id(), image);

@@ -6,8 +6,7 @@ import dev.covey.model.AccessRole;
 public enum AccessLevel {
     /** No authentication required. */
     PUBLIC,
-    /** Loopback clients and authenticated callers. */
-    NEARBY,
+
     /** Any authenticated caller, even one who must change their password or set up a second factor. */
     OWN,
     /** Every role but reseller, and nodes of this cluster that show their certificate. */
@@ -24,7 +23,7 @@ public enum AccessLevel {
     /** Returns the role that an authenticated caller needs. */
     public AccessRole role() {
         return switch (this) {
-            case PUBLIC, NEARBY, OWN, MEMBER, VIEWER -> AccessRole.VIEWER;
+            case PUBLIC, OWN, MEMBER, VIEWER -> AccessRole.VIEWER;
             case SUPPORT -> AccessRole.SUPPORT;
             case OPERATOR -> AccessRole.OPERATOR;
             case ADMIN -> AccessRole.ADMIN;

@@ -9,7 +9,6 @@ import dev.covey.master.platform.http.RequestBinder;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.http.RequestPeer;
 import dev.covey.master.platform.http.RequestTarget;
-import dev.covey.model.TokenScope;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.ids.IdGenerator;
 import java.io.ByteArrayInputStream;
@@ -45,11 +44,7 @@ public record ApiCall(
                 name -> Optional.of("application/json").filter(_ -> body.length > 0 && name.equals("Content-Type")),
                 () -> new ByteArrayInputStream(body),
                 new RequestPeer(InetAddress.getLoopbackAddress(), List.of()));
-        return new ApiCall(
-                request,
-                Map.of(),
-                Optional.of(new ApiCaller(actor, Optional.empty(), TokenScope.ALL, false)),
-                ids.id());
+        return new ApiCall(request, Map.of(), Optional.of(new ApiCaller(actor, Optional.empty(), false)), ids.id());
     }
 
     /** The id that the caller chose, or a new one. */

@@ -1,16 +1,14 @@
 package dev.covey.master.platform.api;
 
+import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.platform.http.ApiRequest;
 import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.master.platform.http.HttpRoute;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.model.AccessRole;
-import dev.covey.model.Problem;
-import dev.covey.model.ProblemException;
 import dev.covey.model.TokenScope;
 import dev.covey.model.Type;
-import dev.covey.model.json.EnumNames;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,16 +63,10 @@ public record ApiEndpoint(
     }
 
     /** Refuses a request that a token's scope does not cover. The tag of an endpoint is its kind. */
-    void checkScope(ApiRequest request, TokenScope scope) {
-        if (scope.equals(TokenScope.ALL) || access == AccessLevel.OWN || doc.has(EndpointDoc.Trait.ANY_SCOPE)) {
-            return;
-        }
-        TokenScope.Verb verb = verb(request);
-        if (!scope.covers(doc.tag(), verb)) {
-            throw new ProblemException(new Problem.Forbidden(
-                    "token_scope",
-                    "This token may not %s %s. Create one with a wider scope."
-                            .formatted(EnumNames.of(verb), doc.tag())));
+    void checkScope(ApiRequest request, CommandActor actor) {
+        boolean exempt = access == AccessLevel.OWN || doc.has(EndpointDoc.Trait.ANY_SCOPE);
+        if (!exempt && !actor.scope().equals(TokenScope.ALL)) {
+            actor.require(verb(request), doc.tag());
         }
     }
 

@@ -105,7 +105,7 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
         }
         ApiEndpoint endpoint = match.get().value();
         ApiCall call = call(request, match.get().variables(), endpoint.access(), endpoint.admitsResellers());
-        call.authenticatedCaller().ifPresent(caller -> endpoint.checkScope(request, caller.scope()));
+        call.authenticatedCaller().ifPresent(caller -> endpoint.checkScope(request, caller.actor()));
         endpoint.checkDeclared(call);
         return whileAuthorized(
                 call,
@@ -134,13 +134,13 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
             ApiRequest request, List<String> segments, Resource<ClusterSpec, ClusterStatus> cluster) {
         ApiCall call = call(request, Map.of(), AccessLevel.VIEWER, false);
         ApiCaller caller = call.caller();
-        if (!caller.scope().equals(TokenScope.ALL)
+        if (!caller.actor().scope().equals(TokenScope.ALL)
                 || !(caller.isAdmin() || request.method().safe())) {
             ApiEndpoint endpoint = routes.lookup(request.method(), segments)
                     .orElseThrow(HttpErrors::noSuchPath)
                     .value();
             caller.actor().require(endpoint.access().role());
-            endpoint.checkScope(request, caller.scope());
+            endpoint.checkScope(request, caller.actor());
         }
         return whileAuthorized(call, delegates.clusterForwarder().forward(call, cluster));
     }
@@ -172,7 +172,7 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
         Optional<ApiCaller> caller = anonymous
                 ? authorize(request, access, resellers)
                 : reader.confirmingDenial(() -> authorize(request, access, resellers), _ -> false);
-        if (access != AccessLevel.PUBLIC && access != AccessLevel.NEARBY) {
+        if (access != AccessLevel.PUBLIC) {
             reader.requireLoaded();
         }
         return new ApiCall(request, variables, caller, ApiCall.requestId(request, ids));
@@ -223,10 +223,10 @@ public final class ApiRouter implements Function<ApiRequest, ApiResponse> {
     }
 
     private Optional<ApiCaller> authorize(ApiRequest request, AccessLevel access, boolean resellers) {
-        boolean near = access == AccessLevel.NEARBY && request.peer().isLocal();
+
         boolean member = access == AccessLevel.MEMBER
                 && ForwardedHeaders.node(request, reader.local()).isPresent();
-        if (access == AccessLevel.PUBLIC || near || member) {
+        if (access == AccessLevel.PUBLIC || member) {
             return Optional.empty();
         }
         ApiCaller caller = authenticator.caller(request, reader.local()).orElseThrow(ApiRouter::unknown);

@@ -2,17 +2,15 @@ package dev.covey.master.platform.auth;
 
 import dev.covey.master.platform.command.CommandActor;
 import dev.covey.model.AccessRole;
-import dev.covey.model.TokenScope;
 import java.util.Optional;
 
 /**
  * The authenticated sender of an API request.
  *
  * @param session present for browsers
- * @param scope what its token is narrowed to; the master that received the request enforces it
  * @param forwarded true if another master forwarded the request on the actor's behalf
  */
-public record ApiCaller(CommandActor actor, Optional<Session> session, TokenScope scope, boolean forwarded) {
+public record ApiCaller(CommandActor actor, Optional<Session> session, boolean forwarded) {
 
     /**
      * A browser's session.

@@ -9,6 +9,7 @@ import dev.covey.model.NodeStatus;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
+import dev.covey.model.TokenScope;
 import dev.covey.model.Type;
 import dev.covey.model.json.EnumNames;
 import dev.covey.pki.x509.PeerName;
@@ -31,7 +32,7 @@ import java.util.regex.Pattern;
  */
 public final class ForwardedHeaders {
 
-    /** Names the caller: {@code KIND:NAME;role=ROLE[;owner=ID]}, the name percent-encoded. */
+    /** Names the caller: {@code KIND:NAME;role=ROLE[;owner=ID][;scope=SCOPE]}, the name percent-encoded. */
     public static final String ACTOR = "Covey-Actor";
 
     /** Carries the client's address and marks the request as forwarded. */
@@ -46,7 +47,8 @@ public final class ForwardedHeaders {
     /** The problem code for a forwarded request that reached a master which is not active. Nothing was done. */
     public static final String NOT_ACTIVE = "not_active";
 
-    private static final Pattern ACTOR_PARTS = Pattern.compile("([^;]*);role=([a-z]+)(?:;owner=([^;]+))?");
+    private static final Pattern ACTOR_PARTS =
+            Pattern.compile("([^;]*);role=([a-z]+)(?:;owner=([^;]+))?(?:;scope=([^;]+))?");
 
     private ForwardedHeaders() {}
 
@@ -60,7 +62,10 @@ public final class ForwardedHeaders {
         return URLEncoder.encode(actor.name(), StandardCharsets.UTF_8)
                 + ";role="
                 + EnumNames.of(actor.permission())
-                + (actor.owner().isEmpty() ? "" : ";owner=" + actor.owner());
+                + (actor.owner().isEmpty() ? "" : ";owner=" + actor.owner())
+                + (actor.scope().equals(TokenScope.ALL)
+                        ? ""
+                        : ";scope=" + actor.scope().header());
     }
 
     /** Returns the forwarded actor. Rejects the header without a master's certificate. */
@@ -77,7 +82,8 @@ public final class ForwardedHeaders {
         return Optional.of(new CommandActor(
                 URLDecoder.decode(parts.group(1), StandardCharsets.UTF_8),
                 EnumNames.parse(ACTOR, parts.group(2), AccessRole.class),
-                Objects.requireNonNullElse(parts.group(3), "")));
+                Objects.requireNonNullElse(parts.group(3), ""),
+                parts.group(4) == null ? TokenScope.ALL : TokenScope.ofHeader(parts.group(4))));
     }
 
     /** Returns the original client's address. */

@@ -6,6 +6,7 @@ import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.model.AccessRole;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
+import dev.covey.model.TokenScope;
 import dev.covey.model.json.EnumNames;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -22,6 +23,9 @@ public final class OnBehalfHeaders {
 
     /** The header that names someone for the audit list, percent-encoded. */
     public static final String WHO = "Covey-For";
+
+    /** Narrows a token that has no scope of its own; see {@link TokenScope#header}. */
+    public static final String SCOPE = "Covey-Scope";
 
     private static final int LONGEST = "admin:".length() + DisplayNames.MAX_LENGTH;
 
@@ -43,7 +47,11 @@ public final class OnBehalfHeaders {
         String name = request.header(WHO)
                 .map(who -> actor.name() + " for " + decoded(who))
                 .orElse(actor.name());
-        return new CommandActor(name, role, actor.owner());
+        TokenScope scope = request.header(SCOPE)
+                .filter(_ -> actor.scope().equals(TokenScope.ALL))
+                .map(TokenScope::ofHeader)
+                .orElse(actor.scope());
+        return new CommandActor(name, role, actor.owner(), scope);
     }
 
     private static String decoded(String who) {

@@ -9,7 +9,6 @@ import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.SessionSpec;
-import dev.covey.model.TokenScope;
 import dev.covey.model.TokenSpec;
 import dev.covey.model.Type;
 import dev.covey.pki.Sha256Digests;
@@ -44,7 +43,7 @@ public final class RequestAuthenticator {
     public Optional<ApiCaller> caller(ApiRequest request, Resources resources) {
         Optional<CommandActor> forwarded = ForwardedHeaders.actor(request, resources);
         if (forwarded.isPresent()) {
-            return forwarded.map(actor -> new ApiCaller(actor, Optional.empty(), TokenScope.ALL, true));
+            return forwarded.map(actor -> new ApiCaller(actor, Optional.empty(), true));
         }
         Optional<String> authorization = request.header("Authorization");
         return authorization.isPresent()
@@ -85,10 +84,9 @@ public final class RequestAuthenticator {
         }
         String token = header.substring(BEARER.length()).strip();
         Optional<CommandActor> local = root == null ? Optional.empty() : root.recognise(request, token);
-        return local.map(actor -> new ApiCaller(actor, Optional.empty(), TokenScope.ALL, false))
+        return local.map(actor -> new ApiCaller(actor, Optional.empty(), false))
                 .or(() -> token(token, resources))
-                .map(caller -> new ApiCaller(
-                        OnBehalfHeaders.of(request, caller.actor()), Optional.empty(), caller.scope(), false));
+                .map(caller -> new ApiCaller(OnBehalfHeaders.of(request, caller.actor()), Optional.empty(), false));
     }
 
     private Optional<ApiCaller> token(String token, Resources resources) {
@@ -104,8 +102,7 @@ public final class RequestAuthenticator {
                 .flatMap(t -> roleOf(t.spec(), resources)
                         .map(role -> new CommandActor(
                                 "token:" + t.name(), role, t.spec().owner()))
-                        .map(actor ->
-                                new ApiCaller(actor, Optional.empty(), t.spec().scope(), false)));
+                        .map(actor -> new ApiCaller(actor.within(t.spec().scope()), Optional.empty(), false)));
     }
 
     /** Returns the token's role as far as its owner has it now; empty if they are deleted or lack it. */
@@ -159,7 +156,7 @@ public final class RequestAuthenticator {
                 admin.id(),
                 admin.spec().mustChangePassword(),
                 mustSetUpTotp(admin.spec(), resources));
-        return new ApiCaller(CommandActor.of(admin), Optional.of(session), TokenScope.ALL, false);
+        return new ApiCaller(CommandActor.of(admin), Optional.of(session), false);
     }
 
     private boolean isAhead(java.time.Instant at) {

@@ -11,6 +11,7 @@ import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.ResourceStatus;
+import dev.covey.model.TokenScope;
 import dev.covey.model.Type;
 import dev.covey.model.UserSpec;
 import dev.covey.model.json.EnumNames;
@@ -22,11 +23,17 @@ import java.util.Optional;
  *
  * @param name such as {@code admin:anna}, {@code token:ci} or {@code root@NODE}
  * @param owner id of the administrator who is logged in or owns the token; empty for none
+ * @param scope what its token is narrowed to
  */
-public record CommandActor(String name, AccessRole permission, String owner) {
+public record CommandActor(String name, AccessRole permission, String owner, TokenScope scope) {
 
     public CommandActor {
         FieldChecks.text("actor", name, 1, AuditSpec.MAX_ACTOR);
+    }
+
+    /** Creates an actor that only its role limits. */
+    public CommandActor(String name, AccessRole permission, String owner) {
+        this(name, permission, owner, TokenScope.ALL);
     }
 
     /** Creates an actor that belongs to no administrator. */
@@ -62,6 +69,24 @@ public record CommandActor(String name, AccessRole permission, String owner) {
             throw new ProblemException(new Problem.NotFound(type.kind(), idOrName));
         }
         return found;
+    }
+
+    /** Returns a copy that is narrowed to a scope. */
+    public CommandActor within(TokenScope narrower) {
+        return new CommandActor(name, permission, owner, narrower);
+    }
+
+    /**
+     * Throws a forbidden problem unless its scope covers a verb.
+     *
+     * @param kind in the plural
+     */
+    public void require(TokenScope.Verb verb, String kind) {
+        if (!scope.covers(kind, verb)) {
+            throw new ProblemException(new Problem.Forbidden(
+                    "token_scope",
+                    "This token may not %s %s. Create one with a wider scope.".formatted(EnumNames.of(verb), kind)));
+        }
     }
 
     /** Throws a forbidden problem unless its role includes this one. */

@@ -37,11 +37,12 @@ public record CommandContext(
     }
 
     /**
-     * Plans a command. Refuses it if it takes a name that is in use, does not fit into the store, or destroys data
-     * without a confirmation.
+     * Plans a command. Refuses it if it exceeds its token's scope, takes a name that is in use, does not fit into the
+     * store, or destroys data without a confirmation.
      */
     public CommandPlan plan(Command command) {
         CommandPlan plan = planPart(command);
+        ScopeGuard.check(actor, command, resources.view(), plan.builder().changes());
         // Some deletions first mark what they delete.
         if (!command.verb().equals("delete")) {
             CapacityGuard.check(resources.view(), plan.builder().changes(), command.isEssential());

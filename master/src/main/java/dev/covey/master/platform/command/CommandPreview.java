@@ -1,7 +1,6 @@
 package dev.covey.master.platform.command;
 
 import dev.covey.model.Key;
-import dev.covey.model.Kind;
 import dev.covey.runtime.resource.ResourceCache;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.KeySpaceView;
@@ -10,7 +9,6 @@ import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreView;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * The outcome of a command that was planned and checked, but not committed.
@@ -42,15 +40,10 @@ public record CommandPreview(
         return new CommandPreview(
                 context.resources(),
                 after,
-                changes.stream().flatMap(CommandPreview::resource).toList(),
+                changes.stream()
+                        .flatMap(change -> Key.ofSpecRow(change.key()).stream())
+                        .toList(),
                 effects,
                 context.dataLoss().losses(context.resources(), changes));
-    }
-
-    private static Stream<Key> resource(RowMutation change) {
-        return Stream.of(Kind.values())
-                .filter(kind -> change.key().startsWith(Key.specPrefix(kind)))
-                .map(kind -> new Key(
-                        kind, change.key().substring(Key.specPrefix(kind).length())));
     }
 }

@@ -75,7 +75,7 @@ public final class OpenApiDocument {
         operation.put("summary", doc.summary());
         operation.put("operationId", id(endpoint));
         ArrayNode security = operation.putArray("security");
-        if (endpoint.access() != AccessLevel.PUBLIC && endpoint.access() != AccessLevel.NEARBY) {
+        if (endpoint.access() != AccessLevel.PUBLIC) {
             security.addObject().putArray("token");
             security.addObject().putArray("session");
         }

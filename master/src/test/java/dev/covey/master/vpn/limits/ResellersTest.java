@@ -88,7 +88,7 @@ final class ResellersTest {
             String method = endpoint.route().method().name();
             String path = endpoint.route().template().replaceAll("\\{\\w+}", "x");
             if (endpoint.access() != AccessLevel.PUBLIC
-                    && endpoint.access() != AccessLevel.NEARBY
+                   
                     && !(method + " " + path.replace(SELF, "~")).matches(open)) {
                 assertThat(rita.send(method, path, Optional.empty()).code())
                         .as("%s %s", method, path)
