@@ -23,7 +23,7 @@ test("a reseller sells a plan within a quota, and sees nothing else", async ({ p
   await click("Create");
   await click("Actions for rita");
   await page.getByRole("menuitem", { name: "Set quota…" }).click();
-  await page.getByLabel("Sum of data limits").fill("100 GB");
+  await page.getByLabel("Data", { exact: true }).fill("100 GB");
   await click("Save");
   await expect(dialogOf(page)).toHaveCount(0);
 

@@ -24,6 +24,7 @@ export function QuotaNotice() {
   const shares = [
     maxUsers > 0 && `${owned.users} of ${plural(maxUsers, "user")}`,
     maxDataBytes > 0 && `${bytes(owned.dataBytes)} of ${bytes(maxDataBytes)} in data limits`,
+    maxDataBytes > 0 && `${bytes(owned.trafficBytes)} of ${bytes(maxDataBytes)} in traffic`,
   ].filter(Boolean);
   return shares.length === 0 ? null : <Notice tone="info">Your quota: {shares.join(", ")}.</Notice>;
 }

@@ -2,6 +2,7 @@ package dev.covey.model;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * The account of a cluster administrator.
@@ -63,15 +64,13 @@ public record AdminSpec(
     }
 
     /**
-     * Returns a copy with the given parts of the quota changed.
+     * Returns a copy with a changed quota.
      *
      * @throws ProblemException if that limits an account that is no reseller
      */
-    public AdminSpec withQuota(Optional<Integer> maxUsers, Optional<Long> maxDataBytes) {
+    public AdminSpec withQuota(UnaryOperator<ResellerQuota> change) {
         ResellerQuota was = quota.filter(_ -> role == AccessRole.RESELLER).orElse(ResellerQuota.NONE);
-        Optional<ResellerQuota> next = Optional.of(
-                        new ResellerQuota(maxUsers.orElse(was.maxUsers()), maxDataBytes.orElse(was.maxDataBytes())))
-                .filter(each -> !each.equals(ResellerQuota.NONE));
+        Optional<ResellerQuota> next = Optional.of(change.apply(was)).filter(each -> !each.equals(ResellerQuota.NONE));
         FieldChecks.require(next.isEmpty() || role == AccessRole.RESELLER, "role", "must be reseller for a quota.");
         return new AdminSpec(role, passwordHash, mustChangePassword, totp, oidc, next);
     }

@@ -47,7 +47,7 @@ public record PlanSpec(
         FieldChecks.require(!onHold || durationSeconds > 0, "onHold", "needs a duration.");
         routes = List.copyOf(routes);
         FieldChecks.maxCount("routes", routes.size(), 64);
-        reset = ResetSchedule.checked(reset);
+        reset = ResetSchedule.checked("reset", reset);
         deviceLimit = FieldChecks.positiveOrNone("deviceLimit", deviceLimit, UserSettings.MAX_DEVICES);
         addressLimit = FieldChecks.positiveOrNone("addressLimit", addressLimit, UserSettings.MAX_DEVICES);
     }

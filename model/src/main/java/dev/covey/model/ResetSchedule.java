@@ -26,23 +26,27 @@ public sealed interface ResetSchedule {
      * @throws ProblemException if it has none of the forms that {@link UserSettings} lists
      */
     static ResetSchedule parse(String text) {
+        return parse("reset", text);
+    }
+
+    private static ResetSchedule parse(String field, String text) {
         return switch (text) {
             case "daily" -> new Daily();
             case "weekly" -> new Weekly(DayOfWeek.MONDAY);
             case "monthly" -> new Monthly(1);
             case "anniversary" -> new Anniversary();
-            default -> parseWithArgument(text);
+            default -> parseWithArgument(field, text);
         };
     }
 
     /** Validates the setting and returns it; empty for "never" or an empty string. */
-    static Optional<String> checked(Optional<String> setting) {
+    static Optional<String> checked(String field, Optional<String> setting) {
         Optional<String> schedule = setting.filter(text -> !text.isEmpty() && !text.equals("never"));
-        schedule.ifPresent(ResetSchedule::parse);
+        schedule.ifPresent(text -> parse(field, text));
         return schedule;
     }
 
-    private static ResetSchedule parseWithArgument(String text) {
+    private static ResetSchedule parseWithArgument(String field, String text) {
         String argument = text.substring(text.indexOf(':') + 1);
         if (text.matches("[1-9][0-9]{0,3}d")) {
             return new Rolling(Duration.ofDays(Long.parseLong(text.replace("d", ""))));
@@ -52,7 +56,7 @@ public sealed interface ResetSchedule {
         }
         FieldChecks.that(
                 text.matches("monthly:([1-9]|[12][0-9]|3[01])"),
-                "reset",
+                field,
                 "never, daily, weekly, monthly, anniversary, or such as weekly:sunday, monthly:15 or 30d",
                 text);
         return new Monthly(Integer.parseInt(argument));

@@ -65,7 +65,7 @@ public record UserSettings(
         plan = plan.filter(id -> !id.isEmpty());
         owner = owner.filter(id -> !id.isEmpty());
         holdSeconds = FieldChecks.positiveOrNone("holdSeconds", holdSeconds, MAX_SECONDS);
-        reset = ResetSchedule.checked(reset);
+        reset = ResetSchedule.checked("reset", reset);
         deviceLimit = FieldChecks.positiveOrNone("deviceLimit", deviceLimit, MAX_DEVICES);
         addressLimit = FieldChecks.positiveOrNone("addressLimit", addressLimit, MAX_DEVICES);
     }

@@ -50,6 +50,7 @@ import dev.covey.master.platform.operations.OperationScheduler;
 import dev.covey.master.vpn.InboundCertificateOrders;
 import dev.covey.master.vpn.InboundStatusController;
 import dev.covey.master.vpn.RoutesController;
+import dev.covey.master.vpn.limits.ResellerQuotaController;
 import dev.covey.master.vpn.limits.UserLimitController;
 import dev.covey.master.vpn.split.SplitListController;
 import dev.covey.master.vpn.split.SplitListDownload;
@@ -244,7 +245,8 @@ final class LeaderTerm {
                 new DnsNameController(),
                 new SplitListController(),
                 new PruningController(),
-                new UserLimitController());
+                new UserLimitController(),
+                new ResellerQuotaController());
     }
 
     private boolean inGroup(String node) {

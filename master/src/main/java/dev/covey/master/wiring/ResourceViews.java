@@ -92,8 +92,7 @@ public record ResourceViews(LinkedClusterCache linkedClusters) implements ViewCo
             case LoadBalancerSpec spec -> LoadBalancerView.of(resource, spec, context);
             case OperationSpec spec -> OperationView.of(resource, spec);
             case EventSpec spec -> EventView.of(resource, spec);
-            case AdminSpec spec ->
-                AdminView.of(resource, spec, context.resources().view());
+            case AdminSpec spec -> AdminView.of(resource, spec, context);
             case TokenSpec spec -> TokenView.of(resource, spec, context);
             case AuditSpec spec -> AuditView.of(resource, spec);
             case SessionSpec spec -> StoredSessionView.of(resource, spec);

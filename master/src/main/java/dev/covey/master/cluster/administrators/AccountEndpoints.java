@@ -20,6 +20,7 @@ import dev.covey.model.AdminSpec;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Kind;
 import dev.covey.model.NoStatus;
+import dev.covey.model.ResellerQuota;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
 import dev.covey.model.TokenScope;
@@ -56,6 +57,12 @@ public record AccountEndpoints(
                 ResourceKind.of(Type.ADMIN, AdminView.class)
                         .at(ADMINS, "{admin}")
                         .adminsOnly()
+                        .refersToAll(
+                                Kind.PLAN,
+                                (admin, _) -> admin.spec()
+                                        .quota()
+                                        .orElse(ResellerQuota.NONE)
+                                        .plans())
                         .update(
                                 "Updates an administrator.",
                                 UpdateAdminRequest.class,
@@ -112,14 +119,16 @@ public record AccountEndpoints(
         CreateAdmin create = new CreateAdmin(
                 name,
                 new AdminSpec(role, logins.hash(password), chosen.isEmpty())
-                        .withQuota(body.maxUsers(), body.maxDataBytes()));
+                        .withQuota(none ->
+                                body.quota().applyTo(none, executor.reader().local())));
         return chosen.isPresent() ? executor.create(call, create) : executor.create(call, create, "password", password);
     }
 
     private static CommandPlan updateAdmin(
             Resource<AdminSpec, NoStatus> old, UpdateAdminRequest body, ResourceChange change) {
         AdminSpec was = old.spec();
-        AdminSpec spec = was.withRole(body.role().orElse(was.role())).withQuota(body.maxUsers(), body.maxDataBytes());
+        AdminSpec spec = was.withRole(body.role().orElse(was.role()))
+                .withQuota(quota -> body.quota().applyTo(quota, change.resources()));
         if (spec.role() != was.role()) {
             AdminRules.requireLocal(old, "role");
         }
@@ -174,15 +183,12 @@ public record AccountEndpoints(
      * @param name Its name: up to 128 printable characters.
      * @param role Default: admin.
      * @param password Default: a temporary one, which the response shows once.
-     * @param maxUsers How many users a reseller may have; 0 for any number.
-     * @param maxDataBytes The largest sum of the data limits of a reseller's users; 0 for any.
      */
     record CreateAdminRequest(
             String name,
             Optional<AccessRole> role,
             Optional<String> password,
-            Optional<Integer> maxUsers,
-            Optional<Long> maxDataBytes) {
+            @JsonUnwrapped QuotaRequest quota) {
 
         @Override
         public String toString() {
@@ -195,14 +201,11 @@ public record AccountEndpoints(
      *
      * @param name A new name.
      * @param role Also limits the tokens that they own.
-     * @param maxUsers How many users a reseller may have; 0 for any number.
-     * @param maxDataBytes The largest sum of the data limits of a reseller's users; 0 for any.
      */
     record UpdateAdminRequest(
             Optional<String> name,
             Optional<AccessRole> role,
-            Optional<Integer> maxUsers,
-            Optional<Long> maxDataBytes) {}
+            @JsonUnwrapped QuotaRequest quota) {}
 
     /**
      * The request to create a token.

@@ -2,13 +2,15 @@ package dev.covey.master.cluster.administrators;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.ResourceHeader;
+import dev.covey.master.platform.api.ViewContext;
 import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.master.vpn.limits.OwnedUsers;
 import dev.covey.model.AccessRole;
 import dev.covey.model.AdminSpec;
 import dev.covey.model.ResellerQuota;
 import dev.covey.model.Resource;
-import dev.covey.runtime.store.StoreView;
+import dev.covey.model.Type;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -16,8 +18,7 @@ import java.util.Optional;
  *
  * @param totp Whether they have a second factor.
  * @param oidc Whether they log in through OpenID Connect instead of with a password.
- * @param maxUsers How many users a reseller may have; 0 for any number.
- * @param maxDataBytes The largest sum of the data limits of a reseller's users; 0 for any.
+ * @param planNames The names of the plans that a reseller is restricted to.
  * @param owned What a reseller has handed out.
  */
 public record AdminView(
@@ -26,11 +27,11 @@ public record AdminView(
         boolean mustChangePassword,
         boolean totp,
         boolean oidc,
-        int maxUsers,
-        long maxDataBytes,
+        @JsonUnwrapped ResellerQuota quota,
+        List<String> planNames,
         @OmittedIfEmpty Optional<OwnedUsers> owned) {
     /** Builds the view of a stored resource. */
-    public static AdminView of(Resource<?, ?> resource, AdminSpec spec, StoreView view) {
+    public static AdminView of(Resource<?, ?> resource, AdminSpec spec, ViewContext context) {
         ResellerQuota quota = spec.quota().orElse(ResellerQuota.NONE);
         return new AdminView(
                 ResourceHeader.of(resource),
@@ -38,10 +39,10 @@ public record AdminView(
                 spec.mustChangePassword(),
                 spec.totp().isPresent(),
                 spec.oidc().isPresent(),
-                quota.maxUsers(),
-                quota.maxDataBytes(),
+                quota,
+                quota.plans().stream().map(id -> context.name(Type.PLAN, id)).toList(),
                 spec.role() == AccessRole.RESELLER
-                        ? Optional.of(OwnedUsers.of(view, resource.id()))
+                        ? Optional.of(OwnedUsers.of(context.resources().view(), resource.id()))
                         : Optional.empty());
     }
 }

@@ -15,8 +15,9 @@ import java.util.Optional;
  *
  * @param users How many users they own.
  * @param dataBytes The sum of those users' data limits.
+ * @param trafficBytes The traffic of their present and former users in the current period of their quota.
  */
-public record OwnedUsers(int users, long dataBytes) {
+public record OwnedUsers(int users, long dataBytes, long trafficBytes) {
 
     static final String PREFIX = "x/owned/";
 
@@ -27,7 +28,11 @@ public record OwnedUsers(int users, long dataBytes) {
                 rows.size(),
                 rows.stream()
                         .mapToLong(row -> Long.parseLong(new String(row.value(), StandardCharsets.UTF_8)))
-                        .reduce(0, (sum, limit) -> sum + Math.min(limit, Long.MAX_VALUE - sum)));
+                        .reduce(0, (sum, limit) -> sum + Math.min(limit, Long.MAX_VALUE - sum)),
+                OwnerTraffic.of(view, admin)
+                        - QuotaPeriod.of(view, admin)
+                                .map(QuotaPeriod::offsetBytes)
+                                .orElse(0L));
     }
 
     static String prefix(String admin) {

@@ -11,10 +11,12 @@ import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.Resources;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -72,6 +74,33 @@ public final class PlanTerms {
             settings = settings.withHold(plan.get().durationSeconds());
         }
         return user.withSettings(settings).withPlanTerms(plan);
+    }
+
+    /** Returns the names of the plan and of the settings that a plan decides, as far as a write changes them. */
+    static List<String> changedTerms(Optional<UserSettings> before, UserSettings after) {
+        JsonNode old = before.<JsonNode>map(Json::tree).orElseGet(Json::object);
+        JsonNode now = Json.tree(after);
+        return Stream.concat(Stream.of("plan", EXPIRY, HOLD), SHARED.stream())
+                .filter(field -> before.isEmpty() || !old.path(field).equals(now.path(field)))
+                .toList();
+    }
+
+    /** Returns the names of the settings that depart from a plan. An account may be renewed once in advance. */
+    static List<String> exceededTerms(PlanSpec plan, UserSettings settings, Instant now) {
+        JsonNode terms = Json.tree(plan);
+        JsonNode own = Json.tree(settings);
+        List<String> fields = new ArrayList<>(SHARED);
+        fields.removeIf(field -> own.path(field).equals(terms.path(field)));
+        long longest = 2 * plan.durationSeconds();
+        boolean fits = settings.startsOnFirstUse()
+                ? settings.holdSeconds().orElseThrow() <= longest
+                : settings.expiresAt()
+                        .filter(end -> !end.isAfter(now.plusSeconds(longest)))
+                        .isPresent();
+        if (longest > 0 && !fits) {
+            fields.addAll(List.of(EXPIRY, HOLD));
+        }
+        return fields;
     }
 
     private static Optional<PlanSpec> planOf(UserSettings settings, Resources resources) {

@@ -46,7 +46,7 @@ public final class UserLimitController implements Controller {
 
     @Override
     public Set<String> inputs() {
-        return Set.of(USER, UsageCounter.PREFIX, PLAN, CLUSTER);
+        return Set.of(USER, UsageCounter.PREFIX, PLAN, CLUSTER, QuotaPeriod.PREFIX);
     }
 
     @Override
@@ -65,6 +65,9 @@ public final class UserLimitController implements Controller {
 
     @Override
     public Collection<String> touched(RowChange change, Resources resources) {
+        if (change.key().startsWith(QuotaPeriod.PREFIX)) {
+            return List.of(EVERY_KEY);
+        }
         if (change.key().startsWith(PLAN) || change.key().startsWith(CLUSTER)) {
             return change.key().startsWith(PLAN) || change.id().equals(clusterId) ? List.of(EVERY_KEY) : List.of();
         }
@@ -89,6 +92,7 @@ public final class UserLimitController implements Controller {
                 user,
                 PlanTerms.follow(user.spec(), context.resources()),
                 UsageCounter.of(context.view(), number),
+                QuotaPeriod.isExhausted(context.view(), user.spec().settings()),
                 context.time().atZone(cluster.zone()),
                 WebhookOutbox.isEnabled(cluster));
         if (next.spec().settings().dataLimitBytes() > 0
@@ -121,7 +125,11 @@ public final class UserLimitController implements Controller {
         UserStatus.State state = next.status().state();
         if (state != UserStatus.stateOf(user)) {
             switch (state) {
-                case LIMITED -> context.event(builder, UserEvent.LIMITED.about(user));
+                case LIMITED -> {
+                    if (!next.limitedByOwner()) {
+                        context.event(builder, UserEvent.LIMITED.about(user));
+                    }
+                }
                 case EXPIRED -> context.event(builder, UserEvent.EXPIRED.about(user));
                 case ACTIVE, ON_HOLD, DISABLED -> {}
             }

@@ -22,6 +22,7 @@ import dev.covey.runtime.store.PendingChanges;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /** Confines a reseller's writes to their own users and their quota. It checks what a write does, whatever its verb. */
@@ -49,6 +50,7 @@ public final class UserOwnership {
                 context.resources().at(pending).get(Type.USER, id).map(Resource::spec);
         if (reseller && after.isPresent()) {
             checkRoutes(before, after.get(), context.resources());
+            checkPlan(before, after.get(), context);
             checkQuota(before, after.get(), plan.builder(), context);
         }
         OwnedUsers.index(plan.builder(), before, after);
@@ -81,6 +83,38 @@ public final class UserOwnership {
 
     private static boolean mayUse(UserSpec user, String route) {
         return user.settings().routes().isEmpty() || user.settings().routes().contains(route);
+    }
+
+    /** A restricted reseller sells plans as they are. What an administrator has given a user may stay. */
+    private static void checkPlan(Optional<UserSpec> before, UserSpec after, CommandContext context) {
+        List<String> plans =
+                account(context).spec().quota().orElse(ResellerQuota.NONE).plans();
+        Optional<UserSettings> was = before.map(UserSpec::settings);
+        List<String> changed = PlanTerms.changedTerms(was, after.settings());
+        if (!plans.isEmpty() && resetsUsage(before, after)) {
+            throw exceeded("You cannot reset usage, because you may only sell plans.");
+        }
+        if (plans.isEmpty() || changed.isEmpty()) {
+            return;
+        }
+        String names = plans.stream()
+                .flatMap(id -> context.resources().get(Type.PLAN, id).stream())
+                .map(plan -> "'" + plan.name() + "'")
+                .collect(Collectors.joining(", "));
+        FieldChecks.require(
+                after.settings().plan().filter(plans::contains).isPresent(),
+                "plan",
+                "must be one that you may sell: " + names + ".");
+        PlanSpec plan = context.resources()
+                .require(Type.PLAN, after.settings().plan().orElseThrow())
+                .spec();
+        boolean isNewPlan = changed.contains("plan");
+        for (String field : PlanTerms.exceededTerms(plan, after.settings(), context.now())) {
+            FieldChecks.require(
+                    !isNewPlan && !changed.contains(field),
+                    field,
+                    "must follow the plan, because you may only sell plans.");
+        }
     }
 
     /** A reseller who is over a lowered quota can still make every change that takes no more of it. */
@@ -120,7 +154,9 @@ public final class UserOwnership {
                 "is required, because you have a data quota.");
         FieldChecks.require(
                 now.reset().isEmpty()
-                        || now.reset().equals(was.flatMap(UserSettings::reset))
+                        || now.reset()
+                                .equals(was.filter(old -> old.plan().equals(now.plan()))
+                                        .flatMap(UserSettings::reset))
                         || now.reset().equals(after.planTerms().flatMap(PlanSpec::reset)),
                 "reset",
                 "can only come from a plan, because you have a data quota.");
@@ -128,9 +164,14 @@ public final class UserOwnership {
                 now.resetAnchor().equals(was.flatMap(UserSettings::resetAnchor)),
                 "resetAnchor",
                 "cannot be set, because you have a data quota.");
-        if (before.isPresent() && after.usedOffsetBytes() > before.get().usedOffsetBytes()) {
+        if (resetsUsage(before, after)) {
             throw exceeded("You cannot reset usage, because you have a data quota. Raise the user's limit instead.");
         }
+    }
+
+    private static boolean resetsUsage(Optional<UserSpec> before, UserSpec after) {
+        return before.filter(old -> after.usedOffsetBytes() > old.usedOffsetBytes())
+                .isPresent();
     }
 
     private static Resource<AdminSpec, NoStatus> account(CommandContext context) {

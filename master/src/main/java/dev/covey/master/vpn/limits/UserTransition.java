@@ -19,8 +19,9 @@ import java.util.stream.Stream;
  * on what was due in between, and repeats nothing.
  *
  * @param events what the webhook is told; none unless it wants users' events
+ * @param limitedByOwner whether only the owner's quota stops the user, which has an event of its own
  */
-record UserTransition(UserSpec spec, UserStatus status, List<UserEvent> events) {
+record UserTransition(UserSpec spec, UserStatus status, List<UserEvent> events, boolean limitedByOwner) {
 
     /** Returns the stored status, or the one that needs no row. */
     static UserStatus statusOf(Resource<UserSpec, UserStatus> user) {
@@ -32,6 +33,7 @@ record UserTransition(UserSpec spec, UserStatus status, List<UserEvent> events) 
      * Computes the transition.
      *
      * @param spec the user's specification with the current terms of their plan
+     * @param quotaExhausted whether the user's owner has used up their data quota
      * @param now cluster time in the cluster's time zone
      * @param announces whether the webhook wants users' events
      */
@@ -39,6 +41,7 @@ record UserTransition(UserSpec spec, UserStatus status, List<UserEvent> events) 
             Resource<UserSpec, UserStatus> user,
             UserSpec spec,
             UsageCounter counter,
+            boolean quotaExhausted,
             ZonedDateTime now,
             boolean announces) {
         Instant time = now.toInstant();
@@ -55,7 +58,9 @@ record UserTransition(UserSpec spec, UserStatus status, List<UserEvent> events) 
         Instant anchor = settings.resetAnchor().orElse(user.meta().createdAt());
         long used = counter.used(offset);
 
-        State state = State.of(settings, used, time);
+        State own = State.of(settings, used, time);
+        boolean limitedByOwner = quotaExhausted && own.allowsAccess();
+        State state = limitedByOwner ? State.LIMITED : own;
         boolean awaitsUse = settings.startsOnFirstUse()
                 || (announces && traffic == 0 && spec.imported().isEmpty());
         long limit = settings.dataLimitBytes();
@@ -75,7 +80,8 @@ record UserTransition(UserSpec spec, UserStatus status, List<UserEvent> events) 
         return new UserTransition(
                 spec.withSettings(settings).withUsageOffset(offset),
                 status,
-                announces ? events(user, status, firstUse, traffic) : List.of());
+                announces && !limitedByOwner ? events(user, status, firstUse, traffic) : List.of(),
+                limitedByOwner);
     }
 
     /** Returns when time alone changes the user again. */

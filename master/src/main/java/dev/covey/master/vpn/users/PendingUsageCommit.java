@@ -2,12 +2,14 @@ package dev.covey.master.vpn.users;
 
 import dev.covey.master.cluster.membership.UsageMark;
 import dev.covey.master.vpn.history.TrafficTable;
+import dev.covey.master.vpn.limits.OwnerTraffic;
 import dev.covey.master.vpn.limits.UsageCounter;
 import dev.covey.master.vpn.users.NodeLedger.Sum;
 import dev.covey.model.Epoch;
 import dev.covey.runtime.store.CommitCondition;
 import dev.covey.runtime.store.RowMutation;
 import dev.covey.runtime.store.StoreTransaction;
+import dev.covey.runtime.store.StoreView;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,20 +43,38 @@ record PendingUsageCommit(Map<NodeLedger, Part> parts, List<RowMutation> deletio
         return counters;
     }
 
-    /** Asserts that the marks are unchanged, and writes marks, counters and history at one revision. */
-    StoreTransaction transaction(Epoch epoch, Map<Long, UsageCounter> counters, long revision, LocalDate today) {
+    /**
+     * Asserts that the marks are unchanged, and writes marks, counters and history at one revision.
+     *
+     * @param counters lacks the users who have been deleted
+     * @param ownerOf returns the id of a user's owner; empty for none
+     */
+    StoreTransaction transaction(
+            Epoch epoch,
+            Map<Long, UsageCounter> counters,
+            LongFunction<String> ownerOf,
+            StoreView view,
+            LocalDate today) {
+        Map<String, Long> byOwner = new TreeMap<>();
+        parts.values()
+                .forEach(part -> part.sums()
+                        .forEach((number, sum) -> byOwner.merge(ownerOf.apply(number), sum.weighted, Long::sum)));
+        byOwner.remove("");
         TrafficTable history = new TrafficTable();
         List<CommitCondition> conditions = new ArrayList<>();
         List<RowMutation> changes = new ArrayList<>();
         parts.forEach((node, part) -> {
             conditions.add(new CommitCondition.RowAt(UsageMark.row(node.node), node.rowRevision()));
             changes.add(part.mark().put(node.node));
-            part.sums()
-                    .forEach((number, sum) ->
-                            history.add(number, node.node, new UsageCounter(sum.up, sum.down, sum.weighted)));
+            part.sums().forEach((number, sum) -> {
+                if (counters.containsKey(number)) {
+                    history.add(number, node.node, new UsageCounter(sum.up, sum.down, sum.weighted));
+                }
+            });
         });
         counters.forEach((number, counter) -> changes.add(counter.put(number)));
-        history.append(revision, today).ifPresent(changes::add);
+        byOwner.forEach((owner, bytes) -> changes.add(OwnerTraffic.add(view, owner, bytes)));
+        history.append(view.revision(), today).ifPresent(changes::add);
         changes.addAll(deletions);
         String reason = "traffic of " + parts.size() + " nodes";
         return StoreTransaction.of(conditions, changes, "dispatch", reason).under(epoch);

@@ -143,7 +143,7 @@ final class UsageCheck {
         return kept.build();
     }
 
-    /** A deleted user passes, because the ledger charges nobody for them. */
+    /** A deleted user passes, because their routes are no longer known. Only their owner is charged. */
     private boolean wasAssigned(long number, Set<String> tags) {
         return users.account(number)
                 .map(user -> user.access().union(formerAccess.getOrDefault(number, user.access())))

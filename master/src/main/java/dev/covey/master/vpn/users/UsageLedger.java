@@ -24,8 +24,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,6 +45,7 @@ final class UsageLedger {
     private static final ExponentialBackoff AGAIN =
             new ExponentialBackoff(Duration.ofMillis(200), Duration.ofSeconds(10));
     private static final int MAX_NODES = 100;
+    private static final int MAX_FORMER_OWNERS = 100_000;
 
     /**
      * Pending users per node at which batches wait. Twice this, plus the marks, must stay below
@@ -62,6 +65,9 @@ final class UsageLedger {
 
     /** Uncommitted weighted bytes, by user. */
     private final Map<Long, Long> outstanding = new HashMap<>();
+
+    /** The owners of recently deleted users, by number. Workers report a user's last traffic after the deletion. */
+    private final SequencedMap<Long, String> formerOwners = new LinkedHashMap<>();
 
     private final Set<RowMutation> deletions = new HashSet<>();
     private @Nullable PendingUsageCommit commit;
@@ -117,8 +123,12 @@ final class UsageLedger {
     /** Adds a batch to the pending sums. */
     BatchResult take(String node, UsageBatch batch, int coefficientMilli, long nanos, Instant now) {
         NodeLedger ledger = ledger(node);
-        BatchResult result =
-                ledger.take(batch, coefficientMilli, n -> catalog.account(n).isPresent(), nanos, now);
+        BatchResult result = ledger.take(
+                batch,
+                coefficientMilli,
+                n -> catalog.account(n).isPresent() || formerOwners.containsKey(n),
+                nanos,
+                now);
         if (result != BatchResult.KNOWN_ALREADY) {
             batch.getBytesList().forEach(b -> checkLimit(b.getNumber(), NodeLedger.weighted(b, coefficientMilli)));
             urgent |= ledger.users() >= MANY_USERS;
@@ -148,9 +158,20 @@ final class UsageLedger {
         return counters.computeIfAbsent(number, n -> UsageCounter.of(store.view(), n));
     }
 
-    /** Deletes the counter of a deleted user. */
-    void forgetUser(long number) {
-        nodes.values().forEach(node -> node.forget(number));
+    /**
+     * Deletes the counter of a deleted user.
+     *
+     * @param owner the id of the administrator who is still charged for their traffic; empty for none
+     */
+    void forgetUser(long number, String owner) {
+        if (owner.isEmpty()) {
+            nodes.values().forEach(node -> node.forget(number));
+        } else {
+            formerOwners.put(number, owner);
+        }
+        if (formerOwners.size() > MAX_FORMER_OWNERS) {
+            forgetUser(formerOwners.pollFirstEntry().getKey(), "");
+        }
         counters.remove(number);
         outstanding.remove(number);
         deletions.add(new RowMutation.Delete(UsageCounter.row(number)));
@@ -166,7 +187,7 @@ final class UsageLedger {
     void forgetOrphan(StoreRow counter) {
         UsageCounter.number(counter.key())
                 .filter(n -> catalog.account(n).isEmpty())
-                .ifPresent(this::forgetUser);
+                .ifPresent(n -> forgetUser(n, formerOwners.getOrDefault(n, "")));
     }
 
     /** Deletes the marks of nodes that no longer exist. */
@@ -233,7 +254,11 @@ final class UsageLedger {
     private void send(PendingUsageCommit going, long nanos) {
         asking = true;
         Map<Long, UsageCounter> totals = going.counters(this::counter);
-        store.commit(going.transaction(epoch, totals, store.view().revision(), today.get()))
+        totals.keySet().removeIf(formerOwners::containsKey);
+        LongFunction<String> ownerOf = number -> catalog.account(number)
+                .map(UserAssignment::owner)
+                .orElseGet(() -> formerOwners.getOrDefault(number, ""));
+        store.commit(going.transaction(epoch, totals, ownerOf, store.view(), today.get()))
                 .whenComplete((answer, failure) -> mailbox.post(() -> {
                     asking = false;
                     notBefore = nanos + AGAIN.after(failures++, ids).toNanos();

@@ -89,7 +89,7 @@ public final class UserAssigner implements DispatchFeature {
             }
         }
         if (before != null && now == null && resources.get(Type.USER, id).isEmpty()) {
-            ledger.forgetUser(before.number());
+            ledger.forgetUser(before.number(), before.owner());
         }
     }
 

@@ -16,6 +16,7 @@ import dev.covey.wire.v1.UserItem;
  * @param addressLimit 0 for none
  * @param allowed whether nodes are told of it
  * @param limit in weighted bytes of the counter, offset included; 0 for none
+ * @param owner id of the administrator whose quota its traffic counts for; empty for none
  * @param hash of its item
  */
 record UserAssignment(
@@ -29,6 +30,7 @@ record UserAssignment(
         int addressLimit,
         boolean allowed,
         long limit,
+        String owner,
         SetHash hash)
         implements AccountAssignment {
     static String key(long number) {
@@ -77,6 +79,7 @@ record UserAssignment(
                 addressLimit,
                 now,
                 limit,
+                owner,
                 hash);
     }
 

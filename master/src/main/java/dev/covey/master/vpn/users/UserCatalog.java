@@ -217,6 +217,7 @@ public final class UserCatalog implements SharedAssignments {
                 addressLimit,
                 allowed && !credential.isEmpty(),
                 limit(spec),
+                spec.settings().owner().orElse(""),
                 SetHash.of(UserAssignment.item(spec.number(), access, "", version, expires, addressLimit)));
     }
 

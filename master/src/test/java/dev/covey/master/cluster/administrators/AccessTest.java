@@ -45,7 +45,7 @@ final class AccessTest {
             assertThat(answer.code()).isEqualTo("unauthenticated");
             assertThat(answer.header("Content-Type")).isEqualTo("application/problem+json");
         }
-        for (String path : List.of("/healthz", "/readyz", "/v1/epoch", "/v1/openapi.json", "/metrics")) {
+        for (String path : List.of("/healthz", "/readyz", "/v1/epoch", "/v1/openapi.json")) {
             assertThat(nobody.get(path).status()).as(path).isEqualTo(200);
         }
     }

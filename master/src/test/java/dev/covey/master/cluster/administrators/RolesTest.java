@@ -7,6 +7,9 @@ import dev.covey.master.elastic.ElasticFixture;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.platform.api.ForwardingPolicy;
+import dev.covey.master.platform.auth.ForwardedHeaders;
+import dev.covey.master.platform.auth.OnBehalfHeaders;
+import dev.covey.master.platform.command.CommandActor;
 import dev.covey.master.wiring.ApiFixture;
 import dev.covey.master.wiring.EventReader;
 import dev.covey.master.wiring.MasterApi;
@@ -17,8 +20,11 @@ import dev.covey.model.ElasticSpec;
 import dev.covey.model.ImageSpec;
 import dev.covey.model.InstanceClass;
 import dev.covey.model.InstanceSpec;
+import dev.covey.model.InstanceStatus;
+import dev.covey.model.Kind;
 import dev.covey.model.LaunchSettings;
 import dev.covey.model.PublishedPort;
+import dev.covey.model.TokenScope;
 import dev.covey.model.WorkerInstanceSpec;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.resource.ResourceSeeder;
@@ -26,8 +32,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** What each role and each token may do, and when that ends. */
@@ -238,5 +246,60 @@ final class RolesTest {
                 new InstanceSpec.Placement("", "", "", ""),
                 InstanceClass.REPLICA,
                 LaunchSettings.NONE);
+    }
+
+    @Test
+    void aScopeCoversWhatACommandChangesWhateverItsEndpoint() {
+        root.post(USERS, "{\"name\":\"old\"}");
+        new ResourceSeeder(fixture.store)
+                .create("box", member())
+                .status(Kind.INSTANCE, "box", new InstanceStatus(InstanceStatus.State.RUNNING, ApiFixture.NODE, ""));
+        TestApiClient updater = token(root, "updater", "'role':'admin','verbs':['update']");
+
+        JsonNode items = updater.post(USERS + ":bulk", "{\"action\":\"csv\",\"csv\":\"name,note\\nold,x\\nnew,x\\n\"}")
+                .json()
+                .path("items");
+
+        assertThat(items.at("/0/outcome").asString()).isEqualTo("changed");
+        assertThat(items.at("/1/problem/code").asString()).isEqualTo("token_scope");
+        assertThat(root.get(USERS + "/new").status()).isEqualTo(404);
+        Map.of(
+                        "images:pull", "{'name':'i','reference':'nginx'}",
+                        "images:download",
+                                "{'name':'i','url':'https://example.org/i','checksum':'sha256:%s'}"
+                                        .formatted("0".repeat(64)),
+                        "instances/box/snapshots", "{'name':'i'}",
+                        "instances/box:clone", "{'name':'copy'}")
+                .forEach((path, body) -> assertThat(updater.post(SELF + path, body.replace('\'', '"'))
+                                .text())
+                        .as(path)
+                        .contains("may not create"));
+    }
+
+    @Test
+    void aScopeReachesTheActiveMaster() {
+        var scope = new TokenScope(List.of("split-lists", "users"), List.of(TokenScope.Verb.UPDATE));
+
+        assertThat(ForwardedHeaders.header(new CommandActor("t", AccessRole.ADMIN).within(scope)))
+                .endsWith(";scope=" + scope.header());
+        assertThat(TokenScope.ofHeader(scope.header())).isEqualTo(scope);
+        assertThat(root.with(OnBehalfHeaders.SCOPE, scope.header())
+                        .post(USERS, "{\"name\":\"u\"}")
+                        .code())
+                .isEqualTo("token_scope");
+    }
+
+    @Test
+    void aResetEndsAllTokensOfTheAccount() {
+        List<TestApiClient> tokens = IntStream.range(0, 251)
+                .mapToObj(number -> token(root, "t" + number, "'owner':'victor'"))
+                .toList();
+        TestApiClient other = token(root, "other", "'owner':'anna'");
+
+        assertThat(root.post("/v1/admins/victor:reset", "{}").json().has("password"))
+                .isTrue();
+
+        assertThat(tokens).allMatch(token -> token.get(USERS).status() == 401);
+        assertThat(other.get(USERS).status()).isEqualTo(200);
     }
 }

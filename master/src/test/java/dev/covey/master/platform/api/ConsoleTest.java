@@ -56,7 +56,7 @@ final class ConsoleTest {
     void theInstallScriptAndThePackageAreServedWithoutALogin() {
         assertThat(browser.get("/install.sh").text()).contains("fetch https://203.0.113.7:8443/package\n");
         assertThat(browser.get("/package/covey-linux-amd64.tar.gz").text()).isEqualTo("a package");
-        assertThat(browser.get("/metrics").text()).contains("covey_master_active 1.0");
+        assertThat(browser.get("/metrics").status()).as("also from loopback").isEqualTo(401);
         assertThat(browser.get("/healthz").status()).isEqualTo(200);
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.cluster.membership.UsageMark;
 import dev.covey.master.vpn.history.TrafficHistory;
+import dev.covey.master.vpn.limits.OwnedUsers;
 import dev.covey.master.vpn.limits.UsageCounter;
 import dev.covey.model.ImportedAccount;
 import dev.covey.model.Kind;
@@ -145,6 +146,20 @@ class DispatchUsageTest {
 
         assertThat(List.of(counted(1), counted(2))).containsExactly(2_000_000_000_000L, 5L);
         assertThat(alarms()).isEmpty();
+    }
+
+    @Test
+    void anOwnersTrafficIncludesUsersWhoWereDeleted() {
+        bench.activeUser("u", 1);
+        bench.seed.change(
+                Type.USER, "u", user -> user.withSettings(user.settings().withOwner("rita")));
+        FakeAgent agent = registered("w1");
+        agent.usage("e1", 1, 1, 100).usage("e1", 1, 1, 100).beat(1);
+        bench.pass(FLUSH);
+        bench.seed.delete(Type.USER, "u");
+        bench.pass(FLUSH);
+
+        assertThat(OwnedUsers.of(bench.store.view(), "rita").trafficBytes()).isEqualTo(100);
     }
 
     @Test

@@ -66,7 +66,7 @@ final class PlansTest {
         assertThat(Stream.of("ann", "ben", "cat")
                         .map(user -> shown(user, "dataLimitBytes", "reset", "deviceLimit", "routeNames/0")))
                 .containsExactly("200 - 3 europe", "7 - 3 europe", "100 monthly 2 -");
-        assertThat(OwnedUsers.of(bench.store.view(), "a1")).isEqualTo(new OwnedUsers(1, 200));
+        assertThat(OwnedUsers.of(bench.store.view(), "a1")).isEqualTo(new OwnedUsers(1, 200, 0));
         assertThat(root.delete(PLANS + "/basic").code()).isEqualTo("in_use");
     }
 

@@ -87,9 +87,8 @@ final class ResellersTest {
         for (ApiEndpoint endpoint : MasterApi.endpoints(fixture.dependencies())) {
             String method = endpoint.route().method().name();
             String path = endpoint.route().template().replaceAll("\\{\\w+}", "x");
-            if (endpoint.access() != AccessLevel.PUBLIC
-                   
-                    && !(method + " " + path.replace(SELF, "~")).matches(open)) {
+            if (endpoint.access() != AccessLevel.PUBLIC && !(method + " " + path.replace(SELF, "~")).matches(open)) {
+
                 assertThat(rita.send(method, path, Optional.empty()).code())
                         .as("%s %s", method, path)
                         .isEqualTo("insufficient_role");
@@ -243,5 +242,61 @@ final class ResellersTest {
                         .at("/reseller/owned/dataBytes")
                         .asLong())
                 .isEqualTo(50);
+    }
+
+    @Test
+    void aPlansResetEndsWithThePlan() {
+        root.post(SELF + "/plans", json("'name':'trial','dataLimitBytes':9,'reset':'daily','durationSeconds':86400"));
+        root.patch("/v1/admins/rita", json("'maxDataBytes':10"));
+        assertThat(rita.post(USERS, json("'name':'u','plan':'trial'")).status()).isEqualTo(201);
+
+        assertThat(rita.patch(USERS + "/u", json("'plan':'','expiresAt':null")).text())
+                .contains("can only come from a plan");
+    }
+
+    @Test
+    void aRestrictedResellerSellsOnlyTheirPlansAsTheyAre() {
+        root.post(SELF + "/routes", json("'name':'r'"));
+        root.post(SELF + "/plans", json("'name':'gold'"));
+        root.post(
+                SELF + "/plans",
+                json(
+                        "'name':'trial','dataLimitBytes':9,'reset':'daily','durationSeconds':86400,'deviceLimit':1,'routes':['r']"));
+        assertThat(root.patch("/v1/admins/rita", json("'plans':['trial']"))
+                        .json()
+                        .at("/planNames/0")
+                        .asString())
+                .isEqualTo("trial");
+        assertThat(rita.post(USERS, json("'name':'u'")).text()).contains("one that you may sell: 'trial'");
+        assertThat(rita.post(USERS, json("'name':'u','plan':'trial','deviceLimit':0"))
+                        .text())
+                .contains("must follow the plan");
+        assertThat(rita.post(USERS, json("'name':'u','plan':'trial'")).status()).isEqualTo(201);
+
+        for (String change : List.of(
+                "'plan':''",
+                "'plan':'gold'",
+                "'expiresAt':null",
+                "'expiresAt':'2099-01-01T00:00:00Z'",
+                "'holdSeconds':9999999",
+                "'routes':[]",
+                "'deviceLimit':0",
+                "'dataLimitBytes':10",
+                "'reset':'weekly'")) {
+            assertThat(rita.patch(USERS + "/u", json(change)).status())
+                    .as(change)
+                    .isEqualTo(400);
+        }
+        assertThat(rita.post(USERS + "/u:add-data", json("'bytes':1")).status()).isEqualTo(400);
+        assertThat(rita.post(USERS + "/u:extend", json("'seconds':86400")).status())
+                .isEqualTo(200);
+        assertThat(rita.post(USERS + "/u:extend", json("'seconds':86400")).status())
+                .isEqualTo(400);
+        root.patch(USERS + "/u", json("'dataLimitBytes':50"));
+        assertThat(rita.patch(USERS + "/u", json("'note':'paid','enabled':false"))
+                        .status())
+                .isEqualTo(200);
+        assertThat(rita.delete(USERS + "/u").status()).isEqualTo(204);
+        assertThat(root.delete(SELF + "/plans/trial").code()).isEqualTo("in_use");
     }
 }
