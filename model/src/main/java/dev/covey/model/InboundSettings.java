@@ -53,7 +53,10 @@ public record InboundSettings(
         @Setting(fixed = true, refersTo = Kind.NODE) String node,
         @Setting(byDefault = "\"\"", refersTo = Kind.ROUTE) String route,
         @Setting(computed = true, min = 1, max = 65535) int port,
-        @Setting(byDefault = "\"\"", label = "HOST[:PORT]") String masquerade,
+
+        @Setting(byDefault = "\"\"", label = "HOST[:PORT]") @Destination
+        String masquerade,
+
         @Setting(byDefault = "false") boolean blockTorrents,
 
         @Setting(byDefault = "[]", option = "--allow-network", label = "CIDR")
@@ -85,12 +88,14 @@ public record InboundSettings(
 
         @Setting(byDefault = "false") boolean fallback,
         @Setting(byDefault = "false") boolean selfSigned,
-        @Setting(byDefault = "\"\"", label = "URL") String acmeDirectory,
+
+        @Setting(byDefault = "\"\"", label = "URL") @Destination
+        String acmeDirectory,
 
         @Setting(byDefault = "[]", option = "--hop", refersTo = Kind.NODE)
         List<String> hops,
 
-        @Setting(byDefault = "[]", option = "--hop-masquerade", label = "HOST[:PORT]")
+        @Setting(byDefault = "[]", option = "--hop-masquerade", label = "HOST[:PORT]") @Destination
         List<String> hopMasquerades,
 
         @Setting(byDefault = "0", min = 0, max = 65535) int hopPort,

@@ -26,7 +26,7 @@ public record SplitListSpec(
         @Setting(byDefault = "[]", option = "--country", label = "CODE")
         List<String> countries,
 
-        @Setting(byDefault = "[]", option = "--source", label = "URL")
+        @Setting(byDefault = "[]", option = "--source", label = "URL") @Destination
         List<String> sources,
 
         @Setting(byDefault = "1440", option = "--refresh", format = ValueFormat.MINUTES, min = 10, max = 43_200)

@@ -57,7 +57,7 @@ final class LibraryFenceTest {
                 fence("io.nayuki.", 2, "master", "cli", "node"),
                 fence("io.prometheus.", 1, "master.platform.metrics"),
                 fence("picocli.", ANY, "cli", "node"),
-                fence("org.apache.hc.", 2, "cli.client", "agent.guests.docker"),
+                fence("org.apache.hc.", 3, "cli.client", "agent.guests.docker", "master.platform.outbound"),
                 fence("org.jline.", 1, "cli"),
                 fence("ch.qos.logback.", ANY, "node"),
                 fence("org.slf4j.", ANY, "runtime", "store", "wire", "master", "agent", "node"),

@@ -7,6 +7,7 @@ import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.model.AccessRole;
 import dev.covey.model.AcmeSettings;
 import dev.covey.model.DomainSpec;
 import dev.covey.model.ElasticSpec;
@@ -57,6 +58,17 @@ record AddDomain(
     public CommandPlan plan(CommandContext context) {
         Resources resources = context.resources();
         String name = address.toString();
+        String usual = resources
+                .ownCluster()
+                .flatMap(own -> own.spec().acme())
+                .map(AcmeSettings::directory)
+                .orElse("");
+        if (request.directory()
+                .filter(url -> !url.equals(usual) && !url.equals(AcmeSettings.LETS_ENCRYPT))
+                .isPresent()) {
+            // The masters connect to it for as long as the domain exists.
+            context.actor().require(AccessRole.ADMIN);
+        }
         resources.named(Type.DOMAIN, name).ifPresent(other -> {
             throw CommandPreconditions.conflict(
                     "domain_taken",

@@ -9,6 +9,7 @@ import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.kinds.KindEndpoints;
 import dev.covey.master.platform.kinds.ResourceChange;
 import dev.covey.master.platform.kinds.ResourceKind;
+import dev.covey.model.Destination;
 import dev.covey.model.DomainSpec;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Key;
@@ -142,7 +143,7 @@ public record DomainEndpoints(StoreReader reader, KindEndpoints kinds, StoreSeal
             Optional<Integer> port,
             Optional<Boolean> passthrough,
             Optional<Boolean> allowHttp,
-            Optional<String> directory,
+            @Destination Optional<String> directory,
             Optional<String> email,
             Optional<Boolean> agree,
             Optional<String> certificate,

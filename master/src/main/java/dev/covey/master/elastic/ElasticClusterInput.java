@@ -6,6 +6,7 @@ import dev.covey.master.guests.instances.InstanceAccessInput;
 import dev.covey.master.guests.instances.SecretBindings;
 import dev.covey.master.platform.http.HttpErrors;
 import dev.covey.master.platform.http.MergePatch;
+import dev.covey.master.platform.outbound.OutboundPolicy;
 import dev.covey.model.BackendPolicy;
 import dev.covey.model.ClientPolicy;
 import dev.covey.model.CloudServerSpec;
@@ -390,6 +391,8 @@ public record ElasticClusterInput(
         }
         FieldChecks.require(scaleBy.equals("cpu"), "scaleBy", "must be cpu for a cluster that serves a VPN route.");
         FieldChecks.require(command.isEmpty(), "command", "cannot be set for a cluster that serves a VPN route.");
+        OutboundPolicy.checkField("masquerade", masquerade);
+        OutboundPolicy.checkField("floatingAddress", floatingAddress);
         return Optional.of(
                 new ElasticSpec.Vpn(resources.find(Type.ROUTE, vpnRoute).id(), masquerade, blockTorrents));
     }

@@ -1,8 +1,8 @@
 package dev.covey.master.vpn;
 
+import dev.covey.master.platform.outbound.OutboundPolicy;
 import dev.covey.model.HostPort;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
@@ -39,7 +39,7 @@ public final class TlsProbe implements SiteProbe {
     public Finding probe(HostPort site) {
         try (Socket plain = new Socket()) {
             int millis = (int) LONGEST.toMillis();
-            plain.connect(new InetSocketAddress(site.host(), site.port()), millis);
+            OutboundPolicy.ADMINISTRATOR.connect(plain, site, LONGEST);
             plain.setSoTimeout(millis);
             return completesHandshake(plain, site) ? Finding.GOOD : Finding.NO_TLS_1_3;
         } catch (IOException e) {

@@ -6,6 +6,7 @@ import dev.covey.master.cluster.upgrade.ReleaseRepository.Artifact;
 import dev.covey.master.cluster.upgrade.ReleaseRepository.Release;
 import dev.covey.master.platform.version.ReleaseVersion;
 import dev.covey.model.FieldChecks;
+import dev.covey.runtime.time.Clock;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,7 +26,7 @@ import java.util.zip.GZIPInputStream;
  * It does not use apt, so masters on any distribution can read packages for any architecture. See
  * https://wiki.debian.org/DebianRepository/Format.
  */
-record AptRepository(ReleaseFiles files, ReleaseKeyring keyring) {
+record AptRepository(ReleaseFiles files, ReleaseKeyring keyring, Clock clock) {
     /** Returns the releases of a source of the form {@code deb URL SUITE COMPONENT}. */
     List<Release> releases(String source) throws IOException {
         FieldChecks.require(
@@ -65,7 +66,7 @@ record AptRepository(ReleaseFiles files, ReleaseKeyring keyring) {
         if (!until.isEmpty()
                 && DateTimeFormatter.RFC_1123_DATE_TIME
                         .parse(until, Instant::from)
-                        .isBefore(files.clock().instant())) {
+                        .isBefore(clock.instant())) {
             throw new IOException("InRelease expired on " + until);
         }
         return index;

@@ -1,23 +1,21 @@
 package dev.covey.node.upgrade;
 
+import dev.covey.master.platform.outbound.OutboundException;
+import dev.covey.master.platform.outbound.OutboundPolicy;
+import dev.covey.master.platform.outbound.OutboundRequest;
+import dev.covey.master.platform.outbound.OutboundResponse;
 import dev.covey.model.FieldChecks;
 import dev.covey.pki.Sha256Digests;
-import dev.covey.runtime.time.Clock;
 import java.io.ByteArrayOutputStream;
-import java.io.FileNotFoundException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URI;
-import java.net.URLConnection;
-import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import javax.net.ssl.SSLHandshakeException;
 
 /** Reads untrusted files from a directory or a web server, bounded in size and time. Blocks. */
-record ReleaseFiles(Clock clock) {
+final class ReleaseFiles {
     static final int MAX_INDEX_BYTES = 8 << 20;
     private static final Duration SILENCE = Duration.ofSeconds(10);
 
@@ -53,39 +51,32 @@ record ReleaseFiles(Clock clock) {
     }
 
     void copy(URI file, OutputStream out, long maxBytes, Duration timeout) throws IOException {
-        long since = clock.nanos();
-        try (InputStream in = open(file)) {
-            byte[] buffer = new byte[64 << 10];
-            long total = 0;
-            for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
-                total += count;
-                if (total > maxBytes || clock.since(since).compareTo(timeout) > 0) {
-                    throw new IOException(file + " is too large or arrives too slowly");
-                }
-                out.write(buffer, 0, count);
+        if ("file".equals(file.getScheme())) {
+            copy(Path.of(file), out, maxBytes);
+            return;
+        }
+        var request = new OutboundRequest("GET", file, OutboundPolicy.ADMINISTRATOR)
+                .followingRedirects()
+                .silentForAtMost(SILENCE);
+        try (OutboundResponse response = request.send(timeout)) {
+            if (response.status() != 200) {
+                throw new IOException(file
+                        + (response.status() == 404 ? " does not exist" : " has the HTTP status " + response.status()));
             }
-        } catch (FileNotFoundException e) {
-            throw new IOException(file + " does not exist", e);
-        } catch (UnknownHostException e) {
-            throw new IOException("the host name in " + file + " does not resolve", e);
-        } catch (SSLHandshakeException e) {
-            throw new IOException("this machine does not trust the TLS server of " + file, e);
+            response.copyTo(out, maxBytes);
+        } catch (OutboundException e) {
+            throw new IOException(file + " cannot be read: " + e.getMessage(), e);
         }
     }
 
-    private static InputStream open(URI file) throws IOException {
-        if ("file".equals(file.getScheme())) {
-            Path path = Path.of(file);
-            if (!Files.isRegularFile(path)) {
-                throw new IOException(
-                        path + " is missing (for 'covey upgrade' it must be on the active" + " master, outside /tmp)");
-            }
-            return Files.newInputStream(path);
+    private static void copy(Path file, OutputStream out, long maxBytes) throws IOException {
+        if (!Files.isRegularFile(file)) {
+            throw new IOException(
+                    file + " is missing (for 'covey upgrade' it must be on the active master, outside /tmp)");
         }
-        // Unlike HttpClient, this has a timeout for each read of the body.
-        URLConnection connection = file.toURL().openConnection();
-        connection.setConnectTimeout((int) SILENCE.toMillis());
-        connection.setReadTimeout((int) SILENCE.toMillis());
-        return connection.getInputStream();
+        if (Files.size(file) > maxBytes) {
+            throw new IOException(file + " is too large");
+        }
+        Files.copy(file, out);
     }
 }

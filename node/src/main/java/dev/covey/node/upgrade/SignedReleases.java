@@ -37,13 +37,14 @@ public final class SignedReleases implements ReleaseRepository {
     private static final Duration DOWNLOAD_TIMEOUT = Duration.ofMinutes(30);
 
     private final ReleaseKeyring keyring;
-    private final ReleaseFiles files;
+    private final ReleaseFiles files = new ReleaseFiles();
+    private final Clock clock;
     private final Path directory;
     private final BlobStore downloads;
 
     SignedReleases(Path keyring, Path directory, Clock clock) {
         this.keyring = new ReleaseKeyring(keyring);
-        this.files = new ReleaseFiles(clock);
+        this.clock = clock;
         this.directory = directory;
         this.downloads = new BlobStore(directory);
     }
@@ -57,7 +58,7 @@ public final class SignedReleases implements ReleaseRepository {
     public Release find(String source, Optional<ReleaseVersion> version) {
         try {
             List<Release> offered = source.startsWith("deb ")
-                    ? new AptRepository(files, keyring).releases(source)
+                    ? new AptRepository(files, keyring, clock).releases(source)
                     : List.of(inFolder(ReleaseFiles.folder(source)));
             return offered.stream()
                     .filter(release -> version.map(release.version()::equals).orElse(true))

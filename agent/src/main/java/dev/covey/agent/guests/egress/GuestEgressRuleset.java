@@ -5,9 +5,9 @@ import static dev.covey.agent.vpn.egress.DestinationRules.match;
 
 import dev.covey.agent.guests.network.BridgeNames;
 import dev.covey.agent.vpn.egress.DestinationRules;
-import dev.covey.agent.vpn.egress.SpecialNetworks;
 import dev.covey.model.CidrBlock;
 import dev.covey.model.NetworkNames;
+import dev.covey.model.SpecialNetworks;
 import dev.covey.wire.v1.NetworkAttachmentItem;
 import java.net.InetAddress;
 import java.util.List;

@@ -1,6 +1,7 @@
 package dev.covey.agent.vpn.egress;
 
 import dev.covey.model.CidrBlock;
+import dev.covey.model.SpecialNetworks;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.List;

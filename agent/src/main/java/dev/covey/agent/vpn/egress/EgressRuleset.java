@@ -2,6 +2,7 @@ package dev.covey.agent.vpn.egress;
 
 import static dev.covey.agent.vpn.egress.DestinationRules.chain;
 
+import dev.covey.model.SpecialNetworks;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
@@ -103,7 +104,10 @@ record EgressRuleset(int uid, Map<Integer, String> own, Map<InetAddress, Set<Int
                 .collect(Collectors.joining(", "));
         String map =
                 "vmap { 1 : goto refuse, %d : goto handshake, %s }\n".formatted(TrafficClasses.HANDSHAKE_ONLY, users);
-        return "ip ttl " + map + "ip6 hoplimit " + map;
+        // A masquerade site's name may resolve to anything. Some clouds serve DNS at their metadata address.
+        String metadata = DestinationRules.match(
+                SpecialNetworks.METADATA, "tcp dport != 53 tcp flags & (syn | ack) == syn goto refuse");
+        return metadata + "ip ttl " + map + "ip6 hoplimit " + map;
     }
 
     private static String bothFamilies(String template) {

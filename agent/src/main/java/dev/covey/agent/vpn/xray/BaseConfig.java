@@ -1,9 +1,9 @@
 package dev.covey.agent.vpn.xray;
 
-import dev.covey.agent.vpn.egress.SpecialNetworks;
 import dev.covey.agent.vpn.egress.TrafficClasses;
 import dev.covey.model.CidrBlock;
 import dev.covey.model.IdleTimeouts;
+import dev.covey.model.SpecialNetworks;
 import dev.covey.model.json.Json;
 import java.util.List;
 import java.util.Map;

@@ -6,10 +6,10 @@ import dev.covey.agent.vpn.driver.PortLayout;
 import dev.covey.agent.vpn.egress.ChainPosition;
 import dev.covey.agent.vpn.egress.EgressFilter;
 import dev.covey.agent.vpn.egress.EgressPolicy;
-import dev.covey.agent.vpn.egress.SpecialNetworks;
 import dev.covey.model.CidrBlock;
 import dev.covey.model.HostLiterals;
 import dev.covey.model.PanelUrl;
+import dev.covey.model.SpecialNetworks;
 import dev.covey.model.TrafficBlocklist;
 import dev.covey.model.WayIn;
 import dev.covey.wire.v1.NextHopItem;
@@ -130,6 +130,8 @@ final class RoutingRules {
         List<String> tag = List.of(relay.tag());
         List<String> tls = List.of("tls");
         String host = relay.site().host().toLowerCase(Locale.ROOT);
+        // For a worker without the kernel's filter, which also sees where a name leads.
+        add(Map.of("inboundTag", tag, "ip", texts(SpecialNetworks.METADATA)), BaseConfig.BLOCK);
         Stream<String> names = inbounds.stream()
                 .filter(inbound -> inbound.site().equals(Optional.of(relay.site())))
                 .flatMap(inbound -> inbound.serverNames().stream());

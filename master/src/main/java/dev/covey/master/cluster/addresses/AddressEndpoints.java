@@ -12,6 +12,7 @@ import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.http.IntRange;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.model.ClusterSpec;
+import dev.covey.model.Destination;
 import dev.covey.model.DnsName;
 import dev.covey.model.DnsZone;
 import dev.covey.model.FieldChecks;
@@ -170,7 +171,8 @@ public final class AddressEndpoints {
      * @param keyName The key's name on that server.
      * @param algorithm Default: hmac-sha256.
      */
-    record SetDnsNameRequest(String secret, String name, String server, String keyName, Optional<String> algorithm) {
+    record SetDnsNameRequest(
+            String secret, String name, @Destination String server, String keyName, Optional<String> algorithm) {
         @Override
         public String toString() {
             return "SetDnsNameRequest[redacted]";

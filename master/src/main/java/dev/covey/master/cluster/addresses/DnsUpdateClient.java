@@ -1,5 +1,7 @@
 package dev.covey.master.cluster.addresses;
 
+import dev.covey.master.platform.outbound.OutboundException;
+import dev.covey.master.platform.outbound.OutboundPolicy;
 import dev.covey.model.DnsName;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -121,7 +123,9 @@ final class DnsUpdateClient {
 
     private Message ask(Message question) {
         try {
-            InetAddress address = InetAddress.getByName(settings.server().host());
+            InetAddress address = OutboundPolicy.ADMINISTRATOR
+                    .resolve(settings.server().host())
+                    .getFirst();
             SimpleResolver server = new SimpleResolver(
                     new InetSocketAddress(address, settings.server().port()));
             server.setTCP(true);
@@ -136,6 +140,8 @@ final class DnsUpdateClient {
                 throw failed("its answer is not signed with the key");
             }
             return answer;
+        } catch (OutboundException e) {
+            throw failed(String.valueOf(e.getMessage()));
         } catch (UnknownHostException e) {
             throw failed("the server's name does not resolve");
         } catch (IOException | IllegalArgumentException e) {

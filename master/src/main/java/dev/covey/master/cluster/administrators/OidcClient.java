@@ -37,29 +37,28 @@ import com.nimbusds.openid.connect.sdk.claims.UserInfo;
 import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
 import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
 import com.nimbusds.openid.connect.sdk.validators.IDTokenValidator;
+import dev.covey.master.platform.outbound.OutboundException;
+import dev.covey.master.platform.outbound.OutboundPolicy;
+import dev.covey.master.platform.outbound.OutboundRequest;
+import dev.covey.master.platform.outbound.OutboundResponse;
 import dev.covey.model.AdminSpec;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.HostLiterals;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
+import dev.covey.model.json.Json;
 import dev.covey.pki.Sha256Digests;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -246,39 +245,18 @@ final class OidcClient {
         return response.getBody();
     }
 
-    /** Unlike the library's own client, this bounds the size and the total time, and follows no redirect. */
-    private static HTTPResponse send(HTTPRequest request) {
-        HttpRequest.Builder builder = HttpRequest.newBuilder(request.getURI())
-                .method(
-                        request.getMethod().name(),
-                        request.getBody() == null
-                                ? HttpRequest.BodyPublishers.noBody()
-                                : HttpRequest.BodyPublishers.ofString(request.getBody()));
-        request.getHeaderMap().forEach((name, values) -> values.forEach(value -> builder.header(name, value)));
-        HttpClient client =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-        try {
-            HttpResponse<String> answer = client.sendAsync(
-                            builder.build(),
-                            HttpResponse.BodyHandlers.limiting(
-                                    HttpResponse.BodyHandlers.ofString(), MAX_RESPONSE_BYTES))
-                    .get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-            HTTPResponse response = new HTTPResponse(answer.statusCode());
-            answer.headers().firstValue("Content-Type").ifPresent(type -> response.setHeader("Content-Type", type));
-            response.setBody(answer.body());
+    /** Unlike the library's own client, this checks the address, and bounds the size and the total time. */
+    private static HTTPResponse send(HTTPRequest given) {
+        var request = new OutboundRequest(given.getMethod().name(), given.getURI(), OutboundPolicy.ADMINISTRATOR);
+        given.getHeaderMap().forEach((name, values) -> values.forEach(value -> request.header(name, value)));
+        Optional.ofNullable(given.getBody()).map(Json::utf8).ifPresent(request::body);
+        try (OutboundResponse answer = request.send(TIMEOUT)) {
+            HTTPResponse response = new HTTPResponse(answer.status());
+            answer.header("Content-Type").ifPresent(type -> response.setHeader("Content-Type", type));
+            response.setBody(new String(answer.bytes(MAX_RESPONSE_BYTES), StandardCharsets.UTF_8));
             return response;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw failed("this master is stopping");
-        } catch (TimeoutException e) {
-            throw failed("it has not answered within %d s".formatted(TIMEOUT.toSeconds()));
-        } catch (ExecutionException e) {
-            throw failed(
-                    e.getCause() instanceof SSLException
-                            ? "it has no publicly trusted certificate for its name"
-                            : "the connection failed, or its answer is too large");
-        } finally {
-            client.shutdownNow();
+        } catch (OutboundException e) {
+            throw failed(String.valueOf(e.getMessage()));
         }
     }
 

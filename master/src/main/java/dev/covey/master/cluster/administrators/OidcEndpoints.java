@@ -12,6 +12,7 @@ import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.kinds.KindCommand;
+import dev.covey.model.Destination;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Kind;
 import dev.covey.model.Problem;
@@ -145,7 +146,7 @@ public record OidcEndpoints(CommandExecutor executor, StoreSealer seals) {
      * @param roles Who may log in, and with which role.
      */
     record SetOidcRequest(
-            String issuer,
+            @Destination String issuer,
             String clientId,
             Optional<String> clientSecret,
             Optional<String> groupsClaim,

@@ -59,8 +59,8 @@ record AwsRequestSigner(S3Credentials access, Instant at) {
                         .formatted(METHOD, access.accessKey(), scope, SIGNED, signature));
     }
 
-    /** Returns the Host header as the HTTP client sends it, without a default port. */
-    private static String host(URI uri) {
+    /** Returns the Host header that is signed, without a default port. */
+    static String host(URI uri) {
         int usual = uri.getScheme().equals("https") ? 443 : 80;
         boolean plain = uri.getPort() == -1 || uri.getPort() == usual;
         return plain ? uri.getHost() : uri.getHost() + ":" + uri.getPort();

@@ -16,6 +16,7 @@ import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.operations.OperationView;
 import dev.covey.model.BackupSchedule;
 import dev.covey.model.ClusterSpec;
+import dev.covey.model.Destination;
 import dev.covey.runtime.ids.IdGenerator;
 import java.time.Instant;
 import java.util.List;
@@ -135,7 +136,7 @@ public final class BackupEndpoints {
             Optional<Integer> keep,
 
             Optional<String> passphrase,
-            Optional<String> endpoint,
+            @Destination Optional<String> endpoint,
             Optional<String> region,
             Optional<String> accessKey,
             Optional<String> secretKey) {

@@ -3,6 +3,7 @@ package dev.covey.master.cluster.backups;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
+import dev.covey.master.platform.outbound.OutboundException;
 import dev.covey.model.BackupSchedule;
 import dev.covey.model.BackupSchedule.BucketAccess;
 import dev.covey.model.ClusterStatus;
@@ -13,8 +14,6 @@ import dev.covey.model.Resource;
 import dev.covey.pki.RandomSource;
 import dev.covey.runtime.resource.Resources;
 import java.io.IOException;
-import java.net.ConnectException;
-import java.net.http.HttpTimeoutException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -218,16 +217,13 @@ public final class BackupJob implements OperationJob {
 
     /** Returns a readable description of an I/O error. */
     static String reason(IOException e) {
-        if (e instanceof ConnectException || e instanceof HttpTimeoutException) {
-            return "it does not answer";
-        }
         if (e instanceof NoSuchFileException || e instanceof AccessDeniedException) {
             return e.getMessage()
                     + (e instanceof NoSuchFileException
                             ? " does not exist and cannot be created"
                             : " may not be accessed");
         }
-        boolean plain = e.getClass() == IOException.class;
+        boolean plain = e.getClass() == IOException.class || e instanceof OutboundException;
         return (plain ? "" : e.getClass().getSimpleName() + " ") + e.getMessage();
     }
 }

@@ -1,9 +1,14 @@
 package dev.covey.master.cluster.certificates;
 
+import dev.covey.master.platform.outbound.OutboundPolicy;
 import dev.covey.model.AcmeSettings;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.x509.P256Key;
 import dev.covey.pki.x509.PemCodec;
+import java.io.IOException;
+import java.net.Proxy;
+import java.net.ProxySelector;
+import java.net.SocketAddress;
 import java.net.URI;
 import java.security.KeyPair;
 import java.time.Duration;
@@ -59,6 +64,7 @@ public final class AcmeClient {
         try {
             Session session = new Session(settings.directory());
             session.networkSettings().setTimeout(ANSWERED_WITHIN);
+            session.networkSettings().setProxySelector(new CheckingSelector());
             AccountBuilder builder =
                     new AccountBuilder().agreeToTermsOfService().useKeyPair(pair(account));
             String email = settings.email();
@@ -116,6 +122,21 @@ public final class AcmeClient {
         } catch (AcmeException e) {
             throw failed("to issue the certificate", String.valueOf(e.getMessage()));
         }
+    }
+
+    /** The library has an HTTP client of its own, which asks this before each request and each redirect. */
+    private final class CheckingSelector extends ProxySelector {
+
+        @Override
+        public List<Proxy> select(URI url) {
+            OutboundPolicy.ADMINISTRATOR.objection(url.getHost()).ifPresent(why -> {
+                throw failed("to name a usable address", why);
+            });
+            return List.of(Proxy.NO_PROXY);
+        }
+
+        @Override
+        public void connectFailed(URI url, SocketAddress proxy, IOException failure) {}
     }
 
     private static KeyPair pair(P256Key key) {

@@ -15,6 +15,7 @@ import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.operations.OperationView;
 import dev.covey.model.AcmeSettings;
 import dev.covey.model.ClusterSpec;
+import dev.covey.model.Destination;
 import dev.covey.model.FieldChecks;
 import dev.covey.pki.x509.TrustBundle;
 import dev.covey.pki.x509.X509Fingerprint;
@@ -148,7 +149,8 @@ public final class CertificateEndpoints {
      * @param email Where the service sends notices.
      * @param agree Must be true, to accept the service's terms.
      */
-    record SetAcmeServerRequest(Optional<String> directory, Optional<String> email, Optional<Boolean> agree) {}
+    record SetAcmeServerRequest(
+            @Destination Optional<String> directory, Optional<String> email, Optional<Boolean> agree) {}
 
     /**
      * The request to start the rotation.

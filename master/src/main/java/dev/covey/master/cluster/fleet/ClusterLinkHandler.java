@@ -11,6 +11,7 @@ import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.kinds.KindCommand;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
+import dev.covey.model.Destination;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.HostPort;
 import dev.covey.model.Kind;
@@ -155,8 +156,8 @@ public final class ClusterLinkHandler {
      * @param adminPassword The first password of a new cluster, which the action password then shows once.
      */
     record RemoteAccessRequest(
-            String address,
-            Optional<List<String>> otherAddresses,
+            @Destination String address,
+            @Destination Optional<List<String>> otherAddresses,
             String caDigest,
             String token,
             Optional<String> adminPassword) {

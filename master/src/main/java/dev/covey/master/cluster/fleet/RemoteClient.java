@@ -1,6 +1,8 @@
 package dev.covey.master.cluster.fleet;
 
 import dev.covey.master.platform.api.ApiEndpoint;
+import dev.covey.master.platform.outbound.OutboundException;
+import dev.covey.master.platform.outbound.OutboundPolicy;
 import dev.covey.model.ClusterAddresses;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.HostPort;
@@ -93,7 +95,7 @@ public final class RemoteClient {
                     preferred.put(access.addresses(), address);
                     return sent ? afterLostAnswer(request, response) : response;
                 } catch (IOException e) {
-                    boolean reached = !NodeHttpsClient.wasNotSent(e);
+                    boolean reached = !(e instanceof OutboundException) && !NodeHttpsClient.wasNotSent(e);
                     if (reached && (e instanceof HttpTimeoutException || e instanceof InterruptedIOException)) {
                         throw silent(request, address);
                     }
@@ -216,16 +218,12 @@ public final class RemoteClient {
 
     /** A cluster cannot name an address of this machine unless an administrator linked it at one. */
     private static HostPort resolve(RemoteClusterAccess access, HostPort to) throws IOException {
-        InetAddress address = InetAddress.getByName(to.host());
-        if (isLocal(address)
+        InetAddress address = OutboundPolicy.ADMINISTRATOR.resolve(to.host()).getFirst();
+        if (address.isLoopbackAddress()
                 && access.addresses().stream().noneMatch(given -> given.host().equals(to.host()))) {
             throw new ConnectException("the address is local to this machine");
         }
         return new HostPort(address.getHostAddress(), to.port());
-    }
-
-    private static boolean isLocal(InetAddress address) {
-        return address.isLoopbackAddress() || address.isLinkLocalAddress() || address.isAnyLocalAddress();
     }
 
     private static String reason(IOException e, RemoteClusterAccess access) {

@@ -1,6 +1,7 @@
 package dev.covey.master.cluster.membership;
 
 import dev.covey.master.platform.http.IntRange;
+import dev.covey.model.Destination;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.NodeLink;
 import dev.covey.model.NodePurpose;
@@ -122,7 +123,7 @@ public final class NodeInputParser {
      * @param hostKey The fingerprint, SHA256:…. Without it the request is refused with the one that the server shows.
      */
     public record SshServerRequest(
-            String host,
+            @Destination String host,
             @IntRange(min = 1, max = 65535) Optional<Integer> port,
             Optional<String> user,
             Optional<String> password,

@@ -13,6 +13,7 @@ import dev.covey.master.platform.http.IntRange;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
+import dev.covey.model.Destination;
 import dev.covey.model.MailSettings.Security;
 import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Problem;
@@ -125,7 +126,7 @@ public final class MailEndpoints {
      * @param to The recipients.
      */
     record SetMailServerRequest(
-            String server,
+            @Destination String server,
             @IntRange(min = 1, max = 65535) Optional<Integer> port,
             Optional<Security> security,
             Optional<String> user,

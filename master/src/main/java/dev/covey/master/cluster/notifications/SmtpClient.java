@@ -1,5 +1,6 @@
 package dev.covey.master.cluster.notifications;
 
+import dev.covey.master.platform.outbound.OutboundPolicy;
 import dev.covey.model.MailSettings;
 import dev.covey.model.MailSettings.Security;
 import jakarta.activation.DataHandler;
@@ -14,6 +15,7 @@ import jakarta.mail.internet.MimeMessage;
 import jakarta.mail.util.ByteArrayDataSource;
 import java.nio.charset.StandardCharsets;
 import java.util.Date;
+import java.util.Optional;
 import java.util.Properties;
 import javax.net.ssl.SSLSocketFactory;
 import org.eclipse.angus.mail.smtp.SMTPTransport;
@@ -66,6 +68,11 @@ final class SmtpClient {
     }
 
     private static void connect(Transport transport, MailSettings settings, String password) throws MessagingException {
+        // The library needs the name, to verify the certificate.
+        Optional<String> objection = OutboundPolicy.ADMINISTRATOR.objection(settings.server());
+        if (objection.isPresent()) {
+            throw new MessagingException(objection.get());
+        }
         if (settings.user().isEmpty()) {
             transport.connect(settings.server(), settings.port(), null, null);
         } else {

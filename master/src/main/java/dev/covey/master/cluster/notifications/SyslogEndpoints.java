@@ -12,6 +12,7 @@ import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.OmittedIfEmpty;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.master.platform.kinds.KindCommand;
+import dev.covey.model.Destination;
 import dev.covey.model.EventSpec;
 import dev.covey.model.Kind;
 import dev.covey.model.Problem;
@@ -121,7 +122,7 @@ public record SyslogEndpoints(CommandExecutor executor, SyslogSender sender, Ins
      *
      * @param url tls://HOST[:PORT], by default port 6514, or tcp://HOST[:PORT], by default port 514.
      */
-    record SetSyslogRequest(String url) {}
+    record SetSyslogRequest(@Destination String url) {}
 
     /**
      * The syslog server that receives the audit log.

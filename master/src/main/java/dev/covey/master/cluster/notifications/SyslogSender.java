@@ -1,5 +1,7 @@
 package dev.covey.master.cluster.notifications;
 
+import dev.covey.master.platform.outbound.OutboundException;
+import dev.covey.master.platform.outbound.OutboundPolicy;
 import dev.covey.model.HostPort;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
@@ -9,7 +11,6 @@ import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.Store;
 import dev.covey.runtime.store.StoreView;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -63,8 +64,7 @@ public final class SyslogSender {
         // Closing the socket ends the task, wherever it waits.
         try (Socket socket = new Socket()) {
             FutureTask<Boolean> sending = new FutureTask<>(() -> {
-                socket.connect(new InetSocketAddress(
-                        target.server().host(), target.server().port()));
+                OutboundPolicy.ADMINISTRATOR.connect(socket, target.server(), TIMEOUT);
                 write(target.tls() ? secured(socket, target.server()) : socket, cluster, messages);
                 return true;
             });
@@ -107,6 +107,9 @@ public final class SyslogSender {
     }
 
     private static String reason(Exception e) {
+        if (e.getCause() instanceof OutboundException refusal) {
+            return String.valueOf(refusal.getMessage());
+        }
         if (e.getCause() instanceof UnknownHostException) {
             return "its name does not resolve";
         }

@@ -12,6 +12,7 @@ import dev.covey.master.platform.http.ApiResponse;
 import dev.covey.master.platform.http.RequestMethod;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
+import dev.covey.model.Destination;
 import dev.covey.model.EventSpec;
 import dev.covey.model.EventSpec.Severity;
 import dev.covey.model.OwnClusterSpec;
@@ -117,7 +118,11 @@ public final class WebhookEndpoints {
      * @param users Whether to send users' events too: first connected, near the limit, limited, expiring and expired.
      */
     record SetWebhookRequest(
-            String url, String secret, Optional<Severity> severity, Optional<Boolean> audit, Optional<Boolean> users) {
+            @Destination String url,
+            String secret,
+            Optional<Severity> severity,
+            Optional<Boolean> audit,
+            Optional<Boolean> users) {
         @Override
         public String toString() {
             return "SetWebhookRequest[redacted]";

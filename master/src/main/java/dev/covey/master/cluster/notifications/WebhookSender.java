@@ -1,6 +1,10 @@
 package dev.covey.master.cluster.notifications;
 
 import dev.covey.master.platform.command.SecretUnsealer;
+import dev.covey.master.platform.outbound.OutboundException;
+import dev.covey.master.platform.outbound.OutboundPolicy;
+import dev.covey.master.platform.outbound.OutboundRequest;
+import dev.covey.master.platform.outbound.OutboundResponse;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Problem;
@@ -10,19 +14,9 @@ import dev.covey.model.WebhookSettings;
 import dev.covey.runtime.control.EffectExecutor;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.Store;
-import java.net.ConnectException;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import javax.net.ssl.SSLException;
 
 /** Sends signed messages to the cluster's webhook. Safe for use by many threads. */
 public record WebhookSender(SecretUnsealer unsealer, InstantSource time) {
@@ -51,13 +45,13 @@ public record WebhookSender(SecretUnsealer unsealer, InstantSource time) {
         WebhookTarget target = WebhookTarget.opened(unsealer.open(cluster.key().specRow(), settings.target()));
         byte[] body = message.body(cluster.name());
         long seconds = time.instant().getEpochSecond();
-        HttpRequest request = HttpRequest.newBuilder(target.url())
+        // It follows no redirect: a signed message goes only to the configured URL.
+        var request = new OutboundRequest("POST", target.url(), OutboundPolicy.ADMINISTRATOR)
                 .header("Content-Type", "application/json")
                 .header("webhook-id", message.id())
                 .header("webhook-timestamp", String.valueOf(seconds))
                 .header("webhook-signature", target.sign(message.id(), seconds, body))
-                .POST(HttpRequest.BodyPublishers.ofByteArray(body))
-                .build();
+                .body(body);
         int status = status(settings.host(), request);
         if (status / 100 != 2) {
             throw failed(settings.host(), "it answered with HTTP status " + status);
@@ -65,30 +59,15 @@ public record WebhookSender(SecretUnsealer unsealer, InstantSource time) {
         return "HTTP status " + status;
     }
 
-    /** Never follows redirects: a signed message goes only to the configured URL. */
-    private static int status(String host, HttpRequest request) throws InterruptedException {
-        HttpClient client = HttpClient.newBuilder()
-                .followRedirects(HttpClient.Redirect.NEVER)
-                .build();
-        CompletableFuture<HttpResponse<Void>> coming = client.sendAsync(request, BodyHandlers.discarding());
-        try {
-            return coming.get(LONGEST.toMillis(), TimeUnit.MILLISECONDS).statusCode();
-        } catch (TimeoutException e) {
-            throw failed(host, "it has not answered within %d s".formatted(LONGEST.toSeconds()));
-        } catch (ExecutionException e) {
-            throw failed(host, reason(e));
-        } finally {
-            client.shutdownNow();
+    private static int status(String host, OutboundRequest request) throws InterruptedException {
+        try (OutboundResponse response = request.send(LONGEST)) {
+            return response.status();
+        } catch (OutboundException e) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            throw failed(host, String.valueOf(e.getMessage()));
         }
-    }
-
-    private static String reason(ExecutionException e) {
-        if (e.getCause() instanceof ConnectException) {
-            return "the connection failed";
-        }
-        return e.getCause() instanceof SSLException
-                ? "it has no publicly trusted certificate for its name"
-                : "the connection broke";
     }
 
     private static ProblemException failed(String host, String found) {

@@ -2,6 +2,7 @@ package dev.covey.master.cluster.upgrade;
 
 import dev.covey.master.platform.http.IntRange;
 import dev.covey.master.platform.version.ReleaseVersion;
+import dev.covey.model.Destination;
 import dev.covey.model.FieldChecks;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +19,7 @@ import java.util.Optional;
  * @param nodeTimeoutSeconds How long a node may take to be healthy again. Defaults to 180.
  */
 record UpgradeRequest(
-        Optional<String> source,
+        @Destination Optional<String> source,
         Optional<String> version,
         Optional<Boolean> back,
         Optional<List<String>> nodes,

@@ -19,6 +19,7 @@ import dev.covey.master.platform.kinds.ResourceChange;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.WriteRequest;
 import dev.covey.model.CloudSpec;
+import dev.covey.model.Destination;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
@@ -165,7 +166,7 @@ public final class CloudEndpoints {
             String name,
             String secret,
 
-            @RequestOption(label = "URL", help = "Defaults to $OS_AUTH_URL.")
+            @RequestOption(label = "URL", help = "Defaults to $OS_AUTH_URL.") @Destination
             String authUrl,
 
             @RequestOption(label = "REGION", help = "Defaults to $OS_REGION_NAME.")

@@ -1,10 +1,10 @@
 package dev.covey.master.elastic.openstack;
 
+import dev.covey.master.platform.outbound.OutboundPolicy;
+import dev.covey.master.platform.outbound.OutboundRequest;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.time.Clock;
 import java.net.URI;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -70,7 +70,7 @@ final class KeystoneClient {
         }
         JsonNode token = response.json("token").path("token");
         String value = response.headers()
-                .firstValue("X-Subject-Token")
+                .apply("X-Subject-Token")
                 .orElseThrow(() -> OpenStackProblems.unexpectedResponse(who, "there is no token in it"));
         // Use the token's own timestamps, since Keystone's clock may differ from ours.
         Duration life = life(token, who);
@@ -87,13 +87,12 @@ final class KeystoneClient {
         }
     }
 
-    private static HttpRequest request(CloudCredentials credentials) {
+    private static OutboundRequest request(CloudCredentials credentials) {
         String base = credentials.authUrl().replaceAll("/+$", "").replaceAll("/v[23](\\.0)?$", "");
         try {
-            return HttpRequest.newBuilder(URI.create(base + "/v3/auth/tokens"))
+            return new OutboundRequest("POST", URI.create(base + "/v3/auth/tokens"), OutboundPolicy.ADMINISTRATOR)
                     .header("Content-Type", "application/json")
-                    .POST(BodyPublishers.ofByteArray(Json.bytes(question(credentials))))
-                    .build();
+                    .body(Json.bytes(question(credentials)));
         } catch (IllegalArgumentException e) {
             throw OpenStackProblems.unexpectedResponse("'" + credentials.authUrl() + "'", "that is not an HTTP URL");
         }

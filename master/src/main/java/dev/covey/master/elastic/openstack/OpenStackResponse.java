@@ -2,9 +2,9 @@ package dev.covey.master.elastic.openstack;
 
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
-import java.net.http.HttpHeaders;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -13,7 +13,7 @@ import tools.jackson.databind.JsonNode;
  * @param who the service and its address, for sentences
  */
 @SuppressWarnings("ArrayRecordComponent") // only read
-record OpenStackResponse(String who, int status, HttpHeaders headers, byte[] body) {
+record OpenStackResponse(String who, int status, Function<String, Optional<String>> headers, byte[] body) {
 
     private static final int MAX_SENTENCE = 400;
 
@@ -42,7 +42,7 @@ record OpenStackResponse(String who, int status, HttpHeaders headers, byte[] bod
     /** Parses a successful response that must contain this field; throws otherwise. */
     JsonNode json(String field) {
         if (status / 100 == 3) {
-            String where = headers.firstValue("Location").orElse("nowhere");
+            String where = headers.apply("Location").orElse("nowhere");
             throw OpenStackProblems.unexpectedResponse(who, "it redirects to " + shortened(where));
         }
         if (!isSuccess()) {

@@ -1,11 +1,10 @@
 package dev.covey.master.elastic.openstack;
 
+import dev.covey.master.platform.outbound.OutboundPolicy;
+import dev.covey.master.platform.outbound.OutboundRequest;
 import dev.covey.model.json.Json;
 import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublisher;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,16 +74,15 @@ record OpenStackSession(OpenStackHttpClient client, KeystoneClient keystone, Clo
             String path,
             Optional<ObjectNode> body) {
         String base = token.catalogue().url(service, login.region());
-        BodyPublisher content =
-                body.map(tree -> BodyPublishers.ofByteArray(Json.bytes(tree))).orElseGet(BodyPublishers::noBody);
+
         try {
-            HttpRequest request = HttpRequest.newBuilder(URI.create(base + path))
+            URI url = URI.create(base + path);
+            var request = new OutboundRequest(method, url, OutboundPolicy.ADMINISTRATOR)
                     .header("X-Auth-Token", token.value())
                     .header("Accept", "application/json")
-                    .header("Content-Type", "application/json")
-                    .method(method, content)
-                    .build();
-            return client.send(service + " at " + request.uri().getAuthority(), request, login.authorities());
+                    .header("Content-Type", "application/json");
+            body.map(Json::bytes).ifPresent(request::body);
+            return client.send(service + " at " + url.getAuthority(), request, login.authorities());
         } catch (IllegalArgumentException e) {
             throw OpenStackProblems.unexpectedResponse(service + " at " + base, "that is not an HTTP URL");
         }

@@ -23,6 +23,7 @@ import dev.covey.master.platform.kinds.KindEndpoints;
 import dev.covey.master.platform.kinds.ResourceChange;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.model.BackupSchedule;
+import dev.covey.model.Destination;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.InstanceSpec;
@@ -75,11 +76,11 @@ public record RepositoryEndpoints(
      */
     record AddRepositoryRequest(
             String name,
-            String to,
+            @Destination String to,
             String passphrase,
             Optional<String> node,
             Optional<Boolean> shared,
-            Optional<String> endpoint,
+            @Destination Optional<String> endpoint,
             Optional<String> region,
             Optional<String> accessKey,
             Optional<String> secretKey,

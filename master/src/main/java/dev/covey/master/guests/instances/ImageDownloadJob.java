@@ -5,6 +5,10 @@ import dev.covey.master.cluster.membership.ssh.SshCredentials;
 import dev.covey.master.platform.operations.JobCommandRunner;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
+import dev.covey.master.platform.outbound.OutboundException;
+import dev.covey.master.platform.outbound.OutboundPolicy;
+import dev.covey.master.platform.outbound.OutboundRequest;
+import dev.covey.master.platform.outbound.OutboundResponse;
 import dev.covey.model.ImageChecksum;
 import dev.covey.model.ImageLayoutDetector;
 import dev.covey.model.ImageSpec;
@@ -41,6 +45,7 @@ public record ImageDownloadJob(JobCommandRunner steps, BlobStore images, Pending
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
     private static final Duration REPORT_INTERVAL = Duration.ofSeconds(10);
     private static final Duration MAX_DURATION = Duration.ofHours(12);
+    private static final Duration MAX_SILENCE = Duration.ofSeconds(30);
 
     /** The cluster's database may be on the same disk. */
     private static final long RESERVED_BYTES = 1L << 30;
@@ -94,14 +99,23 @@ public record ImageDownloadJob(JobCommandRunner steps, BlobStore images, Pending
     }
 
     private ImageSpec fetch(JobContext context, ImageUrl url, Path file) throws InterruptedException, IOException {
-        ImageChecksum checksum = ImageChecksum.parse(
-                context.parameters(StartImageDownload.Parameters.class).checksum());
+        var asked = context.parameters(StartImageDownload.Parameters.class);
+        ImageChecksum checksum = ImageChecksum.parse(asked.checksum());
+        // Redirects may lead from https to http, because the checksum vouches for the content.
+        var request = new OutboundRequest("GET", url.uri(), OutboundPolicy.of(asked.role(), context.resources()))
+                .followingRedirects()
+                .silentForAtMost(MAX_SILENCE);
         MessageDigest published = checksum.newDigest();
         MessageDigest own = Sha256Digests.newDigest();
-        try (ImageDownload download = ImageDownload.open(url);
+        try (OutboundResponse download = request.send(MAX_DURATION);
                 FileOutputStream out = new FileOutputStream(file.toFile())) {
             OutputStream digested = new DigestOutputStream(new DigestOutputStream(out, own), published);
-            copy(context, download, digested, file);
+            if (download.status() != 200) {
+                throw failed(url, "it answered with status " + download.status());
+            }
+            copy(context, url, download, digested, file);
+        } catch (OutboundException e) {
+            throw failed(url, String.valueOf(e.getMessage()));
         }
         context.stage(CHECK);
         Optional<String> mismatch = checksum.mismatch(published);
@@ -113,51 +127,56 @@ public record ImageDownloadJob(JobCommandRunner steps, BlobStore images, Pending
         return new ImageSpec(HexFormat.of().formatHex(own.digest()), Files.size(file), layout, false);
     }
 
-    private void copy(JobContext context, ImageDownload download, OutputStream out, Path file)
+    private void copy(JobContext context, ImageUrl url, OutboundResponse download, OutputStream out, Path file)
             throws InterruptedException, IOException {
         byte[] buffer = new byte[BUFFER_BYTES];
-        long start = clock.nanos();
-        long checked = start;
-        long reported = start;
-        requireRoom(download, file);
-        context.log(progress(download));
+        long announced = download.announcedBytes();
+        long received = 0;
+        long checked = clock.nanos();
+        long reported = checked;
+        requireRoom(url, announced, received, file);
+        context.log(progress(announced, received));
         for (int count = download.read(buffer); count >= 0; count = download.read(buffer)) {
             out.write(buffer, 0, count);
+            received += count;
             long now = clock.nanos();
-            if (now - start > MAX_DURATION.toNanos()) {
-                throw download.failed("it took more than " + MAX_DURATION.toHours() + " hours");
-            }
             if (now - checked >= CHECK_INTERVAL.toNanos()) {
                 checked = now;
                 context.step();
-                requireRoom(download, file);
+                requireRoom(url, announced, received, file);
             }
             if (now - reported >= REPORT_INTERVAL.toNanos()) {
                 reported = now;
-                context.log(progress(download));
+                context.log(progress(announced, received));
             }
         }
-        requireRoom(download, file);
-        context.log(progress(download));
+        requireRoom(url, announced, received, file);
+        context.log(progress(announced, received));
     }
 
-    private static void requireRoom(ImageDownload download, Path file) throws IOException {
-        long bytes = Math.max(download.announcedBytes(), download.receivedBytes());
+    private static void requireRoom(ImageUrl url, long announced, long received, Path file) throws IOException {
+        long bytes = Math.max(announced, received);
         if (bytes > ImageSpec.MAX_BYTES) {
-            throw download.failed("it is larger than " + (ImageSpec.MAX_BYTES >> 30) + " GiB");
+            throw failed(url, "it is larger than " + (ImageSpec.MAX_BYTES >> 30) + " GiB");
         }
-        long free = Files.getFileStore(file).getUsableSpace();
-        if (free - (bytes - download.receivedBytes()) < RESERVED_BYTES) {
-            throw download.failed(
+        if (Files.getFileStore(file).getUsableSpace() - (bytes - received) < RESERVED_BYTES) {
+            throw failed(
+                    url,
                     "it would leave less than %d GiB free on the active master's disk".formatted(RESERVED_BYTES >> 30));
         }
     }
 
-    private static String progress(ImageDownload download) {
-        long received = Math.ceilDiv(download.receivedBytes(), 1 << 20);
-        return download.announcedBytes() < 0
-                ? "Received %d MiB.".formatted(received)
-                : "Received %d of %d MiB.".formatted(received, Math.ceilDiv(download.announcedBytes(), 1 << 20));
+    private static String progress(long announced, long received) {
+        long mebibytes = Math.ceilDiv(received, 1 << 20);
+        return announced < 0
+                ? "Received %d MiB.".formatted(mebibytes)
+                : "Received %d of %d MiB.".formatted(mebibytes, Math.ceilDiv(announced, 1 << 20));
+    }
+
+    private static ProblemException failed(ImageUrl url, String why) {
+        return new ProblemException(new Problem.Failed(
+                "image_download",
+                "Cannot download the image from %s: %s.".formatted(url.uri().getHost(), why)));
     }
 
     private static ImageSpec.Layout layout(Path file, ImageUrl url) {

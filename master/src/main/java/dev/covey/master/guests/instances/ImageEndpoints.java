@@ -19,6 +19,7 @@ import dev.covey.master.platform.kinds.KindEndpoints;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.WriteRequest;
 import dev.covey.master.platform.operations.OperationView;
+import dev.covey.model.Destination;
 import dev.covey.model.ImageChecksum;
 import dev.covey.model.ImageSpec;
 import dev.covey.model.KindDescription.Column;
@@ -207,7 +208,8 @@ public final class ImageEndpoints {
      * @param login The secret with the user name and password for the registry; empty for anonymous access.
      * @param node The worker that gets it, by name or id; empty for any.
      */
-    record PullImageRequest(String name, String reference, Optional<String> login, Optional<String> node) {}
+    record PullImageRequest(
+            String name, @Destination String reference, Optional<String> login, Optional<String> node) {}
 
     /**
      * The request to download an image.
@@ -216,7 +218,7 @@ public final class ImageEndpoints {
      * @param url An http or https URL. Its query is kept in memory only, until it is used.
      * @param checksum The publisher's checksum, as sha256:HEX or sha512:HEX.
      */
-    record DownloadImageRequest(String name, String url, String checksum) {
+    record DownloadImageRequest(String name, @Destination String url, String checksum) {
 
         @Override
         public String toString() {

@@ -6,6 +6,7 @@ import dev.covey.master.guests.scheduler.WorkerInventory;
 import dev.covey.master.platform.command.SecretUnsealer;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
+import dev.covey.master.platform.outbound.OutboundPolicy;
 import dev.covey.model.ImageSpec;
 import dev.covey.model.InstanceSpec.Placement;
 import dev.covey.model.Problem;
@@ -44,6 +45,12 @@ public record ImagePullJob(ImageReceiver receiver, SecretUnsealer unsealer) impl
         var asked = context.parameters(StartPull.Parameters.class);
         String name = asked.image();
         context.stage(PULL);
+        asked.registry()
+                .flatMap(OutboundPolicy.of(asked.role(), context.resources())::objection)
+                .ifPresent(why -> {
+                    throw new ProblemException(
+                            new Problem.Failed("image_pull", "Cannot pull from that registry: " + why + "."));
+                });
         String worker = receiver.steps().once(context, "worker", () -> worker(context.resources(), asked.node()));
         Pull.Builder pull = Pull.newBuilder().setReference(asked.reference());
         if (!asked.login().isEmpty()) {

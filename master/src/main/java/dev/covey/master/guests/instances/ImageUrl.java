@@ -16,7 +16,7 @@ record ImageUrl(URI uri) {
     private static final int MAX_SHOWN_LENGTH = 512;
 
     /** Returns the address, or empty unless it is a plain http or https URL without a login. */
-    static Optional<ImageUrl> of(String text) {
+    private static Optional<ImageUrl> of(String text) {
         try {
             URI uri = new URI(text);
             boolean usable = text.length() <= MAX_LENGTH
@@ -37,15 +37,6 @@ record ImageUrl(URI uri) {
                         "url",
                         "must be an http or https URL without a user name or password, at most %d characters before its query."
                                 .formatted(MAX_SHOWN_LENGTH))));
-    }
-
-    /** Returns where a redirect leads; empty if Covey does not follow it there. */
-    Optional<ImageUrl> resolve(String location) {
-        try {
-            return of(uri.resolve(location).toString());
-        } catch (IllegalArgumentException e) {
-            return Optional.empty();
-        }
     }
 
     boolean hasQuery() {

@@ -4,6 +4,7 @@ import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.operations.StartOperation;
+import dev.covey.model.AccessRole;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.ImageChecksum;
 import dev.covey.model.Kind;
@@ -24,7 +25,8 @@ public record StartImageDownload(
 
     static final String TYPE = "image-download";
 
-    record Parameters(String image, String url, boolean hasQuery, String checksum) {}
+    /** The role is that of the caller, and decides which addresses the download may reach. */
+    record Parameters(String image, String url, boolean hasQuery, String checksum, AccessRole role) {}
 
     public StartImageDownload {
         FieldChecks.name("name", image);
@@ -46,7 +48,8 @@ public record StartImageDownload(
         if (!lacksContent) {
             ImageChecks.expectFree(context.resources(), image);
         }
-        Parameters parameters = new Parameters(image, url, hasQuery, checksum.toString());
+        Parameters parameters = new Parameters(
+                image, url, hasQuery, checksum.toString(), context.actor().permission());
         return new StartOperation(id, TYPE, image, parameters).plan(context);
     }
 }

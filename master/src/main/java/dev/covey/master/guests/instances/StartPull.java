@@ -4,11 +4,13 @@ import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.operations.StartOperation;
+import dev.covey.model.AccessRole;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.Kind;
 import dev.covey.model.TokenScope;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
+import java.util.Optional;
 
 /**
  * Starts an operation that pulls an image from a registry.
@@ -26,8 +28,17 @@ public record StartPull(String id, String image, String reference, String login,
     /** The type of operation. */
     public static final String TYPE = "image-pull";
 
-    /** The ids of the secret and of the worker may be empty. */
-    record Parameters(String image, String reference, String login, String node) {}
+    /** The ids of the secret and of the worker may be empty. The role is that of the caller. */
+    record Parameters(String image, String reference, String login, String node, AccessRole role) {
+
+        /** Returns the host of the registry, as container engines read a reference; empty for their default one. */
+        Optional<String> registry() {
+            String first = reference.split("/", 2)[0];
+            return Optional.of(first)
+                    .filter(_ -> reference.contains("/") && first.matches(".*[.:].*|localhost"))
+                    .map(host -> host.replaceFirst(":[0-9]+$", ""));
+        }
+    }
 
     private static final int LONGEST = 512;
 
@@ -65,7 +76,12 @@ public record StartPull(String id, String image, String reference, String login,
         }
         String worker =
                 node.isEmpty() ? "" : context.resources().find(Type.NODE, node).id();
-        Parameters parameters = new Parameters(image, reference, loginId(context.resources()), worker);
+        Parameters parameters = new Parameters(
+                image,
+                reference,
+                loginId(context.resources()),
+                worker,
+                context.actor().permission());
         return new StartOperation(id, TYPE, image, parameters).plan(context);
     }
 

@@ -2,6 +2,8 @@ package dev.covey.master.platform.http;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.covey.master.platform.outbound.OutboundPolicy;
+import dev.covey.model.Destination;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.EnumNames;
 import java.lang.reflect.Constructor;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -92,12 +95,18 @@ public final class RequestBinder {
         Type type = optional ? element(component.getGenericType()) : component.getGenericType();
         IntRange range = component.getAnnotation(IntRange.class);
         MaxItems most = component.getAnnotation(MaxItems.class);
+        boolean isDestination = component.isAnnotationPresent(Destination.class);
         return fields -> {
             if (most != null) {
                 fields.allowItems(most.value());
             }
             Optional<?> value =
                     range != null ? fields.number(name, range.min(), range.max()) : value(fields, name, type);
+            if (isDestination) {
+                value.stream()
+                        .flatMap(given -> given instanceof List<?> list ? list.stream() : Stream.of(given))
+                        .forEach(text -> OutboundPolicy.checkField(name, text.toString()));
+            }
             return optional ? value : value.orElseThrow(() -> fields.missing(name));
         };
     }

@@ -1,24 +1,19 @@
 package dev.covey.master.vpn.split;
 
+import dev.covey.master.platform.outbound.OutboundException;
+import dev.covey.master.platform.outbound.OutboundPolicy;
+import dev.covey.master.platform.outbound.OutboundRequest;
+import dev.covey.master.platform.outbound.OutboundResponse;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.control.Effect;
 import dev.covey.runtime.control.EffectExecutor;
-import java.net.ConnectException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import javax.net.ssl.SSLException;
 
 /**
  * Downloads all sources of a split list. The result is a {@link DownloadedList} in JSON. If one source fails, the whole
@@ -34,45 +29,25 @@ public record SplitListDownload(String id, String row, List<String> urls) implem
         return EffectExecutor.blocking(threads, (effect, _) -> ((SplitListDownload) effect).run());
     }
 
-    String run() throws InterruptedException {
+    String run() {
         SplitListParser parser = new SplitListParser();
-        HttpClient http = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .followRedirects(HttpClient.Redirect.NORMAL)
-                .build();
-        try {
-            for (String url : urls) {
-                if (!parser.add(fetch(http, url).lines())) {
-                    throw failed(url, "is not a list with one domain or address range on each line");
-                }
+        for (String url : urls) {
+            if (!parser.add(fetch(url).lines())) {
+                throw failed(url, "is not a list with one domain or address range on each line");
             }
-        } finally {
-            http.shutdownNow();
         }
         return Json.text(parser.result());
     }
 
-    private static String fetch(HttpClient http, String url) throws InterruptedException {
-        try {
-            HttpResponse<byte[]> response = http.sendAsync(
-                            HttpRequest.newBuilder(URI.create(url)).build(),
-                            BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_SOURCE_BYTES))
-                    .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-            if (response.statusCode() != 200) {
-                throw failed(url, "answered with status " + response.statusCode());
+    private static String fetch(String url) {
+        var request = new OutboundRequest("GET", URI.create(url), OutboundPolicy.ADMINISTRATOR).followingRedirects();
+        try (OutboundResponse response = request.send(TIMEOUT)) {
+            if (response.status() != 200) {
+                throw failed(url, "answered with status " + response.status());
             }
-            return new String(response.body(), StandardCharsets.UTF_8);
-        } catch (TimeoutException e) {
-            throw failed(url, "took more than a minute");
-        } catch (ExecutionException e) {
-            // Their messages may quote what the server has sent.
-            throw failed(
-                    url,
-                    switch (e.getCause()) {
-                        case ConnectException _ -> "cannot be reached from the active master";
-                        case SSLException _ -> "failed the TLS handshake; check its certificate";
-                        case null, default -> "sent an incomplete answer, or more than 2 MiB";
-                    });
+            return new String(response.bytes(MAX_SOURCE_BYTES), StandardCharsets.UTF_8);
+        } catch (OutboundException e) {
+            throw failed(url, "cannot be read from the active master: " + e.getMessage());
         }
     }
 

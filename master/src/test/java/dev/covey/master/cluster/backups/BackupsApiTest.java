@@ -76,7 +76,7 @@ final class BackupsApiTest {
                 + root.get("/v1/clusters/self").text()
                 + root.get("/v1/audit").text();
         assertThat(all).contains("s3://lab/covey").doesNotContain("iron", "very-secret");
-        assertThat(root.get(BACKUPS).json().path("error").asString()).contains("s3://lab/covey: it does not answer");
+        assertThat(root.get(BACKUPS).json().path("error").asString()).contains("s3://lab/covey: the connection failed");
     }
 
     @Test

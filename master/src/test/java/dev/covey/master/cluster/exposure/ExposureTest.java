@@ -187,9 +187,21 @@ final class ExposureTest {
                         .put(StoredFirewall.ROW, Json.bytes(new StoredFirewall(version, Optional.empty()))));
     }
 
+    /** The visitors of an inbound's local site arrive from there. */
+    @Test
+    void loopbackSeesOnlyTheHealthChecksOfARestrictedMasterUnlessItIsListedAlone() {
+        restrict("'127.0.0.0/8'");
+        assertThat(PUBLIC_PATHS.stream().filter(path -> get("127.0.0.1", path).status() != 404))
+                .containsExactly("/healthz", "/readyz");
+
+        restrict("'127.0.0.1'");
+        assertThat(get("127.0.0.1", "/v1/openapi.json").status()).isEqualTo(200);
+        assertThat(get("127.0.0.1", "/metrics").status()).isEqualTo(401);
+    }
+
     @Test
     void aProxyAndItsClientMustBothBeListed() throws IOException {
-        set("{'trustedProxies':['127.0.0.1'],'consoleNetworks':['203.0.113.0/24']}");
+        set("{'trustedProxies':['127.0.0.1'],'consoleNetworks':['203.0.113.0/24','127.0.0.1']}");
 
         assertThat(nobody.with("X-Forwarded-For", LISTED).get("/healthz").status())
                 .isEqualTo(200);

@@ -12,10 +12,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.covey.master.elastic.openstack.DesiredStack.Server;
 import dev.covey.master.guests.groups.ObservedStack;
 import dev.covey.master.guests.groups.ObservedStack.State;
+import dev.covey.master.platform.outbound.OutboundPolicy;
+import dev.covey.master.platform.outbound.OutboundRequest;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.time.Clock;
 import java.net.URI;
-import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
@@ -96,7 +97,7 @@ class HeatClientTest {
         OpenStackSession session = cloud();
         URI compute =
                 URI.create(session.keystone().token(credentials).catalogue().url(OpenStackService.NOVA, ""));
-        HttpRequest question = HttpRequest.newBuilder(compute.resolve("/_dump")).build();
+        var question = new OutboundRequest("GET", compute.resolve("/_dump"), OutboundPolicy.ADMINISTRATOR);
         OpenStackResponse dump = session.client().send("the cloud", question, "");
         return Optional.of(dump).filter(OpenStackResponse::isSuccess).map(d -> Json.readTree(d.body()));
     }

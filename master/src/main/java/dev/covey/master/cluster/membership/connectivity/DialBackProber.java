@@ -1,5 +1,7 @@
 package dev.covey.master.cluster.membership.connectivity;
 
+import dev.covey.master.platform.outbound.OutboundException;
+import dev.covey.master.platform.outbound.OutboundPolicy;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.pki.join.DialProof;
@@ -98,8 +100,12 @@ public final class DialBackProber {
 
     private DialBackResult probe(InetAddress origin, DialBackTarget target, DialProof proof) {
         try {
-            InetAddress address = InetAddress.getByName(target.link().address());
+            InetAddress address = OutboundPolicy.ADMINISTRATOR
+                    .resolve(target.link().address())
+                    .getFirst();
             return DialBackAddressFilter.admits(address, origin) ? call(address, target, proof) : DialBackResult.BARRED;
+        } catch (OutboundException e) {
+            return DialBackResult.BARRED;
         } catch (IOException e) {
             return DialBackResult.SILENT;
         }

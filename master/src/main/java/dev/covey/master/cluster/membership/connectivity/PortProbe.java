@@ -1,5 +1,6 @@
 package dev.covey.master.cluster.membership.connectivity;
 
+import dev.covey.master.platform.outbound.OutboundPolicy;
 import dev.covey.model.HostPort;
 import dev.covey.model.json.EnumNames;
 import java.io.IOException;
@@ -39,9 +40,9 @@ public record PortProbe(String node, HostPort address, Result result) {
      */
     static PortProbe run(String node, HostPort address, Duration timeout) {
         try (Selector selector = Selector.open()) {
-            var target = new InetSocketAddress(address.host(), address.port());
-            boolean open = !target.isUnresolved()
-                    && connects(target, selector, ATTEMPTS, Math.max(1, timeout.toMillis() / ATTEMPTS));
+            var target = new InetSocketAddress(
+                    OutboundPolicy.ADMINISTRATOR.resolve(address.host()).getFirst(), address.port());
+            boolean open = connects(target, selector, ATTEMPTS, Math.max(1, timeout.toMillis() / ATTEMPTS));
             return new PortProbe(node, address, open ? Result.OPEN : Result.SILENT);
         } catch (IOException | UnsupportedAddressTypeException e) {
             return new PortProbe(node, address, e instanceof ConnectException ? Result.REFUSED : Result.SILENT);

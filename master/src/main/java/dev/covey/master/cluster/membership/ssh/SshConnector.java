@@ -1,8 +1,10 @@
 package dev.covey.master.cluster.membership.ssh;
 
+import dev.covey.master.platform.outbound.OutboundPolicy;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.security.PublicKey;
 import java.time.Duration;
@@ -74,7 +76,9 @@ public final class SshConnector implements AutoCloseable {
 
     private ClientSession connect(SshTarget target, HostKey hostKey) throws IOException {
         AttributeRepository context = AttributeRepository.ofKeyValuePair(HOST_KEY, hostKey);
-        return client.connect(target.user(), target.host(), target.port(), context, null)
+        var server = new InetSocketAddress(
+                OutboundPolicy.ADMINISTRATOR.resolve(target.host()).getFirst(), target.port());
+        return client.connect(target.user(), server, context, null)
                 .verify(CONNECT)
                 .getSession();
     }

@@ -1,6 +1,6 @@
-package dev.covey.agent.vpn.egress;
+package dev.covey.model;
 
-import dev.covey.model.CidrBlock;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -48,6 +48,16 @@ public final class SpecialNetworks {
             "3fff::/20");
 
     private SpecialNetworks() {}
+
+    /** Returns whether an address is among the {@link #METADATA}. */
+    public static boolean isMetadata(InetAddress address) {
+        return METADATA.stream().anyMatch(range -> range.contains(address));
+    }
+
+    /** Returns whether an address is on the public internet. */
+    public static boolean isPublic(InetAddress address) {
+        return ALL.stream().noneMatch(range -> range.contains(address));
+    }
 
     private static List<CidrBlock> parse(String... ranges) {
         return Stream.of(ranges).map(CidrBlock::parse).toList();
