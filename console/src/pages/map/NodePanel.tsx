@@ -17,6 +17,7 @@ import { coefficient, sentence } from "~/util/words";
 import { NodeActions } from "./NodeActions";
 import { NodeCharts } from "./NodeCharts";
 import { NodeLinks } from "./NodeLinks";
+import { NodeClaims } from "./NodeClaims";
 import { NodeWorkloads } from "./NodeWorkloads";
 import styles from "./panel.module.css";
 
@@ -44,6 +45,7 @@ export function NodePanel(props: { node: Node; inbounds: readonly Inbound[] }) {
       <NodeFacts node={node} />
       {worker ? <NodeInbounds inbounds={inbounds} /> : null}
       {worker ? <NodeWorkloads node={node} /> : null}
+      <NodeClaims node={node} />
     </>
   );
 }

@@ -113,6 +113,7 @@ function Form(props: { self: Cluster }) {
     consoleNetworks: (self.consoleNetworks ?? []).join(", "),
     trustedProxies: (self.trustedProxies ?? []).join(", "),
     guestNetworks: (self.guestAllowedNetworks ?? []).join(", "),
+    operatorRanges: (self.operatorAddresses ?? []).join(", "),
     electionTimeoutMillis: String(self.electionTimeoutMillis ?? ""),
     nodeTimeoutMillis: String(self.nodeTimeoutMillis ?? ""),
     singletonLeaseMillis: String(self.singletonLeaseMillis ?? ""),
@@ -135,7 +136,7 @@ function Form(props: { self: Cluster }) {
       restartTimeoutMillis,
       ...texts
     } = patch;
-    const { guestNetworks, subscriptionPort, ...others } = texts;
+    const { guestNetworks, operatorRanges, subscriptionPort, ...others } = texts;
     const { subscriptionUrls, consoleNetworks, trustedProxies, ...rest } = others;
     edit.save({
       ...rest,
@@ -144,6 +145,7 @@ function Form(props: { self: Cluster }) {
       ...(consoleNetworks !== undefined && { consoleNetworks: list(consoleNetworks) }),
       ...(trustedProxies !== undefined && { trustedProxies: list(trustedProxies) }),
       ...(guestNetworks !== undefined && { guestAllowedNetworks: list(guestNetworks) }),
+      ...(operatorRanges !== undefined && { operatorAddresses: list(operatorRanges) }),
       ...millis({
         electionTimeoutMillis,
         nodeTimeoutMillis,
@@ -206,6 +208,14 @@ function Form(props: { self: Cluster }) {
           onChange={set("guestNetworks")}
           error={fieldError(problem, "guestAllowedNetworks")}
         />
+        <TextField
+          label="Addresses that operators may use"
+          optional
+          hint="Ranges for floating addresses and networks, separated by commas. Empty allows none."
+          value={fields.operatorRanges}
+          onChange={set("operatorRanges")}
+          error={fieldError(problem, "operatorAddresses")}
+        />
         {TIMEOUTS.map(({ key, ...text }) => (
           <TextField
             key={key}
@@ -231,6 +241,7 @@ function Form(props: { self: Cluster }) {
             "timeZone",
             ...EXPOSURE.map((field) => field.key),
             "guestAllowedNetworks",
+            "operatorAddresses",
             ...TIMEOUTS.map((field) => field.key),
           ]}
           onAgain={() => void edit.action.again()}

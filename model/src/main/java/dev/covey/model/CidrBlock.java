@@ -68,6 +68,11 @@ public record CidrBlock(InetAddress address, int bits) {
         }
     }
 
+    /** Returns whether two ranges have an address in common. */
+    public boolean overlaps(CidrBlock other) {
+        return contains(other.address) || other.contains(address);
+    }
+
     /** Returns whether the range has exactly one address. */
     public boolean isSingleAddress() {
         return bits == address.getAddress().length * Byte.SIZE;

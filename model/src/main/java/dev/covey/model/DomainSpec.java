@@ -1,6 +1,8 @@
 package dev.covey.model;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A domain under which an elastic cluster or a single instance is served. The resource's name is a {@link SiteAddress}.
@@ -21,7 +23,7 @@ public record DomainSpec(
         boolean allowHttp,
         Optional<AcmeSettings> acme,
         Optional<Certificate> certificate)
-        implements ResourceSpec {
+        implements ResourceSpec, Claimant {
 
     /** The type of the operation that obtains the certificate. */
     public static final String OPERATION = "domain-certificate";
@@ -65,5 +67,22 @@ public record DomainSpec(
     /** Returns a copy that serves or redirects plain HTTP. */
     public DomainSpec allowingHttp(boolean allow) {
         return new DomainSpec(cluster, instance, port, passthrough, allow, acme, certificate);
+    }
+
+    @Override
+    public Stream<Claim> claims(Resource<?, ?> self, ResourceLookup others) {
+
+        SiteAddress address = SiteAddress.parse(self.name());
+        Claim name = Claim.Owner.of(self)
+                .hostName(address.host(), address.isWildcard() ? ClaimUse.WILDCARD_DOMAIN : ClaimUse.DOMAIN);
+        // The first domain opens the TLS port of its cluster, or makes its instance a site.
+        Stream<Claim> ports = instance.isEmpty()
+                ? others.get(Type.CLUSTER, cluster).stream()
+                        .flatMap(owner -> owner.spec().elastic().stream()
+                                .flatMap(spec -> spec.claims(Claim.Owner.of(owner), true, others)))
+                : others.get(Type.INSTANCE, instance).stream()
+                        .flatMap(owner -> SharedPorts.BOTH.wantedClaims(
+                                Claim.Owner.of(owner).part("the site of"), List.of(), others));
+        return Stream.concat(Stream.of(name), ports);
     }
 }

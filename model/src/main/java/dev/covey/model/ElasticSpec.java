@@ -3,6 +3,7 @@ package dev.covey.model;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /**
  * The configuration of an elastic cluster: identical instances behind one address, scaled with their load.
@@ -120,6 +121,21 @@ public record ElasticSpec(
     /** Returns whether load balancers on workers route traffic to the instances. */
     public boolean usesWorkerBalancers() {
         return !runsInCloud() && vpn.isEmpty();
+    }
+
+    /** Returns what the cluster's load balancers and its bastion use on workers. */
+    Stream<Claim> claims(Claim.Owner owner, boolean hasDomains, ResourceLookup others) {
+        if (!usesWorkerBalancers()) {
+            return Stream.empty();
+        }
+        SharedPorts shared = SharedPorts.of(listener, hasDomains);
+        Stream<Claim> address = CidrBlock.tryParse(listener.floatingAddress()).stream()
+                .map(floating -> owner.addresses("", floating, ClaimUse.FLOATING_ADDRESS));
+        Stream<Claim> ssh = bastion.stream()
+                .flatMap(each -> each.port().stream().boxed())
+                .map(port -> owner.part("the bastion of").port("", port, ClaimUse.INSTANCE));
+        return Stream.of(shared.wantedClaims(owner, shared.exclusive(listener, hasDomains), others), address, ssh)
+                .flatMap(claims -> claims);
     }
 
     /** Returns a copy with another version number. */

@@ -1,10 +1,13 @@
 package dev.covey.model;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.stream.Stream;
 
 /**
  * An entry point into the VPN on one worker.
@@ -22,7 +25,7 @@ public record InboundSpec(
         List<String> shortIds,
         Optional<InboundTls> tls,
         List<InboundHop> hops)
-        implements ResourceSpec {
+        implements ResourceSpec, Claimant {
 
     /** Creates an inbound without a certificate. */
     public InboundSpec(InboundSettings settings, SealedSecret privateKey, String publicKey, List<String> shortIds) {
@@ -116,5 +119,46 @@ public record InboundSpec(
     /** The certificate that it shows, if it has one. */
     public Optional<DomainSpec.Certificate> certificate() {
         return tls.flatMap(InboundTls::certificate);
+    }
+
+    @Override
+    public Stream<Claim> claims(Resource<?, ?> self, ResourceLookup others) {
+
+        Claim.Owner owner = Claim.Owner.of(self);
+        boolean sharesSites = settings.ownSite()
+                || (port() == SharedPorts.TLS
+                        && others.list(Type.INBOUND).stream()
+                                .map(Resource::spec)
+                                .anyMatch(other -> other.node().equals(node()) && other.settings.ownSite()));
+        List<Claim> claims = new ArrayList<>();
+        claims.add(owner.port(node(), port(), sharesSites ? ClaimUse.SITE_INBOUND : ClaimUse.INBOUND));
+        if (settings.way().usesUdpPort()) {
+            claims.add(owner.udpPort(node(), port(), ClaimUse.INBOUND));
+        }
+        if (settings.ownSite()) {
+            claims.add(owner.part("the sites behind").port(node(), SharedPorts.HTTP, ClaimUse.SITES));
+        }
+        hops.forEach(hop -> claims.add(owner.part("a hop of").port(hop.node(), hop.port(), ClaimUse.HOP)));
+        if (settings.security() == WayIn.Security.REALITY && !settings.ownSite()) {
+            HostPort site = settings.localPort() == 0 ? site() : new HostPort("localhost", settings.localPort());
+            masqueradeClaims(owner, node(), site, others).forEach(claims::add);
+        }
+        for (int i = 0; i < hops.size(); i++) {
+            HostPort site = HostPort.parse("hopMasquerades", settings.hopMasquerade(i), SharedPorts.TLS);
+            masqueradeClaims(owner, hops.get(i).node(), site, others).forEach(claims::add);
+        }
+        return claims.stream().map(claim -> claim.waiting(!settings.enabled()));
+    }
+
+    /** Strangers reach a masquerade site. So one that is on a node must not be a port of Covey's own. */
+    private static Stream<Claim> masqueradeClaims(
+            Claim.Owner owner, String worker, HostPort site, ResourceLookup others) {
+        Stream<String> nodes = HostLiterals.isLoopback(site.host().toLowerCase(Locale.ROOT))
+                ? Stream.of(worker)
+                : others.list(Type.NODE).stream()
+                        .filter(node ->
+                                node.spec().hosts().stream().anyMatch(host -> HostLiterals.same(host, site.host())))
+                        .map(Resource::id);
+        return nodes.map(node -> owner.part("the masquerade site of").port(node, site.port(), ClaimUse.MASQUERADE));
     }
 }

@@ -34,7 +34,9 @@ public record InstanceExit(Instant at, ExitReason reason, Optional<Integer> code
         /** Its worker lost power or crashed while it was running. */
         WORKER_CRASH,
         /** Its worker restarted it to give it a secret's new value. */
-        SECRET_CHANGED
+        SECRET_CHANGED,
+        /** Its worker stopped it and removed its network, because the network had cut the worker off. */
+        NETWORK_UNDONE
     }
 
     /** Returns whether the instance ended without an error, of its own accord or by a planned stop. */

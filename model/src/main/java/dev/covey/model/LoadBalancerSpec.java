@@ -30,7 +30,7 @@ public record LoadBalancerSpec(
         Site site,
         Optional<BalancerDrain> drain,
         String predecessor)
-        implements ResourceSpec {
+        implements ResourceSpec, Claimant {
 
     /**
      * A backend of the load balancer.
@@ -132,5 +132,22 @@ public record LoadBalancerSpec(
     /** Returns the ports that it listens on and does not share. */
     public List<Integer> exclusivePorts() {
         return site.ports().exclusive(listener, !domains.isEmpty());
+    }
+
+    @Override
+    public Stream<Claim> claims(Resource<?, ?> self, ResourceLookup others) {
+        return claims(others);
+    }
+
+    /** Returns the claims on its ports, which its cluster or instance owns. */
+    public Stream<Claim> claims(ResourceLookup others) {
+
+        return others
+                .get(Type.CLUSTER, cluster)
+                .map(Claim.Owner::of)
+                .or(() -> others.get(Type.INSTANCE, cluster)
+                        .map(instance -> Claim.Owner.of(instance).part("the site of")))
+                .stream()
+                .flatMap(owner -> site.ports().claims(owner, node, exclusivePorts()));
     }
 }

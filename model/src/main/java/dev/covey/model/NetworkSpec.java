@@ -1,12 +1,15 @@
 package dev.covey.model;
 
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
 /**
  * A private network that connects instances across workers.
  *
  * @param range Its address range, such as {@code 10.200.0.0/16}. Default: an unused one.
  */
 public record NetworkSpec(
-        @Setting(computed = true, fixed = true) String range) implements ResourceSpec {
+        @Setting(computed = true, fixed = true) String range) implements ResourceSpec, Claimant {
 
     public NetworkSpec {
         range = PrivateSubnet.parse(range).toString();
@@ -15,5 +18,19 @@ public record NetworkSpec(
     /** Returns the parsed address range. */
     public PrivateSubnet subnet() {
         return PrivateSubnet.parse(range);
+    }
+
+    @Override
+    public Stream<Claim> claims(Resource<?, ?> self, ResourceLookup others) {
+
+        return Stream.of(Claim.Owner.of(self).addresses("", subnet().block(), ClaimUse.NETWORK));
+    }
+
+    /** Returns the ranges that Covey gives to networks by itself, in order. Providers seldom use the first fifty. */
+    public static Stream<CidrBlock> usualRanges() {
+        return Stream.concat(
+                        IntStream.rangeClosed(200, 249).mapToObj("10.%d.0.0/16"::formatted),
+                        IntStream.rangeClosed(24, 30).mapToObj("172.%d.0.0/16"::formatted))
+                .map(CidrBlock::parse);
     }
 }

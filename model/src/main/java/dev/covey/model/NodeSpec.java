@@ -3,6 +3,7 @@ package dev.covey.model;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -27,7 +28,7 @@ public record NodeSpec(
         int coefficientMilli,
         Optional<Integer> standInSeconds,
         Set<NodePurpose> purposes)
-        implements ResourceSpec {
+        implements ResourceSpec, Claimant {
 
     /** Minimum value of {@code standInSeconds}. */
     public static final int MIN_STAND_IN = 10;
@@ -241,5 +242,28 @@ public record NodeSpec(
                 .map(link -> new HostPort(link.address(), ports.raft()))
                 .distinct()
                 .toList();
+    }
+
+    @Override
+    public Stream<Claim> claims(Resource<?, ?> self, ResourceLookup others) {
+
+        String id = self.id();
+        Function<String, Claim.Owner> covey = part -> new Claim.Owner(self.key(), "Covey's " + part);
+        // A worker may become a master, so it keeps the masters' ports too.
+        Stream<Claim> always = Stream.of(
+                covey.apply("HTTPS port").port(id, ports.https(), ClaimUse.CONSOLE),
+                covey.apply("port for agents").port(id, ports.agents(), ClaimUse.RESERVED),
+                covey.apply("port for Raft").port(id, ports.raft(), ClaimUse.RESERVED),
+                covey.apply("relay for old links").port(id, NodePorts.oldLinks(ports), ClaimUse.RESERVED));
+        Stream<Claim> forWork = Stream.of(
+                        covey.apply("relay for sites").port(id, SharedPorts.RELAY, ClaimUse.RESERVED),
+                        covey.apply("port for migrations").port(id, NodePorts.transfers(ports), ClaimUse.RESERVED),
+                        covey.apply("tunnel for private networks")
+                                .udpPort(id, NodePorts.tunnels(ports), ClaimUse.RESERVED))
+                .filter(_ -> worker());
+        Stream<Claim> addresses = hosts().stream()
+                .flatMap(host -> CidrBlock.tryParse(host).stream())
+                .map(address -> Claim.Owner.of(self).addresses(id, address, ClaimUse.RESERVED));
+        return Stream.of(always, forWork, addresses).flatMap(claims -> claims);
     }
 }

@@ -2,8 +2,10 @@ package dev.covey.model;
 
 import java.time.Duration;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The settings of the cluster that this store belongs to. There is exactly one.
@@ -23,6 +25,7 @@ import java.util.Optional;
  * @param requireTotp whether every administrator needs a second factor, if that was changed; see {@link #requiresTotp}
  * @param timeZone an IANA name, if it was changed; see {@link #zone}
  * @param failover leases and planned absences, if that was changed; see {@link #failoverSettings}
+ * @param operatorAddresses the ranges in which operators may choose floating addresses and networks, if there are any
  */
 public record OwnClusterSpec(
         String profileTitle,
@@ -39,8 +42,9 @@ public record OwnClusterSpec(
         Optional<ExposureSettings> exposure,
         Optional<Boolean> requireTotp,
         Optional<String> timeZone,
-        Optional<FailoverSettings> failover)
-        implements ClusterSpec {
+        Optional<FailoverSettings> failover,
+        Optional<List<String>> operatorAddresses)
+        implements ClusterSpec, Claimant {
 
     /** Outlasts the pauses of a busy machine. A crashed leader is replaced without this wait. */
     public static final Duration DEFAULT_ELECTION_TIMEOUT = Duration.ofSeconds(2);
@@ -63,6 +67,9 @@ public record OwnClusterSpec(
         guestAllowedNetworks =
                 guestAllowedNetworks.filter(networks -> !networks.isEmpty()).map(List::copyOf);
         guestAllowedNetworks.ifPresent(networks -> CidrBlock.checkAllowList("guestAllowedNetworks", networks));
+        operatorAddresses =
+                operatorAddresses.filter(ranges -> !ranges.isEmpty()).map(List::copyOf);
+        operatorAddresses.ifPresent(ranges -> CidrBlock.checkAllowList("operatorAddresses", ranges));
     }
 
     /** Returns the settings of a new cluster. */
@@ -71,6 +78,7 @@ public record OwnClusterSpec(
                 profileTitle,
                 "",
                 List.of(),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
@@ -103,7 +111,8 @@ public record OwnClusterSpec(
                 exposure,
                 requireTotp,
                 timeZone,
-                failover);
+                failover,
+                operatorAddresses);
     }
 
     /** Returns a copy that requires a second factor, or does not. */
@@ -123,7 +132,8 @@ public record OwnClusterSpec(
                 exposure,
                 Optional.of(required),
                 timeZone,
-                failover);
+                failover,
+                operatorAddresses);
     }
 
     /** Returns a copy with another allow list for instances. */
@@ -143,7 +153,29 @@ public record OwnClusterSpec(
                 exposure,
                 requireTotp,
                 timeZone,
-                failover);
+                failover,
+                operatorAddresses);
+    }
+
+    /** Returns a copy with other ranges for operators. */
+    public OwnClusterSpec withOperatorAddresses(Optional<List<String>> ranges) {
+        return new OwnClusterSpec(
+                profileTitle,
+                supportUrl,
+                firewallPorts,
+                guestAllowedNetworks,
+                backups,
+                mail,
+                webhook,
+                address,
+                acme,
+                electionTimeoutMillis,
+                nodeTimeoutMillis,
+                exposure,
+                requireTotp,
+                timeZone,
+                failover,
+                ranges);
     }
 
     /** Returns a copy that shows other things, or to others. */
@@ -163,7 +195,8 @@ public record OwnClusterSpec(
                 Optional.of(other).filter(settings -> !settings.equals(ExposureSettings.DEFAULT)),
                 requireTotp,
                 timeZone,
-                failover);
+                failover,
+                operatorAddresses);
     }
 
     /** Returns a copy with another time zone. */
@@ -183,7 +216,8 @@ public record OwnClusterSpec(
                 exposure,
                 requireTotp,
                 name,
-                failover);
+                failover,
+                operatorAddresses);
     }
 
     /** Returns a copy with other settings for leases and planned absences. */
@@ -203,7 +237,8 @@ public record OwnClusterSpec(
                 exposure,
                 requireTotp,
                 timeZone,
-                Optional.of(other).filter(settings -> !settings.equals(FailoverSettings.DEFAULT)));
+                Optional.of(other).filter(settings -> !settings.equals(FailoverSettings.DEFAULT)),
+                operatorAddresses);
     }
 
     /** Returns the settings for leases and planned absences. */
@@ -282,11 +317,41 @@ public record OwnClusterSpec(
                 exposure,
                 requireTotp,
                 timeZone,
-                failover);
+                failover,
+                operatorAddresses);
     }
 
     /** Returns the address that follows the active master. */
     public StableAddress stableAddress() {
         return address.orElse(StableAddress.NONE);
+    }
+
+    @Override
+    public Stream<Claim> claims(Resource<?, ?> self, ResourceLookup others) {
+
+        var subscriptions = new Claim.Owner(self.key(), "subscriptions");
+        var zone = new Claim.Owner(self.key(), "the cluster's DNS zone");
+        ExposureSettings shown = exposureSettings();
+        List<Claim> claims = new ArrayList<>();
+        for (Resource<NodeSpec, NodeStatus> node : others.list(Type.NODE)) {
+            if (shown.needsSubscriptionPort(node.spec())) {
+                claims.add(subscriptions.port(node.id(), shown.subscriptionPort(), ClaimUse.SUBSCRIPTIONS));
+            }
+            // A resolver may listen on the same port at another address.
+            stableAddress()
+                    .dnsZone()
+                    .filter(_ -> node.spec().master())
+                    .ifPresent(dns -> claims.addAll(List.of(
+                            zone.port(node.id(), dns.port(), ClaimUse.RESERVED).waiting(true),
+                            zone.udpPort(node.id(), dns.port(), ClaimUse.RESERVED))));
+        }
+        shown.urls().stream()
+                .filter(url -> url.server().port() == SharedPorts.TLS)
+                .forEach(url -> claims.add(subscriptions.hostName(url.server().host(), ClaimUse.SUBSCRIPTIONS)));
+        stableAddress()
+                .virtualIp()
+                .ifPresent(ip -> claims.add(new Claim.Owner(self.key(), "the masters' virtual IP")
+                        .addresses("", CidrBlock.parse(ip.address()), ClaimUse.RESERVED)));
+        return claims.stream();
     }
 }

@@ -1,8 +1,10 @@
 package dev.covey.model;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Another VPN panel whose users were imported, with what it takes to answer their old subscription links.
@@ -21,7 +23,7 @@ public record PanelSpec(
         SealedSecret signingSecrets,
         Optional<Certificate> certificate,
         SealedSecret indexKey)
-        implements ResourceSpec {
+        implements ResourceSpec, Claimant {
     /** The program that issued the links. It determines their tokens and suffixes. */
     public enum Software {
         MARZBAN,
@@ -53,5 +55,24 @@ public record PanelSpec(
                         || addresses().stream()
                                 .anyMatch(url -> node.spec().hosts().stream().anyMatch(url::hasHost))
                 : nodes.contains(node.id());
+    }
+
+    @Override
+    public Stream<Claim> claims(Resource<?, ?> self, ResourceLookup others) {
+
+        Claim.Owner owner = Claim.Owner.of(self).part("the old links of");
+        List<Claim> claims = new ArrayList<>();
+        for (PanelUrl url : addresses()) {
+            ClaimUse use = url.tls() ? ClaimUse.OLD_LINKS : ClaimUse.PLAIN_OLD_LINKS;
+            // The panel itself may still run.
+            others.list(Type.NODE).stream()
+                    .filter(this::answeredBy)
+                    .forEach(node ->
+                            claims.add(owner.port(node.id(), url.port(), use).waiting(true)));
+            if (SharedPorts.BOTH.numbers().contains(url.port())) {
+                claims.add(owner.hostName(url.host(), use));
+            }
+        }
+        return claims.stream().distinct();
     }
 }

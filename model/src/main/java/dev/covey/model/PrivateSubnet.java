@@ -64,10 +64,9 @@ public record PrivateSubnet(int first, int bits) {
         return text(first + 1);
     }
 
-    /** Returns whether the ranges overlap. */
-    public boolean overlaps(PrivateSubnet other) {
-        int shift = 32 - Math.min(bits, other.bits);
-        return first >>> shift == other.first >>> shift;
+    /** Returns the same range as a block. */
+    public CidrBlock block() {
+        return CidrBlock.parse(toString());
     }
 
     @Override

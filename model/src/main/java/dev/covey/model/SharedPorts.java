@@ -44,6 +44,25 @@ public record SharedPorts(boolean http, boolean tls) {
         return Stream.of(HTTP, TLS).filter(port -> port == HTTP ? http : tls).toList();
     }
 
+    /** Returns the claims of a load balancer on a node that shares these ports and has others to itself. */
+    public Stream<Claim> claims(Claim.Owner owner, String node, List<Integer> exclusive) {
+        return Stream.concat(
+                numbers().stream().map(port -> owner.port(node, port, ClaimUse.SITES)),
+                exclusive.stream().map(port -> owner.port(node, port, ClaimUse.BALANCER)));
+    }
+
+    /**
+     * Returns the claims of a site or a cluster that wants such load balancers. It needs the ports on some worker, and
+     * on those where its load balancers are or will be: all sites stay together.
+     */
+    Stream<Claim> wantedClaims(Claim.Owner owner, List<Integer> exclusive, ResourceLookup others) {
+        Stream<String> workers = others.list(Type.LOAD_BALANCER).stream()
+                .map(Resource::spec)
+                .filter(balancer -> balancer.cluster().equals(owner.key().id()) || (any() && balancer.sharesPorts()))
+                .map(LoadBalancerSpec::node);
+        return Stream.concat(workers, Stream.of("")).distinct().flatMap(node -> claims(owner, node, exclusive));
+    }
+
     /** Returns the remaining ports of a listener, which nobody else can use. */
     public List<Integer> exclusive(ListenerSpec listener, boolean hasDomains) {
         return Stream.of(listener.port().orElseThrow(), listener.tlsPort())

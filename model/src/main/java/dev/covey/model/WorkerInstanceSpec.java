@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * An instance that runs on a worker, as a container or as a virtual machine.
@@ -27,7 +28,7 @@ public record WorkerInstanceSpec(
         Optional<Owner> owner,
         LaunchSettings setting,
         InstanceOptions options)
-        implements InstanceSpec {
+        implements InstanceSpec, Claimant {
 
     static final int MAX_TEXT_LENGTH = 4096;
     private static final int MAX_ENTRIES = 64;
@@ -167,5 +168,18 @@ public record WorkerInstanceSpec(
                 Optional.of(cluster),
                 setting.at(address),
                 options);
+    }
+
+    @Override
+    public Stream<Claim> claims(Resource<?, ?> self, ResourceLookup others) {
+
+        String worker = self.status()
+                .map(status -> ((InstanceStatus) status).node())
+                .filter(node -> !node.isEmpty())
+                .orElse(placement.node());
+        ClaimUse use = running ? ClaimUse.INSTANCE : ClaimUse.STOPPED_INSTANCE;
+        return ports.stream()
+                .map(port ->
+                        Claim.Owner.of(self).port(worker, port.outside(), use).waiting(!running));
     }
 }

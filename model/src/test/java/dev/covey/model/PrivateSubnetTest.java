@@ -21,10 +21,10 @@ final class PrivateSubnetTest {
 
     @Test
     void rangesThatShareAnAddressOverlap() {
-        PrivateSubnet wide = PrivateSubnet.parse("10.200.0.0/16");
-        assertThat(wide.overlaps(PrivateSubnet.parse("10.200.7.0/24"))).isTrue();
-        assertThat(PrivateSubnet.parse("10.200.7.0/24").overlaps(wide)).isTrue();
-        assertThat(wide.overlaps(PrivateSubnet.parse("10.201.0.0/16"))).isFalse();
+        CidrBlock wide = PrivateSubnet.parse("10.200.0.0/16").block();
+        assertThat(wide.overlaps(CidrBlock.parse("10.200.7.0/24"))).isTrue();
+        assertThat(CidrBlock.parse("10.200.7.0/24").overlaps(wide)).isTrue();
+        assertThat(wide.overlaps(CidrBlock.parse("10.201.0.0/16"))).isFalse();
     }
 
     @Test

@@ -149,6 +149,7 @@ enum DeclaredKind {
                         "consoleNetworks",
                         "trustedProxies",
                         "guestAllowedNetworks",
+                        "operatorAddresses",
                         "electionTimeoutMillis",
                         "nodeTimeoutMillis",
                         "singletonLeaseMillis",

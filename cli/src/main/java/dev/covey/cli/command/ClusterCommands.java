@@ -323,22 +323,14 @@ public final class ClusterCommands {
                             description = "Private address ranges that every instance can reach; '' for none.")
                     @Nullable
                     List<String> guestNetworks,
-            @ApiField("electionTimeoutMillis")
-                    @Option(
-                            names = "--election-timeout",
-                            paramLabel = "TIME",
-                            description = "How long the active master can be unresponsive before another"
-                                    + " takes over, up to 30s. Defaults to 2s.")
-                    @Nullable
-                    String electionTimeout,
-            @ApiField("nodeTimeoutMillis")
-                    @Option(
-                            names = "--node-timeout",
-                            paramLabel = "TIME",
+            @Option(
+                            names = "--operator-addresses",
+                            paramLabel = "CIDR",
+                            split = ",",
                             description =
-                                    "How long a node can be silent before it is lost, up to 5m." + " Defaults to 12s.")
+                                    "Ranges in which operators may choose floating addresses and networks; '' for none.")
                     @Nullable
-                    String nodeTimeout) {
+                    List<String> operatorAddresses) {
         ObjectNode body = elastic.body(
                 "name", name, "profileTitle", profileTitle, "supportUrl", supportUrl, "timeZone", timeZone);
         exposure.addTo(body);
@@ -346,13 +338,8 @@ public final class ClusterCommands {
         if (guestNetworks != null) {
             guestNetworks.stream().filter(each -> !each.isEmpty()).forEach(body.putArray("guestAllowedNetworks")::add);
         }
-        if (electionTimeout != null) {
-            body.put(
-                    "electionTimeoutMillis",
-                    ApiRequests.parseDuration(electionTimeout).toMillis());
-        }
-        if (nodeTimeout != null) {
-            body.put("nodeTimeoutMillis", ApiRequests.parseDuration(nodeTimeout).toMillis());
+        if (operatorAddresses != null) {
+            operatorAddresses.stream().filter(each -> !each.isEmpty()).forEach(body.putArray("operatorAddresses")::add);
         }
         ObjectNode rollout = elastic.rollout(null, null);
         if (!rollout.isEmpty()) {

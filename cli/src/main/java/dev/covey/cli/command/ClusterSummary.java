@@ -44,6 +44,7 @@ final class ClusterSummary {
                 Column.of("Trusted proxies", "trustedProxies"),
                 Column.of("Time zone", "timeZone"),
                 Column.of("Guests reach", "guestAllowedNetworks"),
+                Column.of("Operator addresses", "operatorAddresses"),
                 Column.text(
                         "Timeouts",
                         "election {electionTimeoutMillis} ms, node {nodeTimeoutMillis} ms, singleton lease {singletonLeaseMillis} ms, restart {restartTimeoutMillis} ms"),

@@ -4,8 +4,25 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The options of {@code covey cluster update} for singletons' leases and for planned absences of nodes. */
+/** The options of {@code covey cluster update} for time-outs, singletons' leases and planned absences. */
 final class FailoverOptions {
+
+    @ApiField("electionTimeoutMillis")
+    @Option(
+            names = "--election-timeout",
+            paramLabel = "TIME",
+            description = "How long the active master can be unresponsive before another"
+                    + " takes over, up to 30s. Defaults to 2s.")
+    @Nullable
+    String electionTimeout;
+
+    @ApiField("nodeTimeoutMillis")
+    @Option(
+            names = "--node-timeout",
+            paramLabel = "TIME",
+            description = "How long a node can be silent before it is lost, up to 5m." + " Defaults to 12s.")
+    @Nullable
+    String nodeTimeout;
 
     @ApiField("singletonLeaseMillis")
     @Option(
@@ -33,6 +50,8 @@ final class FailoverOptions {
 
     /** Adds the options that were given to a request. */
     void addTo(ObjectNode body) {
+        putMillis(body, "electionTimeoutMillis", electionTimeout);
+        putMillis(body, "nodeTimeoutMillis", nodeTimeout);
         putMillis(body, "singletonLeaseMillis", singletonLease);
         putMillis(body, "restartTimeoutMillis", restartTimeout);
         if (shutdownPolicy != null) {

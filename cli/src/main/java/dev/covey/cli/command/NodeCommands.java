@@ -4,6 +4,7 @@ import dev.covey.cli.output.CellFormatter;
 import dev.covey.cli.output.OutputPrinter;
 import dev.covey.cli.output.TableColumn;
 import dev.covey.cli.output.TextTable;
+import dev.covey.model.Kind;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -142,6 +143,23 @@ public final class NodeCommands {
             @Parameters(paramLabel = "NAME", description = "The requested node name, or the request's id.")
                     String machine) {
         PendingJoins.decide(globalOptions, machine, "reject", "Rejected '%s' with key %s.");
+    }
+
+    @Command(name = "show", description = "Shows one node, and what its ports and addresses are used for.")
+    void show(
+            @Mixin GlobalOptions globalOptions,
+            @Parameters(paramLabel = "NODE", description = "The node's name or id.") String node) {
+        String path = ApiRequests.of(ALL, node);
+        ObjectNode found = globalOptions.client().get(path).json().asObject();
+        JsonNode claims = globalOptions.client().list(path + "/claims").path("items");
+        OutputPrinter output = globalOptions.output();
+        KindCommands.columns(Kind.NODE).show(output, found.set("claims", claims));
+        if (!output.isMachineReadable()) {
+            output.value("");
+            output.value("%-26s%s".formatted("PORT, ADDRESS OR NAME", "USED BY"));
+            claims.forEach(claim -> output.value("%-25s %s"
+                    .formatted(CellFormatter.text(claim.path("value")), CellFormatter.text(claim.path("owner")))));
+        }
     }
 
     @Command(name = "workloads", description = "Shows what a node runs, and what each operation does to it.")

@@ -165,7 +165,7 @@ final class InstancesTest {
                     () -> machines.exit(master, create("a", "--apart web --env GREETING=hello")) == 0);
             machines.covey(
                     master, create("b", "--apart web --cap-add NET_RAW,MKNOD,NEW_PRIVILEGES --max-processes 77"));
-            assertThat(machines.tried(master, create("c", "--apart web")))
+            assertThat(machines.tried(master, create("c", "--apart web").replace("8080", "8079")))
                     .contains("No worker can take it", "2 with another 'web'");
             serves("a");
             serves("b");
@@ -186,6 +186,7 @@ final class InstancesTest {
         void filterEgress() {
             LabHost place = placeOf("a");
             LabHost outside = machines.host("outside", 40);
+            machines.covey(master, "network create wide --range 10.78.0.0/16");
             for (String address : List.of("11.77.0.40", "10.78.0.40", "169.254.169.254")) {
                 outside.address(address + "/32");
                 place.route(address + " dev eth0");
@@ -195,7 +196,7 @@ final class InstancesTest {
             until("the worker reaches them all", () -> reached(place, "").size() == 7);
 
             // A network with the range of other machines gives no access to them.
-            machines.covey(master, "network create wide --range 10.78.0.0/16");
+
             machines.covey(
                     master,
                     "instance create sly --image web --flavor small --network wide --node %s %s"
@@ -464,6 +465,7 @@ final class InstancesTest {
                             .strip())
                     .as("a published port")
                     .isEqualTo("right");
+            new NetworkCutOff(machines, master, one).assertTheWorkerUndoesIt("stranger");
             assertThat(machines.tried(master, "network delete back --yes")).contains("'left'");
             for (String each : List.of("left", "right", "stranger")) {
                 machines.covey(master, "instance delete " + each + " --yes");

@@ -79,6 +79,8 @@ final class VirtualMachineTest {
         assertThat(lab.master.exitOf(Duration.ofSeconds(20), "curl -sm 5 http://10.77.0.1:8080/"))
                 .isNotZero();
 
+        assertThat(lab.machines.tried(lab.master, "instance update vm --port 8081:80 --port 8443:80"))
+                .contains("Covey's HTTPS port");
         lab.master.run("printf '[OPTIONS]\\nenable: 1\\n' >/root/cluster.fw");
         assertThat(lab.machines.tried(lab.master, "firewall apply /root/cluster.fw --plan"))
                 .contains("bridged cards of instance 'vm'");

@@ -99,9 +99,9 @@ final class AgentsBench {
     private void rest(BenchInstallation.Node node, int size) {
         TaskRunner.pause(Duration.ofSeconds(report.times(5, 10)));
         Duration time = Duration.ofSeconds(report.times(5, 15));
-        double before = HostUsage.processorSeconds(node.processes());
+        double before = HostLoad.processorSeconds(node.processes());
         TaskRunner.pause(time);
-        double load = 100 * (HostUsage.processorSeconds(node.processes()) - before) / time.toSeconds();
+        double load = 100 * (HostLoad.processorSeconds(node.processes()) - before) / time.toSeconds();
         report.publish(BenchResult.alone("agents/cpu/" + size, load, "% core", BenchTarget.atMost(100)));
         report.publish(BenchResult.free("agents/memory/" + size, node.memoryOfAll() / 0x1p20, "MiB"));
 

@@ -70,7 +70,7 @@ record SubscriptionBench(BenchReport report) {
     }
 
     private static double mebibytes(LabHost host) {
-        return HostUsage.of(List.of(host)).residentBytes() / 0x1p20;
+        return HostLoad.of(List.of(host)).residentBytes() / 0x1p20;
     }
 
     /** A client asks for one user after another. */

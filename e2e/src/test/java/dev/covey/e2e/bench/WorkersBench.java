@@ -74,13 +74,13 @@ final class WorkersBench {
         TaskRunner.pause(Duration.ofSeconds(report.times(5, 30)));
         List<LabHost> workers = cluster.workers();
         List<LabHost> active = List.of(cluster.active());
-        HostUsage masterBefore = HostUsage.of(active);
+        HostLoad masterBefore = HostLoad.of(active);
         long began = System.nanoTime();
-        HostUsage before = HostUsage.of(workers);
+        HostLoad before = HostLoad.of(workers);
         TaskRunner.pause(Duration.ofSeconds(report.times(5, 30)));
         double seconds = secondsSince(began);
-        HostUsage after = HostUsage.of(workers);
-        HostUsage master = HostUsage.of(active);
+        HostLoad after = HostLoad.of(workers);
+        HostLoad master = HostLoad.of(active);
 
         double workerSeconds = seconds * workers.size();
         double load = 100 * (after.processorSeconds() - before.processorSeconds()) / workerSeconds;
@@ -88,7 +88,7 @@ final class WorkersBench {
         publish("worker/memory", after.residentBytes() / 0x1p20 / workers.size(), "MiB", BenchTarget.atMost(135));
         publish(
                 "worker/memory/xray",
-                HostUsage.of(workers, "xray").residentBytes() / 0x1p20 / workers.size(),
+                HostLoad.of(workers, "xray").residentBytes() / 0x1p20 / workers.size(),
                 "MiB",
                 null);
         double kilobytes = (after.networkBytes() - before.networkBytes()) / 1e3;

@@ -27,11 +27,18 @@ final class HostStateTest {
 
     /** The classes that name one of them without being a resource, with the reason. */
     private static final Map<String, String> ALLOWED = Map.of(
-            "SystemPackages", "only looks for the programs",
-            "WireGuardStatus", "only reads",
-            "PortForwardRules", "only reads; StaleForwards runs the commands that delete its rules",
-            "HostFirewall", "loads and deletes the table for local commands, while no agent may run",
-            "BridgeGateway", "pins a MAC address once; a change of it harms only for seconds");
+            "SystemPackages",
+            "only looks for the programs",
+            "WireGuardStatus",
+            "only reads",
+            "PortForwardRules",
+            "only reads; StaleForwards runs the commands that delete its rules",
+            "HostFirewall",
+            "loads and deletes the table for local commands, while no agent may run",
+            "WireGuardDriver",
+            "takes the bridge of a network down that has cut the worker off",
+            "BridgeGateway",
+            "pins a MAC address once; a change of it harms only for seconds");
 
     @Test
     void onlyResourcesChangeTheMachine() {

@@ -39,6 +39,7 @@ public record ChangeCluster(
         Optional<String> supportUrl,
         Optional<String> timeZone,
         Optional<List<String>> guestAllowedNetworks,
+        Optional<List<String>> operatorAddresses,
         Optional<Long> electionTimeoutMillis,
         Optional<Long> nodeTimeoutMillis,
         LabelPatch labels,
@@ -51,6 +52,7 @@ public record ChangeCluster(
             Map.entry("supportUrl", OwnClusterSpec::supportUrl),
             Map.entry("timeZone", OwnClusterSpec::zone),
             Map.entry("guestAllowedNetworks", OwnClusterSpec::guestAllowedNetworks),
+            Map.entry("operatorAddresses", OwnClusterSpec::operatorAddresses),
             Map.entry("electionTimeoutMillis", OwnClusterSpec::electionTimeoutMillis),
             Map.entry("nodeTimeoutMillis", OwnClusterSpec::nodeTimeoutMillis),
             Map.entry("subscriptionUrls", own -> own.exposureSettings().subscriptionUrls()),
@@ -84,6 +86,7 @@ public record ChangeCluster(
                                 supportUrl.orElse(own.supportUrl()),
                                 electionTimeoutMillis.or(own::electionTimeoutMillis),
                                 nodeTimeoutMillis.or(own::nodeTimeoutMillis))
+                        .withOperatorAddresses(operatorAddresses.or(own::operatorAddresses))
                         .withTimeZone(timeZone.or(own::timeZone))
                         .withFailover(failover.apply(own.failoverSettings()))
                         .withExposure(exposure.applyTo(own.exposureSettings(), context.resources()));

@@ -96,6 +96,7 @@ public final class ClusterEndpoints {
                 body.supportUrl(),
                 body.timeZone(),
                 body.guestAllowedNetworks(),
+                body.operatorAddresses(),
                 body.electionTimeoutMillis(),
                 body.nodeTimeoutMillis(),
                 new LabelPatch(body.labels()),
@@ -131,6 +132,8 @@ public final class ClusterEndpoints {
      * @param supportUrl Where users are sent for help; empty for none.
      * @param timeZone The time zone of users' dates and resets, such as Europe/Berlin.
      * @param guestAllowedNetworks Private address ranges (CIDR) that every instance can reach.
+     * @param operatorAddresses The ranges (CIDR) in which operators may choose floating addresses and ranges of
+     *     networks.
      * @param electionTimeoutMillis How long the active master may be silent before the others elect a new one: 500 to
      *     30000.
      * @param nodeTimeoutMillis How long a node may be silent before it is lost: 12000 to 300000. A slow node gets five
@@ -154,6 +157,7 @@ public final class ClusterEndpoints {
             Optional<String> supportUrl,
             Optional<String> timeZone,
             Optional<List<String>> guestAllowedNetworks,
+            Optional<List<String>> operatorAddresses,
             Optional<Long> electionTimeoutMillis,
             Optional<Long> nodeTimeoutMillis,
             Optional<Long> singletonLeaseMillis,

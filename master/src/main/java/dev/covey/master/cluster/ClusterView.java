@@ -41,6 +41,7 @@ import java.util.Optional;
  *
  * @param timeZone The time zone of users' dates and resets, such as Europe/Berlin.
  * @param guestAllowedNetworks Private address ranges (CIDR) that every instance can reach.
+ * @param operatorAddresses The ranges (CIDR) in which operators may choose floating addresses and ranges of networks.
  * @param electionTimeoutMillis How long the active master may be silent before the others elect a new one: 500 to
  *     30000.
  * @param nodeTimeoutMillis How long a node may be silent before it is lost: 12000 to 300000. A slow node gets five
@@ -64,6 +65,7 @@ public record ClusterView(
         String supportUrl,
         @OmittedIfEmpty Optional<String> timeZone,
         @OmittedIfEmpty Optional<List<String>> guestAllowedNetworks,
+        @OmittedIfEmpty Optional<List<String>> operatorAddresses,
         @OmittedIfEmpty Optional<Long> electionTimeoutMillis,
         @OmittedIfEmpty Optional<Long> nodeTimeoutMillis,
         @OmittedIfEmpty Optional<Long> singletonLeaseMillis,
@@ -138,6 +140,7 @@ public record ClusterView(
                 settings.supportUrl(),
                 Optional.of(settings.zone().getId()).filter(_ -> self),
                 Optional.of(settings.guestAllowedNetworks().orElse(List.of())).filter(_ -> self),
+                Optional.of(settings.operatorAddresses().orElse(List.of())).filter(_ -> self),
                 Optional.of(settings.electionTimeout().toMillis()).filter(_ -> self),
                 Optional.of(settings.nodeTimeout().toMillis()).filter(_ -> self),
                 Optional.of(settings.failoverSettings().singletonLeaseMillis()).filter(_ -> self),

@@ -167,6 +167,7 @@ public final class FleetEndpoints {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 new LabelPatch(body.labels()),
                 ExposureChange.NONE,
                 UnaryOperator.identity());

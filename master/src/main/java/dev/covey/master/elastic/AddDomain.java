@@ -20,6 +20,7 @@ import dev.covey.model.NoStatus;
 import dev.covey.model.PublishedPort;
 import dev.covey.model.Resource;
 import dev.covey.model.ResourceMeta;
+import dev.covey.model.SharedPorts;
 import dev.covey.model.SiteAddress;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
@@ -118,7 +119,7 @@ record AddDomain(
         FieldChecks.require(request.port().orElse(0) == 0, "port", "is only for an instance. A cluster has its own.");
         DomainSpec domain = secured(unsecured(owner.id(), "", 0), resources, now);
         new DomainRules(resources).check(address.toString(), domain, elastic.listener());
-        ListenerPortCheck.mustBeFree(resources, owner.id(), elastic, true);
+        new SiteRules(resources).check(owner.id(), elastic, true);
         return domain;
     }
 
@@ -131,7 +132,7 @@ record AddDomain(
         }
         DomainSpec domain = secured(unsecured("", owner.id(), port(owner)), resources, now);
         new DomainRules(resources).check(address.toString(), domain, InstanceSitePlanner.listener(domain));
-        ListenerPortCheck.mustBeFreeForInstance(resources, owner.id());
+        new SiteRules(resources).requireUnfiltered(owner.id(), SharedPorts.BOTH);
         return domain;
     }
 

@@ -1,8 +1,6 @@
 package dev.covey.master.elastic;
 
 import dev.covey.model.BalancerDrain;
-import dev.covey.model.InstanceSpec;
-import dev.covey.model.InstanceStatus;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.LoadBalancerSpec;
@@ -20,11 +18,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps a load balancer on each chosen worker, and drains it on the others. */
-record BalancerReplicas(
-        Resources resources,
-        List<Resource<InstanceSpec, InstanceStatus>> instances,
-        ReconcileContext situation,
-        TransactionBuilder builder) {
+record BalancerReplicas(Resources resources, ReconcileContext situation, TransactionBuilder builder) {
 
     /**
      * Creates, updates and deletes load balancers; returns whether any remain.
@@ -41,7 +35,7 @@ record BalancerReplicas(
         existing.forEach(b -> present.put(b.spec().node(), b));
         Set<String> withInbound = new SiteDirectory(resources).workersWithInbound();
         LoadBalancerSpec any = on.apply("any");
-        List<String> chosen = new LoadBalancerPlacer(resources, instances).chosen(any, existing);
+        List<String> chosen = new LoadBalancerPlacer(resources).chosen(any, existing);
         String predecessor = new FloatingAddresses(resources)
                 .predecessor(any.cluster(), any.listener().floatingAddress(), chosen);
         if (chosen.stream().anyMatch(node -> isStopped(present.get(node)))) {
@@ -51,6 +45,7 @@ record BalancerReplicas(
             LoadBalancerSpec wanted = besideInbound(on.apply(node), withInbound).withPredecessor(predecessor);
             Resource<LoadBalancerSpec, NoStatus> is = present.remove(node);
             if (is == null) {
+                builder.expectUnchanged(Key.statusPrefix(Kind.INSTANCE)); // no instance gets its ports meanwhile
                 builder.create(ResourceMeta.first(situation.id(seed + " on " + node), name, situation.time()), wanted);
             } else if (!is.spec().equals(wanted)) {
                 builder.update(is, wanted);

@@ -74,7 +74,7 @@ record BastionPlanner(
     private void create(Bastion bastion, ElasticSpec spec, TransactionBuilder builder) {
         String id = situation.id(cluster.id() + " bastion");
         LaunchSettings setting = spec.member().setting();
-        int port = bastion.port().orElseGet(() -> new NodePortAllocator(resources, all.instances()).next(id));
+        int port = bastion.port().orElseGet(() -> new NodePortAllocator(resources).next(id));
         InstanceSpec instance = new WorkerInstanceSpec(
                 bastion.image(),
                 spec.member().flavor(),

@@ -93,10 +93,9 @@ public record ChangeElasticCluster(
         }
         ElasticSpec spec = numbered.overridingRollout(
                 RolloutOverride.after(was, numbered, fields).filter(_ -> unfinished));
-        ListenerPortCheck.mustBeFree(
-                context.resources(), cluster, spec, ListenerPortCheck.isSecure(context.resources(), cluster));
+        new SiteRules(context.resources()).check(cluster, spec, false);
         new FloatingAddresses(context.resources())
-                .mustBeFree(cluster, spec.listener().floatingAddress());
+                .requireOwnRouterId(cluster, spec.listener().floatingAddress());
         ResourceMeta next = labels.of(old.meta().named(name.orElse(old.name())));
         boolean replaced = spec.rollout().mode() == ElasticSpec.Rollout.Mode.ROLLING
                 && (was.rollout().mode() == ElasticSpec.Rollout.Mode.LAZY

@@ -68,9 +68,9 @@ public record CreateElasticCluster(
                         context.resources(),
                         secrets.after(context.resources(), Optional.empty(), row, seals),
                         Optional.empty());
-        ListenerPortCheck.mustBeFree(context.resources(), cluster, spec, false);
+        new SiteRules(context.resources()).check(cluster, spec, false);
         new FloatingAddresses(context.resources())
-                .mustBeFree(cluster, spec.listener().floatingAddress());
+                .requireOwnRouterId(cluster, spec.listener().floatingAddress());
         TransactionBuilder builder =
                 rolloutOperation(operation, name, cluster, spec).plan(context).builder();
         builder.expectUnchanged(Key.specPrefix(Kind.CLUSTER))

@@ -5,6 +5,7 @@ import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.guests.groups.ElasticState;
 import dev.covey.master.guests.groups.ObservedBalancer;
 import dev.covey.master.guests.groups.ObservedStack;
+import dev.covey.master.platform.claims.HostUsage;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
 import dev.covey.model.InstanceSpec;
@@ -68,6 +69,7 @@ public final class ElasticController implements Controller {
                 Key.specPrefix(Kind.NODE),
                 Key.statusPrefix(Kind.NODE),
                 ObservedNode.PREFIX,
+                HostUsage.PREFIX,
                 ObservedBalancer.PREFIX,
                 ObservedStack.PREFIX);
     }

@@ -286,7 +286,7 @@ final class ElasticReconciler {
             return last;
         }
         String base = DisplayNames.prefix(cluster.name(), MAX_BASE);
-        NodePortAllocator ports = new NodePortAllocator(resources, all.instances());
+        NodePortAllocator ports = new NodePortAllocator(resources);
         Optional<IpAddressAllocator> addresses = addresses(wanted);
         int number = last;
         for (int made = 0; made < count; made++) {

@@ -5,7 +5,6 @@ import dev.covey.master.platform.command.CommandPreconditions;
 import dev.covey.model.BalancerDrain.Phase;
 import dev.covey.model.ClusterSpec;
 import dev.covey.model.ClusterStatus;
-import dev.covey.model.FieldChecks;
 import dev.covey.model.HostLiterals;
 import dev.covey.model.LoadBalancerSpec;
 import dev.covey.model.NoStatus;
@@ -62,25 +61,11 @@ public record FloatingAddresses(Resources resources) {
         return new FloatingAddressState(holders, failure.orElse(election));
     }
 
-    /** Refuses an address that a node has, or whose VRRP router id another floating address has. */
-    void mustBeFree(String cluster, String address) {
+    /** Refuses an address whose VRRP router id another floating address has. */
+    void requireOwnRouterId(String cluster, String address) {
         if (address.isEmpty()) {
             return;
         }
-        for (var node : resources.list(Type.NODE)) {
-            FieldChecks.require(
-                    !node.spec().hosts().contains(address),
-                    "floatingAddress",
-                    "cannot be the address of node '%s'.".formatted(node.name()));
-        }
-        FieldChecks.require(
-                resources
-                        .ownCluster()
-                        .flatMap(own -> own.spec().stableAddress().virtualIp())
-                        .filter(ip -> ip.address().equals(address))
-                        .isEmpty(),
-                "floatingAddress",
-                "cannot be the masters' virtual IP.");
         for (var other : resources.list(Type.CLUSTER)) {
             String taken = addressOf(other);
             boolean clashes = !taken.isEmpty() && !taken.equals(address) && routerId(taken) == routerId(address);

@@ -42,7 +42,7 @@ record InstanceSitePlanner(
         all.balancers().stream()
                 .filter(balancer -> !wanted.containsKey(balancer.spec().listener()))
                 .forEach(builder::delete);
-        wanted.forEach((listener, domains) -> new BalancerReplicas(resources, all.instances(), situation, builder)
+        wanted.forEach((listener, domains) -> new BalancerReplicas(resources, situation, builder)
                 .reconcile(
                         instance.id() + " " + listener.inside().orElseThrow() + " " + listener.protocol(),
                         instance.name(),

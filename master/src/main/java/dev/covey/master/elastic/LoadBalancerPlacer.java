@@ -1,27 +1,24 @@
 package dev.covey.master.elastic;
 
 import dev.covey.master.cluster.membership.ObservedNode;
-import dev.covey.model.InstanceSpec;
-import dev.covey.model.InstanceStatus;
+import dev.covey.master.platform.claims.ClaimRegistry;
 import dev.covey.model.LoadBalancerSpec;
 import dev.covey.model.NoStatus;
 import dev.covey.model.NodePurpose;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
-import dev.covey.model.PublishedPort;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Chooses the workers that run the load balancers of an elastic cluster or instance. */
 final class LoadBalancerPlacer {
@@ -30,11 +27,12 @@ final class LoadBalancerPlacer {
     private static final int HOW_MANY = 2;
 
     private final Resources resources;
-    private final List<Resource<InstanceSpec, InstanceStatus>> instances;
 
-    LoadBalancerPlacer(Resources resources, List<Resource<InstanceSpec, InstanceStatus>> instances) {
+    /** Read only if a worker without a load balancer is considered. */
+    private @Nullable ClaimRegistry claims;
+
+    LoadBalancerPlacer(Resources resources) {
         this.resources = resources;
-        this.instances = instances;
     }
 
     /**
@@ -54,8 +52,9 @@ final class LoadBalancerPlacer {
         (shared.isEmpty() ? present : shared)
                 .forEach(b ->
                         has.merge(b.spec().node(), b.meta().createdAt(), BinaryOperator.minBy(Instant::compareTo)));
-        Set<Integer> ports = new HashSet<>(wanted.ports());
-        shared.forEach(b -> ports.addAll(b.spec().ports()));
+        List<LoadBalancerSpec> together = Stream.concat(
+                        Stream.of(wanted), shared.stream().map(Resource::spec))
+                .toList();
         Set<String> withInbound = wanted.sharesPorts() ? sites.workersWithInbound() : Set.of();
         // Sites stay with the other sites, whichever cluster shares their address.
         Set<String> preferred =
@@ -66,7 +65,7 @@ final class LoadBalancerPlacer {
                         .thenComparing(n -> !preferred.contains(n.id()))
                         .thenComparing(n -> has.getOrDefault(n.id(), Instant.MAX))
                         .thenComparing(Resource::id))
-                .filter(node -> has.containsKey(node.id()) || (serves(node) && areFree(node, ports, wanted)))
+                .filter(node -> has.containsKey(node.id()) || (serves(node) && areFree(node, together)))
                 .map(Resource::id)
                 .limit(HOW_MANY)
                 .toList();
@@ -90,26 +89,14 @@ final class LoadBalancerPlacer {
                         .isPresent();
     }
 
-    private boolean areFree(Resource<NodeSpec, NodeStatus> node, Set<Integer> ports, LoadBalancerSpec wanted) {
-        Set<Integer> taken = new HashSet<>(node.spec().ports().own());
-        resources.list(Type.INBOUND).stream()
-                .map(Resource::spec)
-                .filter(i -> i.node().equals(node.id())
-                        && !(wanted.sharesPorts() && i.settings().ownSite()))
-                .forEach(i -> taken.add(i.port()));
-        resources.stream(Type.INBOUND)
-                .flatMap(i -> i.spec().hops().stream())
-                .filter(hop -> hop.node().equals(node.id()))
-                .forEach(hop -> taken.add(hop.port()));
-        resources.list(Type.LOAD_BALANCER).stream()
-                .map(Resource::spec)
-                .filter(b -> b.node().equals(node.id()) && !b.cluster().equals(wanted.cluster()))
-                .forEach(b -> taken.addAll(b.ports()));
-        instances.stream()
-                .filter(i -> i.status().filter(s -> s.node().equals(node.id())).isPresent())
-                .flatMap(i -> i.spec().ports().stream())
-                .map(PublishedPort::outside)
-                .forEach(taken::add);
-        return Collections.disjoint(taken, ports);
+    /** All sites stay together, so a worker for one of them needs the ports of all. */
+    private boolean areFree(Resource<NodeSpec, NodeStatus> node, List<LoadBalancerSpec> balancers) {
+        if (claims == null) {
+            claims = ClaimRegistry.of(resources);
+        }
+        return balancers.stream()
+                .flatMap(balancer -> balancer.claims(resources))
+                .map(claim -> claim.on(node.id()))
+                .allMatch(claims::isFree);
     }
 }

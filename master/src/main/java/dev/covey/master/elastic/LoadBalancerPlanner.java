@@ -45,7 +45,7 @@ record LoadBalancerPlanner(
         Function<String, LoadBalancerSpec> on =
                 node -> new LoadBalancerSpec(cluster.id(), node, spec, members(node, leaving, gone), served, account)
                         .withSite(site);
-        return new BalancerReplicas(resources, all.instances(), situation, builder)
+        return new BalancerReplicas(resources, situation, builder)
                 .reconcile(cluster.id(), cluster.name(), all.balancers(), on);
     }
 

@@ -1,13 +1,9 @@
 package dev.covey.master.elastic;
 
-import dev.covey.model.InstanceSpec;
-import dev.covey.model.InstanceStatus;
-import dev.covey.model.PublishedPort;
-import dev.covey.model.Resource;
-import dev.covey.model.Type;
+import dev.covey.master.platform.claims.ClaimRegistry;
+import dev.covey.model.ClaimedItem;
 import dev.covey.runtime.resource.Resources;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 
 /**
@@ -23,18 +19,12 @@ final class NodePortAllocator {
 
     private final Set<Integer> taken = new HashSet<>();
 
-    NodePortAllocator(Resources resources, List<Resource<InstanceSpec, InstanceStatus>> instances) {
-        instances.forEach(
-                i -> i.spec().ports().stream().map(PublishedPort::outside).forEach(taken::add));
-        resources
-                .list(Type.INBOUND)
-                .forEach(i -> taken.addAll(i.spec().portsByNode().values()));
-        resources.list(Type.LOAD_BALANCER).forEach(b -> taken.addAll(b.spec().ports()));
-        resources
-                .list(Type.CLUSTER)
-                .forEach(c ->
-                        c.spec().elastic().ifPresent(e -> e.listener().port().ifPresent(taken::add)));
-        resources.list(Type.NODE).forEach(n -> taken.addAll(n.spec().ports().own()));
+    NodePortAllocator(Resources resources) {
+        ClaimRegistry.of(resources).all().forEach(claim -> {
+            if (claim.item() instanceof ClaimedItem.Port port) {
+                taken.add(port.number());
+            }
+        });
     }
 
     /**

@@ -5,8 +5,6 @@ import dev.covey.master.platform.kinds.ResourceChange;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.InboundHop;
 import dev.covey.model.InboundSpec;
-import dev.covey.model.Key;
-import dev.covey.model.Kind;
 import dev.covey.model.NodePurpose;
 import dev.covey.model.NodeSpec;
 import dev.covey.model.NodeStatus;
@@ -37,13 +35,12 @@ record HopPlanner(StoreSealer seals) {
         FieldChecks.require(
                 node.spec().worker(), "hops", "must name workers, and '%s' is not one.".formatted(node.name()));
         NodePurpose.VPN.require("hops", node);
-        PortPlan ports = new PortPlan(change.resources(), node, change.key().id());
-        change.builder().expectUnchanged(Key.specPrefix(Kind.INBOUND));
+
         IdGenerator ids = change.context().ids();
         RealityKeys keys = RealityKeys.generate(ids::secret);
         return new InboundHop(
                 node.id(),
-                wanted == 0 ? ports.next() : ports.free(wanted),
+                wanted == 0 ? InboundPorts.next(change.resources(), node, false) : wanted,
                 seals.seal(change.key().specRow(), keys.privateKey()),
                 keys.publicKey(),
                 RealityKeys.shortId(ids::secret));

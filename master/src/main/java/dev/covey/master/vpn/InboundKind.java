@@ -13,10 +13,12 @@ import dev.covey.model.InboundHop;
 import dev.covey.model.InboundSettings;
 import dev.covey.model.InboundSpec;
 import dev.covey.model.InboundStatus;
-import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.KindDescription.Column;
 import dev.covey.model.NodePurpose;
+import dev.covey.model.NodeSpec;
+import dev.covey.model.NodeStatus;
+import dev.covey.model.Resource;
 import dev.covey.model.SealedSecret;
 import dev.covey.model.SharedPorts;
 import dev.covey.model.Type;
@@ -46,7 +48,7 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
             "Open the hops' ports on {hops} in the providers' firewalls; 'covey inbound show' lists them.";
 
     /** Parts of a request that are read before the rest. */
-    private record WorkerField(String node, Optional<Boolean> ownSite) {}
+    private record WorkerField(String node, Optional<Boolean> ownSite, Optional<WayIn.Protocol> protocol) {}
 
     private record SiteField(
             Optional<String> masquerade,
@@ -143,7 +145,10 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
         WorkerField given = RequestBinder.readPart(request, WorkerField.class);
         return given.ownSite().orElse(false)
                 ? SharedPorts.TLS
-                : new PortPlan(resources, resources.find(Type.NODE, given.node()), "").next();
+                : InboundPorts.next(
+                        resources,
+                        resources.find(Type.NODE, given.node()),
+                        given.protocol().equals(Optional.of(WayIn.Protocol.SHADOWSOCKS)));
     }
 
     private static void check(InboundSettings settings, ResourceChange change) {
@@ -160,29 +165,19 @@ public record InboundKind(StoreSealer seals, SiteProbe probe) {
         if (!settings.ownSite()) {
             old.ifPresent(inbound -> PortSharingCheck.mayLeave(inbound, resources));
         }
-        boolean shared = PortSharingCheck.check(settings, change);
-        if (sameSharing && before.orElseThrow().port() == settings.port()) {
-            return;
+        PortSharingCheck.check(settings, change);
+        if (old.isEmpty()) {
+            requireWorker(resources.require(Type.NODE, settings.node()));
         }
-        var node = resources.require(Type.NODE, settings.node());
-        if (old.isEmpty() && !node.spec().worker()) {
+    }
+
+    private static void requireWorker(Resource<NodeSpec, NodeStatus> node) {
+        if (!node.spec().worker()) {
             throw CommandPreconditions.conflict(
                     "not_a_worker",
                     "Node '%s' is not a worker, so it carries no traffic. Choose a worker.".formatted(node.name()));
         }
-        if (old.isEmpty()) {
-            NodePurpose.VPN.require("node", node);
-        }
-        PortPlan ports = new PortPlan(resources, node, change.key().id());
-        if (settings.ownSite()) {
-            if (!shared) {
-                ports.freeForOwnSite(settings.port());
-            }
-            ports.freeToShare(SharedPorts.HTTP);
-        } else if (!shared) {
-            ports.free(settings.port());
-        }
-        change.builder().expectUnchanged(Key.specPrefix(Kind.INBOUND));
+        NodePurpose.VPN.require("node", node);
     }
 
     private void checkSite(WriteRequest write) {

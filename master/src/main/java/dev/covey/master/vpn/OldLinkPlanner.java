@@ -1,6 +1,9 @@
 package dev.covey.master.vpn;
 
+import dev.covey.master.platform.claims.ClaimRegistry;
 import dev.covey.master.platform.command.SecretUnsealer;
+import dev.covey.model.Claim;
+import dev.covey.model.ClaimUse;
 import dev.covey.model.HostLiterals;
 import dev.covey.model.InboundListener;
 import dev.covey.model.InboundSettings;
@@ -36,6 +39,10 @@ public record OldLinkPlanner(Resources resources, Resource<NodeSpec, NodeStatus>
                     Kind.PANEL, Kind.CLUSTER, Kind.NODE, Kind.INBOUND, Kind.LOAD_BALANCER)
             .map(Key::specPrefix)
             .toList();
+
+    /** The kinds whose listeners can answer old links or pass them on. */
+    private static final List<Type<?, ?>> LISTENERS =
+            List.of(Type.NODE, Type.OWN_CLUSTER, Type.INBOUND, Type.LOAD_BALANCER);
 
     private static final Logger LOG = LoggerFactory.getLogger(OldLinkPlanner.class);
 
@@ -108,8 +115,12 @@ public record OldLinkPlanner(Resources resources, Resource<NodeSpec, NodeStatus>
     }
 
     private Listener listener(PanelUrl url) {
-        PortPlan ports = new PortPlan(resources, node, "");
-        if (!ports.isTaken(url.port()) || hasOnlyDisabledInbounds(url.port())) {
+        List<ClaimUse> uses = ClaimRegistry.ofKinds(resources, LISTENERS)
+                .onPort(node.id(), url.port())
+                .map(Claim::use)
+                .filter(use -> use != ClaimUse.MASQUERADE)
+                .toList();
+        if (uses.isEmpty() || hasOnlyDisabledInbounds(url.port())) {
             // The oldest panel decides whether a port speaks TLS.
             return urls().filter(other -> other.port() == url.port())
                                     .findFirst()
@@ -122,10 +133,10 @@ public record OldLinkPlanner(Resources resources, Resource<NodeSpec, NodeStatus>
         if (!url.tls()) {
             return Listener.NONE;
         }
-        if (url.port() == node.spec().ports().https()) {
+        if (uses.contains(ClaimUse.CONSOLE)) {
             return Listener.HTTPS;
         }
-        if (url.port() == ports.subscriptionPort().orElse(0)) {
+        if (uses.equals(List.of(ClaimUse.SUBSCRIPTIONS))) {
             return Listener.SUBSCRIPTIONS;
         }
         return canRelay(url) ? Listener.RELAYED : Listener.NONE;

@@ -37,8 +37,8 @@ final class PortSharingCheck {
                 .toList();
     }
 
-    /** Refuses settings that collide with another inbound, and returns whether there are others on the port. */
-    static boolean check(InboundSettings own, ResourceChange change) {
+    /** Refuses settings that collide with another inbound on their port. */
+    static void check(InboundSettings own, ResourceChange change) {
         var others = neighbors(own, change.key().id(), change.resources());
         FieldChecks.require(others.size() < MAX_INBOUNDS, "port", "already has " + MAX_INBOUNDS + " inbounds.");
         for (var other : others) {
@@ -53,7 +53,6 @@ final class PortSharingCheck {
         if (!others.isEmpty()) {
             change.builder().expectUnchanged(Key.specPrefix(Kind.INBOUND));
         }
-        return !others.isEmpty();
     }
 
     /** Refuses to take away the last inbound that passes visitors on to sites while others keep their port. */

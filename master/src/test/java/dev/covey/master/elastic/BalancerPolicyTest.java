@@ -44,12 +44,12 @@ final class BalancerPolicyTest {
     @Test
     void checksSendTheOldestDomain() {
         change(listener -> listener.put("healthPath", "/health"));
-        for (String name : List.of("shop", "blog")) {
+        for (String name : List.of("shop.example.org", "blog.example.org")) {
             create(name, new DomainSpec(ElasticFixture.WEB, "", 0, false, false, Optional.empty(), Optional.empty()));
             web.pass(2);
         }
         assertThat(BackendItems.of(on(ElasticFixture.WEB, "w1")).getHealthHost())
-                .isEqualTo("shop");
+                .isEqualTo("shop.example.org");
     }
 
     @Test
@@ -121,9 +121,11 @@ final class BalancerPolicyTest {
     }
 
     /** Creates a resource that is younger than all before it. */
-    private void create(String id, ResourceSpec spec) {
-        ResourceMeta meta =
-                ResourceMeta.first(id, id, Instant.parse("2031-01-01T00:00:00Z").plusSeconds(created++));
+    private void create(String name, ResourceSpec spec) {
+        ResourceMeta meta = ResourceMeta.first(
+                name.replace('.', '-'),
+                name,
+                Instant.parse("2031-01-01T00:00:00Z").plusSeconds(created++));
         web.bench.seed.commit(new TransactionBuilder(web.bench.store.view()).create(meta, spec));
     }
 

@@ -6,8 +6,10 @@ import dev.covey.agent.elastic.balancer.floating.FloatingAddressDriver;
 import dev.covey.agent.elastic.balancer.haproxy.HaproxyDriver;
 import dev.covey.agent.guests.instances.NodeRequestHandler;
 import dev.covey.agent.guests.instances.NodeTask;
+import dev.covey.agent.guests.network.BridgeNames;
 import dev.covey.agent.guests.network.HostsFiles;
 import dev.covey.agent.guests.network.MemberPortGuard;
+import dev.covey.agent.guests.network.NetworkGuard;
 import dev.covey.agent.guests.network.NetworkReconciler;
 import dev.covey.agent.guests.network.ServiceReconciler;
 import dev.covey.agent.guests.network.wireguard.WireGuardDriver;
@@ -19,6 +21,7 @@ import dev.covey.agent.platform.health.HostMonitor;
 import dev.covey.agent.platform.host.BootClock;
 import dev.covey.agent.platform.host.HostMetrics;
 import dev.covey.agent.platform.host.HostMetricsReader;
+import dev.covey.agent.platform.host.HostNetworks;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.host.LocalAddresses;
 import dev.covey.agent.platform.hoststate.HostState;
@@ -30,6 +33,7 @@ import dev.covey.agent.platform.session.NodeRequestListener;
 import dev.covey.agent.platform.session.PlannedDeparture;
 import dev.covey.agent.platform.session.SessionStorage;
 import dev.covey.agent.platform.time.ClusterTimeEstimate;
+import dev.covey.agent.platform.usage.HostUsageMonitor;
 import dev.covey.agent.vpn.VpnReconciler;
 import dev.covey.agent.vpn.driver.AddressLimiter;
 import dev.covey.agent.vpn.driver.VpnDriver;
@@ -61,7 +65,9 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -149,9 +155,19 @@ final class AgentComponent implements AutoCloseable {
 
         working.start();
         loop("meter", meter).start();
-        guests.start(capacity(), leases, () -> connector.status().live());
-        others(desired, guests.names(), report).forEach(StepLoop::start);
+        startGuestsAndNetworks(book);
         talking.start();
+    }
+
+    private void startGuestsAndNetworks(MasterAddressBook book) throws IOException {
+        Predicate<String> ownDevices = BridgeNames.ofNetworks(context.node().nodeId());
+        BooleanSupplier inTouch = () -> connector.status().live();
+        var networks = new NetworkGuard(() -> HostNetworks.read(ownDevices), book::list, inTouch, context.clock());
+        var usage = new HostUsageMonitor(desired, report, ownDevices);
+        desired.onChange(usage::noteAssigned);
+        guests.start(capacity(), leases, inTouch, networks);
+        others(guests.names(), networks).forEach(StepLoop::start);
+        loop("host-usage", usage).start();
     }
 
     /** Starts the session's storage, and returns the session's loop, which is not started yet. */
@@ -203,7 +219,7 @@ final class AgentComponent implements AutoCloseable {
     }
 
     /** Creates the loops that depend only on the desired state. */
-    private List<StepLoop> others(DesiredState desired, HostsFiles files, StatusReporter report) {
+    private List<StepLoop> others(HostsFiles files, NetworkGuard networks) {
         String node = context.node().nodeId();
 
         FloatingAddressDriver floating =
@@ -217,8 +233,8 @@ final class AgentComponent implements AutoCloseable {
                 loop("balancers", new LoadBalancerReconciler(desired, proxy, Optional.of(floating), report)),
                 loop("firewall", firewall),
                 loop("member-ports", new MemberPortGuard(node, desired, machine, report)),
-                loop("services", new ServiceReconciler(node, desired, machine, report)),
-                loop("networks", new NetworkReconciler(desired, tunnels, files, report)));
+                loop("services", new ServiceReconciler(node, desired, machine, networks, report)),
+                loop("networks", new NetworkReconciler(desired, tunnels, files, networks, report)));
         others.forEach(each -> desired.onChange(each::wake));
         return others;
     }

@@ -9,6 +9,7 @@ import dev.covey.agent.guests.instances.DiskQuotaEnforcer;
 import dev.covey.agent.guests.instances.ExitInspector;
 import dev.covey.agent.guests.instances.HostShutdown;
 import dev.covey.agent.guests.instances.InstanceEngine;
+import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.guests.instances.InstanceLoadSampler;
 import dev.covey.agent.guests.instances.InstanceMarks;
 import dev.covey.agent.guests.instances.InstanceOperations;
@@ -16,6 +17,7 @@ import dev.covey.agent.guests.instances.InstanceReconciler;
 import dev.covey.agent.guests.instances.InstanceTasks;
 import dev.covey.agent.guests.instances.MachineConsoles;
 import dev.covey.agent.guests.instances.NodeTask;
+import dev.covey.agent.guests.instances.RangeCheck;
 import dev.covey.agent.guests.instances.RestartRequests;
 import dev.covey.agent.guests.instances.RunRecords;
 import dev.covey.agent.guests.instances.UnassignedGrace;
@@ -23,6 +25,7 @@ import dev.covey.agent.guests.migration.MigrationEngine;
 import dev.covey.agent.guests.migration.MigrationReceiver;
 import dev.covey.agent.guests.migration.MigrationSender;
 import dev.covey.agent.guests.network.HostsFiles;
+import dev.covey.agent.guests.network.NetworkGuard;
 import dev.covey.agent.guests.qemu.MachineMigration;
 import dev.covey.agent.guests.qemu.MachineOperations;
 import dev.covey.agent.guests.transfer.TransferClient;
@@ -54,6 +57,7 @@ import dev.covey.wire.v1.Capacity;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.InstanceLoad;
 import dev.covey.wire.v1.ItemStatus;
+import dev.covey.wire.v1.NetworkAttachmentItem;
 import dev.covey.wire.v1.NodeRequest;
 import dev.covey.wire.v1.TransferRequest;
 import java.net.InetSocketAddress;
@@ -62,6 +66,7 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -165,7 +170,8 @@ final class GuestComponent implements AutoCloseable {
      * @param machine what the machine offers apart from its engines
      * @param connected whether a master acknowledges this node's heartbeats
      */
-    void start(Supplier<Capacity> machine, SingletonLeases leases, BooleanSupplier connected) {
+    void start(Supplier<Capacity> machine, SingletonLeases leases, BooleanSupplier connected, NetworkGuard networks) {
+        RangeCheck ranges = rangeCheck(networks);
         context.tasks().executeHeavy(exits.oomKills()::follow);
         engines.storage().mounts().recover();
         DiskQuotaEnforcer disks = new DiskQuotaEnforcer(desired, engines.docker());
@@ -189,6 +195,7 @@ final class GuestComponent implements AutoCloseable {
                     marks,
                     boot,
                     egress::beforeStart,
+                    ranges,
                     context.tasks()::executeHeavy);
             String name = containers ? "instances" : "machines";
             reconcilers.add(loop(name, new InstanceReconciler(desired, dependencies, report, memory(name))));
@@ -204,7 +211,7 @@ final class GuestComponent implements AutoCloseable {
                 context.tasks()::executeHeavy);
         volumes.onChange(this::wake);
         reconcilers.add(loop("volumes", volumes));
-        reconcilers.add(loop("transfers", stack.add(transferServer())));
+        reconcilers.add(loop("transfers", stack.add(transferServer(ranges))));
         desired.onChange(this::wake);
         restarts.onRequested(this::wake);
         context.images().onSettled(this::wake);
@@ -263,9 +270,26 @@ final class GuestComponent implements AutoCloseable {
                 : new ContainerMigration(engines.docker(), engines.volumes(), context.clock());
     }
 
-    private TransferServer transferServer() {
+    private static RangeCheck rangeCheck(NetworkGuard guard) {
+        return new RangeCheck() {
+            @Override
+            public void admit(NetworkAttachmentItem network) throws InstanceException {
+                Optional<String> objection = guard.objection(network.getRange());
+                if (objection.isPresent()) {
+                    throw new InstanceException(objection.get());
+                }
+            }
+
+            @Override
+            public boolean isUndone(String range) {
+                return guard.isUndone(range);
+            }
+        };
+    }
+
+    private TransferServer transferServer(RangeCheck ranges) {
         MigrationReceiver migrations = new MigrationReceiver(
-                desired, this::migrationEngine, marks, engines.volumes(), context.clock(), this::wake);
+                desired, this::migrationEngine, marks, engines.volumes(), ranges, context.clock(), this::wake);
         return new TransferServer(
                 new InetSocketAddress(
                         context.node().listen(),

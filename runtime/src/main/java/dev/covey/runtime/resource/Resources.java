@@ -10,6 +10,7 @@ import dev.covey.model.OwnClusterSpec;
 import dev.covey.model.Problem;
 import dev.covey.model.ProblemException;
 import dev.covey.model.Resource;
+import dev.covey.model.ResourceLookup;
 import dev.covey.model.ResourceSpec;
 import dev.covey.model.ResourceStatus;
 import dev.covey.model.Type;
@@ -26,7 +27,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Reads typed resources from a snapshot of the store. Immutable and thread-safe. */
-public final class Resources {
+public final class Resources implements ResourceLookup {
 
     private final StoreView view;
     private final ResourceCache cache;
@@ -52,7 +53,7 @@ public final class Resources {
         return view;
     }
 
-    /** The resource with this id, if there is one. */
+    @Override
     public <S extends ResourceSpec, T extends ResourceStatus> Optional<Resource<S, T>> get(Type<S, T> type, String id) {
         Key key = new Key(type.kind(), id);
         return view.get(key.specRow())
@@ -93,7 +94,7 @@ public final class Resources {
         return ownCluster().map(cluster -> cluster.spec().zone()).orElse(ZoneOffset.UTC);
     }
 
-    /** All resources of a kind, ordered by id. */
+    @Override
     public <S extends ResourceSpec, T extends ResourceStatus> List<Resource<S, T>> list(Type<S, T> type) {
         List<Resource<ResourceSpec, ResourceStatus>> all = cache.list(type.kind(), view);
         if (type.spec() == type.kind().specType()) {

@@ -224,6 +224,7 @@ public final class ScriptCommandParser {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 LabelPatch.UNCHANGED,
                 ExposureChange.NONE,
                 failover);

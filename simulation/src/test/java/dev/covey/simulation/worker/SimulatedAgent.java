@@ -7,6 +7,7 @@ import dev.covey.agent.guests.instances.ExitInspector;
 import dev.covey.agent.guests.instances.InstanceLoadSampler;
 import dev.covey.agent.guests.instances.InstanceMarks;
 import dev.covey.agent.guests.instances.InstanceReconciler;
+import dev.covey.agent.guests.instances.RangeCheck;
 import dev.covey.agent.guests.instances.RestartRequests;
 import dev.covey.agent.guests.instances.RunRecords;
 import dev.covey.agent.guests.instances.UnassignedGrace;
@@ -199,6 +200,7 @@ public final class SimulatedAgent {
                         marks,
                         new BootSequence(),
                         () -> {},
+                        RangeCheck.NONE,
                         Runnable::run),
                 report,
                 body.disk().shelf("instances"));

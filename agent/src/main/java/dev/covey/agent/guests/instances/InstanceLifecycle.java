@@ -249,6 +249,11 @@ final class InstanceLifecycle {
         if (fenced) {
             return waitingForLease(one);
         }
+        if (dependencies.ranges().isUndone(one.getNetwork().getRange())) {
+            engine.stop(one.getId(), one.getShutdownSeconds());
+            noteStop(ExitReason.NETWORK_UNDONE, "Its worker stopped it, because its network had cut the worker off");
+            throw new InstanceException(lastExit.orElseThrow().message());
+        }
         Optional<String> overQuota = dependencies.disks().enforce(one);
         if (overQuota.isPresent()) {
             int code = current(one).map(InstanceEngine.Container::exitCode).orElse(-1);
@@ -298,6 +303,7 @@ final class InstanceLifecycle {
             return report(one, ItemStatus.State.PREPARING, "The cluster was restored, and its disk is not here.");
         }
         neverStarted |= hasNoDisk;
+        dependencies.ranges().admit(one.getNetwork());
         awaitsImage = !loadImage(one);
         Optional<String> unready = awaitsImage ? Optional.of("Downloading the image.") : engine.whyNotReady(one);
         if (unready.isPresent()) {

@@ -76,6 +76,7 @@ public final class InstanceReconciler implements StepLoop.Step {
      * @param sampler samples the instances' load
      * @param disks enforces disk limits
      * @param beforeStart closes the network before an instance runs
+     * @param ranges keeps an instance's network from cutting the worker off
      * @param background runs shutdowns and rebuilds, which must not hold up other instances
      */
     public record Dependencies(
@@ -91,6 +92,7 @@ public final class InstanceReconciler implements StepLoop.Step {
             InstanceMarks marks,
             BootSequence boot,
             StartCheck beforeStart,
+            RangeCheck ranges,
             Executor background) {}
 
     /**

@@ -3,6 +3,7 @@ package dev.covey.agent.guests.migration;
 import dev.covey.agent.guests.instances.InstanceException;
 import dev.covey.agent.guests.instances.InstanceMarks;
 import dev.covey.agent.guests.instances.InstanceReconciler;
+import dev.covey.agent.guests.instances.RangeCheck;
 import dev.covey.agent.guests.transfer.TransferChannel;
 import dev.covey.agent.guests.transfer.TransferServer;
 import dev.covey.agent.guests.volumes.BlockSync;
@@ -41,6 +42,7 @@ public final class MigrationReceiver implements TransferServer.Handler {
     private final InstanceMarks marks;
     private final VolumeStore volumes;
     private final Clock clock;
+    private final RangeCheck ranges;
     private final Runnable wake;
     private final Map<String, Session> sessions = new ConcurrentHashMap<>();
 
@@ -52,6 +54,7 @@ public final class MigrationReceiver implements TransferServer.Handler {
             Function<InstanceItem, MigrationEngine> engines,
             InstanceMarks marks,
             VolumeStore volumes,
+            RangeCheck ranges,
             Clock clock,
             Runnable wake) {
         this.desired = desired;
@@ -59,6 +62,7 @@ public final class MigrationReceiver implements TransferServer.Handler {
         this.marks = marks;
         this.volumes = volumes;
         this.clock = clock;
+        this.ranges = ranges;
         this.wake = wake;
     }
 
@@ -103,6 +107,7 @@ public final class MigrationReceiver implements TransferServer.Handler {
             channel.readTimeout(SILENCE_TIMEOUT);
             channel.reply("");
             MigrationOffer offer = awaitCommand(channel).getPrepare();
+            ranges.admit(instance.getNetwork());
             awaitVolumes(instance);
             Session session = new Session(
                     instance, engines.apply(instance).receive(instance, offer), ConcurrentHashMap.newKeySet());

@@ -4,6 +4,8 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /** Derives the name of a network's bridge on a node, as the kernel and the container engine use it. */
 public final class BridgeNames {
@@ -44,6 +46,12 @@ public final class BridgeNames {
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every Java platform has SHA-256", e);
         }
+    }
+
+    /** Returns whether an interface belongs to a private network or a guest, and not to the engine's own ranges. */
+    public static Predicate<String> ofNetworks(String node) {
+        Set<String> ofEngine = Set.of(shared(node), forNodes(node));
+        return name -> name.startsWith(PREFIX) && !ofEngine.contains(name);
     }
 
     /** Returns the bridge of a node's containers that are in no network. */

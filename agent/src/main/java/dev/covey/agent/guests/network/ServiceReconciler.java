@@ -30,12 +30,15 @@ public final class ServiceReconciler implements StepLoop.Step {
 
     private final String node;
     private final DesiredState desired;
+    private final NetworkGuard guard;
     private final NftablesTable table;
     private final ResourceKeeper hairpins;
     private final StatusReporter report;
 
     /** Creates a reconciler for the node with this id. */
-    public ServiceReconciler(String node, DesiredState desired, HostState host, StatusReporter report) {
+    public ServiceReconciler(
+            String node, DesiredState desired, HostState host, NetworkGuard guard, StatusReporter report) {
+        this.guard = guard;
         this.node = node;
         this.desired = desired;
         this.table = table(node, host);
@@ -50,7 +53,7 @@ public final class ServiceReconciler implements StepLoop.Step {
 
     @Override
     public Duration step(long now) {
-        List<SegmentItem> segments = NetworkReconciler.segments(desired).stream()
+        List<SegmentItem> segments = guard.segments(desired).stream()
                 .filter(segment -> segment.getServicesCount() > 0)
                 .toList();
         List<String> warnings = new ArrayList<>();

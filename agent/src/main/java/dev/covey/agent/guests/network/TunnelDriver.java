@@ -19,4 +19,7 @@ public interface TunnelDriver {
      * @return false if it must be called again shortly to finish
      */
     boolean reconcile(List<SegmentItem> segments, long now) throws IOException;
+
+    /** Takes a network's bridge down with its routes. Docker keeps a bridge after its containers have stopped. */
+    void disconnect(SegmentItem segment) throws IOException;
 }

@@ -12,6 +12,7 @@ import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.process.DetachedCommand;
 import dev.covey.wire.v1.PortItem;
 import java.io.IOException;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -20,6 +21,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -44,6 +46,9 @@ final class GuestNetwork {
     private final Map<String, ResourceKeeper> cards = new HashMap<>();
 
     private String appliedNames = "";
+
+    /** The ports that this agent has found free and has published. */
+    private Set<Integer> published = Set.of();
 
     GuestNetwork(QemuHost host, String instance) {
         this.host = host;
@@ -109,7 +114,10 @@ final class GuestNetwork {
         return TapDevice.Routed.serverAddress(firstDevice());
     }
 
-    /** Applies the published ports and the names of the network, and keeps dnsmasq running. */
+    /**
+     * Applies the published ports and the names of the network, and keeps dnsmasq running. A new port that another
+     * program has is left out, and makes it throw at the end.
+     */
     synchronized void update(VirtualHardware hardware, List<PortItem> ports) throws IOException {
         GuestAddress address = hardware.boot().address();
         for (VirtualHardware.NetworkCard card : hardware.cards()) {
@@ -119,7 +127,13 @@ final class GuestNetwork {
                     .ifPresent(device -> keeperOf(device.name()).watch(describe(card, device, address)));
         }
         proxyArp.apply(new KernelSettings(KernelSettings.Setting.proxyArp(firstDevice())));
-        table.apply(rules(address, ports));
+        List<PortItem> taken = ports.stream()
+                .filter(port -> !published.contains(port.getOutside()) && !isFree(port))
+                .toList();
+        List<PortItem> usable =
+                ports.stream().filter(port -> !taken.contains(port)).toList();
+        table.apply(rules(address, usable));
+        published = usable.stream().map(PortItem::getOutside).collect(Collectors.toSet());
         String names = host.names().entries(address.network());
         Optional<ProcessHandle> server = dnsmasq();
         if (server.isEmpty() || !names.equals(appliedNames)) {
@@ -135,10 +149,28 @@ final class GuestNetwork {
                 startDnsmasq(address);
             }
         }
+        requireFree(taken);
+    }
+
+    /** Address translation would silently take a port away from the program that listens on it. */
+    static void requireFree(List<PortItem> ports) throws IOException {
+        for (PortItem port : ports) {
+            if (!isFree(port)) {
+                throw new IOException("Another program on this worker uses port %d.".formatted(port.getOutside()));
+            }
+        }
+    }
+
+    private static boolean isFree(PortItem port) {
+        try (ServerSocket _ = new ServerSocket(port.getOutside())) {
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     private String rules(GuestAddress address, List<PortItem> ports) throws IOException {
-        String published = ports.stream()
+        String forwards = ports.stream()
                 .map(port -> "ip daddr != 127.0.0.0/8 fib daddr type local tcp dport %d dnat ip to %s:%d\n"
                         .formatted(port.getOutside(), address.address(), port.getInside()))
                 .collect(Collectors.joining());
@@ -176,7 +208,7 @@ final class GuestNetwork {
                         neighbours,
                         address.gateway(),
                         serverAddress(),
-                        published,
+                        forwards,
                         BridgeNames.tunnel(host.node()));
     }
 
@@ -219,6 +251,7 @@ final class GuestNetwork {
     /** Removes everything that this class has set up, also for an earlier agent. */
     synchronized void disconnect() throws IOException {
         dnsmasq().ifPresent(ProcessHandle::destroyForcibly);
+        published = Set.of();
         proxyArp.release();
         if (!cards.isEmpty() || NetworkDevice.find(tap).isPresent()) {
             table.delete();

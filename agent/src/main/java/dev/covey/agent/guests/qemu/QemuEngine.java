@@ -15,12 +15,9 @@ import dev.covey.model.disk.DurableFiles;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.wire.v1.InstanceItem;
 import dev.covey.wire.v1.MachineCapacity;
-import dev.covey.wire.v1.PortItem;
 import dev.covey.wire.v1.VolumeItem;
 import java.io.File;
 import java.io.IOException;
-import java.net.BindException;
-import java.net.ServerSocket;
 import java.nio.channels.SocketChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -283,7 +280,7 @@ public final class QemuEngine implements InstanceEngine {
         machine.kill();
         machine.needsRecovery(true);
         try {
-            requireFreePorts(instance);
+            GuestNetwork.requireFree(instance.getPortsList());
             machine.launch(requireInstallation(), hardware, incoming, instance.getSingleton());
             try (QmpSession monitor = machine.monitor()) {
                 new MachineDevices(machine, monitor).plug(hardware, instance);
@@ -292,17 +289,6 @@ public final class QemuEngine implements InstanceEngine {
         } catch (IOException e) {
             machine.kill();
             throw e;
-        }
-    }
-
-    /** Address translation would silently take a port away from the program that listens on it. */
-    private static void requireFreePorts(InstanceItem instance) throws IOException {
-        for (PortItem port : instance.getPortsList()) {
-            try {
-                new ServerSocket(port.getOutside()).close();
-            } catch (BindException e) {
-                throw new IOException("Another program on this worker uses port %d.".formatted(port.getOutside()), e);
-            }
         }
     }
 

@@ -9,7 +9,9 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -43,11 +45,14 @@ public final class SocketDiag {
     private static final byte TCP = 6;
     private static final int ALL_STATES = -1;
     private static final int LIVE_STATES = (1 << 1) | (1 << 4) | (1 << 5) | (1 << 8);
+    private static final int LISTENING = 1 << 10;
+
     private static final int HEAD = 16;
     private static final int REQUEST = HEAD + 56;
     private static final int SOCKET_ID = HEAD + 4;
     private static final int COOKIE = SOCKET_ID + 40;
     private static final int EXTENSIONS = HEAD + 2;
+    private static final int INODE = HEAD + 68;
     private static final int ATTRIBUTES = HEAD + 72;
     private static final int ATTRIBUTE_HEAD = 4;
     private static final short INET_DIAG_INFO = 2;
@@ -94,6 +99,19 @@ public final class SocketDiag {
         return netlink.receive();
     }
 
+    /** Returns the address of each listening TCP socket, by its inode. The kernel visits no connection for this. */
+    public Map<Long, InetSocketAddress> listeners() throws IOException {
+        Map<Long, InetSocketAddress> found = new HashMap<>();
+        for (byte family : new byte[] {AF_INET, AF_INET6}) {
+            dump(
+                    request(SOCK_DIAG_BY_FAMILY, REQUEST_AND_DUMP, family, LISTENING),
+                    (datagram, at) -> found.put(
+                            Integer.toUnsignedLong(datagram.getInt(at + INODE)),
+                            flow(datagram, at).local()));
+        }
+        return found;
+    }
+
     /** Returns the established and half-closed connections on a local port. */
     public List<TcpFlow> listOnPort(int localPort) throws IOException {
         return list(localPort, Optional.empty());
@@ -118,17 +136,32 @@ public final class SocketDiag {
         if (maxIdle.isPresent()) {
             request.put(EXTENSIONS, (byte) (1 << (INET_DIAG_INFO - 1)));
         }
+        dump(request, (datagram, at) -> {
+            TcpFlow flow = flow(datagram, at);
+            if (flow.local().getPort() == localPort
+                    && (maxIdle.isEmpty()
+                            || idleMillis(datagram, at) <= maxIdle.get().toMillis())) {
+                found.add(flow);
+            }
+        });
+    }
+
+    /** Takes the message about one socket, which starts at an offset of a datagram. */
+    private interface SocketVisitor {
+        void visit(ByteBuffer datagram, int at) throws IOException;
+    }
+
+    private static void dump(ByteBuffer request, SocketVisitor visitor) throws IOException {
         try (NetlinkSocket netlink = new NetlinkSocket(NETLINK_SOCK_DIAG)) {
             netlink.send(request.rewind());
             boolean more = true;
             while (more) {
-                more = read(netlink.receive(), localPort, maxIdle, found);
+                more = read(netlink.receive(), visitor);
             }
         }
     }
 
-    private static boolean read(ByteBuffer datagram, int localPort, Optional<Duration> maxIdle, List<TcpFlow> found)
-            throws IOException {
+    private static boolean read(ByteBuffer datagram, SocketVisitor visitor) throws IOException {
         for (int at = 0; at + HEAD <= datagram.limit(); ) {
             int length = datagram.getInt(at);
             short type = datagram.getShort(at + 4);
@@ -138,12 +171,7 @@ public final class SocketDiag {
             if (isError(datagram)) {
                 throw new IOException("sock_diag: error " + error(datagram));
             }
-            TcpFlow flow = flow(datagram, at);
-            if (flow.local().getPort() == localPort
-                    && (maxIdle.isEmpty()
-                            || idleMillis(datagram, at) <= maxIdle.get().toMillis())) {
-                found.add(flow);
-            }
+            visitor.visit(datagram, at);
             at += (Math.max(length, HEAD) + 3) & ~3;
         }
         return true;

@@ -4,6 +4,7 @@ import dev.covey.model.HostAlert;
 import dev.covey.wire.v1.AbsenceKind;
 import dev.covey.wire.v1.Alert;
 import dev.covey.wire.v1.Capacity;
+import dev.covey.wire.v1.HostUsageReport;
 import dev.covey.wire.v1.ItemStatus;
 import dev.covey.wire.v1.StatusReport;
 import dev.covey.wire.v1.VolumeCopies;
@@ -24,6 +25,7 @@ public final class StatusReporter {
     private final Map<String, List<HostAlert>> alerts = new TreeMap<>();
     private final Map<String, Map<String, Boolean>> disks = new TreeMap<>();
     private @Nullable Capacity capacity;
+    private @Nullable HostUsageReport usage;
     private @Nullable List<VolumeCopy> copies;
     private AbsenceKind absence = AbsenceKind.NO_ABSENCE;
     private Optional<String> whyNotLeave = Optional.empty();
@@ -55,6 +57,18 @@ public final class StatusReporter {
                 return;
             }
             capacity = now;
+            seq++;
+        }
+        listener.run();
+    }
+
+    /** Sets what others use on the machine. */
+    public void usage(HostUsageReport now) {
+        synchronized (this) {
+            if (now.equals(usage)) {
+                return;
+            }
+            usage = now;
             seq++;
         }
         listener.run();
@@ -163,6 +177,9 @@ public final class StatusReporter {
                 }));
         if (capacity != null) {
             report.setCapacity(capacity);
+        }
+        if (usage != null) {
+            report.setUsage(usage);
         }
         if (copies != null) {
             report.setCopies(VolumeCopies.newBuilder().addAllCopies(copies));

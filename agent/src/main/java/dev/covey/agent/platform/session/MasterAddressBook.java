@@ -31,7 +31,7 @@ public final class MasterAddressBook {
     private final TextStorage storage;
     private final AgentCertificates certificates;
     private final Optional<DialTarget> own;
-    private Masters list = Masters.getDefaultInstance();
+    private volatile Masters list = Masters.getDefaultInstance();
 
     /** Persists a text across restarts of the agent. */
     public interface TextStorage {
@@ -78,7 +78,7 @@ public final class MasterAddressBook {
     /** The master that runs on this node. */
     public record LocalMaster(String node, HostPort address) {}
 
-    /** Returns the current list. */
+    /** Returns the current list. Thread-safe. */
     public Masters list() {
         return list;
     }

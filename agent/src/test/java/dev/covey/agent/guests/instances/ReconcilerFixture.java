@@ -74,6 +74,7 @@ abstract class ReconcilerFixture {
                         marks,
                         new BootSequence(),
                         () -> {},
+                        RangeCheck.NONE,
                         Runnable::run),
                 report,
                 MasterAddressBook.TextStorage.file(directory.resolve("instances")));

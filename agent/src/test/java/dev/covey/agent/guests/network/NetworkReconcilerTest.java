@@ -3,10 +3,13 @@ package dev.covey.agent.guests.network;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.agent.platform.desired.DesiredState;
+import dev.covey.agent.platform.host.HostNetworks;
 import dev.covey.agent.platform.report.StatusReporter;
 import dev.covey.model.Epoch;
+import dev.covey.runtime.time.Clock;
 import dev.covey.wire.SetHash;
 import dev.covey.wire.v1.Item;
+import dev.covey.wire.v1.Masters;
 import dev.covey.wire.v1.NeighbourItem;
 import dev.covey.wire.v1.SegmentItem;
 import java.io.IOException;
@@ -20,6 +23,9 @@ final class NetworkReconcilerTest {
 
     /** Of a machine that lacks a program. */
     private static final class NoTunnels implements TunnelDriver {
+        @Override
+        public void disconnect(SegmentItem segment) {}
+
         @Override
         public String key() {
             return "";
@@ -44,7 +50,17 @@ final class NetworkReconcilerTest {
         HostsFiles files = new HostsFiles("node", directory);
         StatusReporter report = new StatusReporter();
 
-        var _ = new NetworkReconciler(desired, new NoTunnels(), files, report).step(0);
+        var _ = new NetworkReconciler(
+                        desired,
+                        new NoTunnels(),
+                        files,
+                        new NetworkGuard(
+                                () -> new HostNetworks(List.of(), List.of(), List.of()),
+                                Masters::getDefaultInstance,
+                                () -> true,
+                                Clock.system()),
+                        report)
+                .step(0);
 
         assertThat(files.file(BridgeNames.name("node", "back"))).content().contains("10.200.0.2 db");
         assertThat(report.current().getWarningsList()).containsExactly("There is no wg.");

@@ -4,12 +4,10 @@ import dev.covey.master.cluster.firewall.rules.FirewallInventory;
 import dev.covey.master.platform.api.ApiCall;
 import dev.covey.master.platform.auth.ForwardedHeaders;
 import dev.covey.master.platform.auth.LocalRoot;
-import dev.covey.master.vpn.PortPlan;
 import dev.covey.model.CidrBlock;
 import dev.covey.model.ExposureSettings;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.HostLiterals;
-import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import java.net.InetAddress;
 import java.util.List;
@@ -42,7 +40,7 @@ public record ExposureChange(
                 : List.of(origin, call.request().peer().address());
     }
 
-    /** Returns the new settings. Refuses a port that is taken, and networks that would lock the caller out. */
+    /** Returns the new settings. Refuses networks that would lock the caller out. */
     public ExposureSettings applyTo(ExposureSettings old, Resources resources) {
         ExposureSettings next = new ExposureSettings(
                 subscriptionUrls.orElse(old.subscriptionUrls()),
@@ -51,13 +49,6 @@ public record ExposureChange(
                 trustedProxies.orElse(old.trustedProxies()));
         if (!next.consoleNetworks().isEmpty() && !next.consoleNetworks().equals(old.consoleNetworks())) {
             checkCallerIsListed(ExposureSettings.blocks(next.consoleNetworks()), resources);
-        }
-        if (next.subscriptionPort() != 0) {
-            resources.list(Type.NODE).stream()
-                    .filter(node -> next.needsSubscriptionPort(node.spec()))
-                    .filter(node -> next.subscriptionPort() != old.subscriptionPort()
-                            || !old.needsSubscriptionPort(node.spec()))
-                    .forEach(node -> new PortPlan(resources, node, "").free(next.subscriptionPort()));
         }
         return next;
     }

@@ -1,10 +1,10 @@
 package dev.covey.master.cluster.exposure;
 
+import dev.covey.master.platform.claims.ClaimRegistry;
 import dev.covey.master.platform.dispatch.DispatchContext;
 import dev.covey.master.platform.dispatch.DispatchFeature;
 import dev.covey.master.platform.dispatch.PlacedItem;
 import dev.covey.master.vpn.OldLinkPlanner;
-import dev.covey.master.vpn.PortPlan;
 import dev.covey.model.ExposureSettings;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
@@ -132,8 +132,11 @@ public final class SubscriptionAssigner implements DispatchFeature {
                     .addAllPaths(settings.paths())
                     .addAllTrustedProxies(settings.trustedProxies())
                     .setOnHttpsPort(settings.namesHttpsPort(node.spec()));
-            if (!node.spec().master() && settings.needsSubscriptionPort(node.spec())) {
-                new PortPlan(resources, node, "").subscriptionPort().ifPresent(item::setOwnPort);
+            if (!node.spec().master()
+                    && settings.needsSubscriptionPort(node.spec())
+                    && !SubscriptionListener.isTaken(
+                            ClaimRegistry.of(resources), node.id(), settings.subscriptionPort())) {
+                item.setOwnPort(settings.subscriptionPort());
             }
             items.put(node.id(), item.build());
         }

@@ -1,9 +1,9 @@
 package dev.covey.master.cluster.exposure;
 
+import dev.covey.master.platform.claims.ClaimRegistry;
 import dev.covey.master.platform.server.ListenerSet;
-import dev.covey.master.vpn.PortPlan;
+import dev.covey.model.ClaimUse;
 import dev.covey.model.HostPort;
-import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
 import java.util.Set;
@@ -41,22 +41,25 @@ public final class SubscriptionListener implements AutoCloseable {
             return;
         }
         HostPort address = new HostPort(host, port);
-        boolean taken = resources
-                .get(Type.NODE, self)
-                .filter(node -> node.spec().master())
-                .filter(node ->
-                        new PortPlan(resources, node, "").subscriptionPort().isEmpty())
-                .isPresent();
+        boolean taken = isTaken(ClaimRegistry.of(resources), self, port);
         listeners.reconcile(taken ? Set.of() : Set.of(address));
         warnings = taken
-                ? List.of("It does not serve subscriptions on port %d, which its inbound or load balancer uses."
-                        .formatted(port))
+                ? List.of(
+                        "It does not serve subscriptions on port %d, which an inbound, a load balancer or an instance uses."
+                                .formatted(port))
                 : listeners.warning(address).stream().toList();
     }
 
     /** Says why the port is not open, if it should be. */
     public List<String> warnings() {
         return warnings;
+    }
+
+    /** A node that becomes a master, or that a URL names anew, leaves the port to whatever already has it. */
+    static boolean isTaken(ClaimRegistry claims, String node, int port) {
+        return claims.onPort(node, port)
+                .filter(claim -> claim.use() == ClaimUse.SUBSCRIPTIONS)
+                .anyMatch(claim -> !claims.isFree(claim.waiting(true)));
     }
 
     @Override

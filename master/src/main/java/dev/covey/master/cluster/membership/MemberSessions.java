@@ -1,5 +1,6 @@
 package dev.covey.master.cluster.membership;
 
+import dev.covey.master.platform.claims.HostUsage;
 import dev.covey.master.platform.dispatch.AgentSession;
 import dev.covey.master.platform.dispatch.DispatchContext;
 import dev.covey.master.platform.dispatch.DispatchFeature;
@@ -11,17 +12,18 @@ import dev.covey.model.PlannedAbsence;
 import dev.covey.model.Resource;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.store.RowMutation;
-import dev.covey.runtime.store.StoreRow;
 import dev.covey.wire.v1.AbsenceKind;
 import dev.covey.wire.v1.Capacity;
 import dev.covey.wire.v1.FromAgent;
 import dev.covey.wire.v1.Heartbeat;
 import dev.covey.wire.v1.HeartbeatSeen;
+import dev.covey.wire.v1.HostUsageReport;
 import dev.covey.wire.v1.Register;
 import dev.covey.wire.v1.StatusReport;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -57,17 +59,17 @@ public final class MemberSessions implements DispatchFeature {
     @Override
     public void itemsLoaded(Resources resources) {
         Set<String> nodes = Set.copyOf(resources.view().ids(Kind.NODE));
-        for (StoreRow row : resources.view().list(ObservedNode.PREFIX)) {
-            if (!nodes.contains(row.id())) {
-                context.reports().write(new RowMutation.Delete(row.key()));
-            }
-        }
+        Stream.of(ObservedNode.PREFIX, HostUsage.PREFIX)
+                .flatMap(prefix -> resources.view().list(prefix).stream())
+                .filter(row -> !nodes.contains(row.id()))
+                .forEach(row -> context.reports().write(new RowMutation.Delete(row.key())));
     }
 
     @Override
     public void nodeDeleted(String node) {
         context.reports().write(new RowMutation.Delete(ObservedNode.row(node)));
         context.reports().write(new RowMutation.Delete(ObservedAddresses.row(node)));
+        context.reports().write(new RowMutation.Delete(HostUsage.PREFIX + node));
     }
 
     @Override
@@ -93,6 +95,9 @@ public final class MemberSessions implements DispatchFeature {
         }
         StatusReport report = message.getReport();
         alerts.update(session, report);
+        if (report.hasUsage()) {
+            context.reports().write(usage(report.getUsage()).put(session.node()));
+        }
         Optional<ObservedNode.Capacity> capacity = capacity(report);
         if (!capacity.map(MemberSessions::isPlausible).orElse(true)) {
             alarms.raise(
@@ -107,6 +112,17 @@ public final class MemberSessions implements DispatchFeature {
                                 session.alerts(),
                                 absence(report))
                         .put(session.node()));
+    }
+
+    private static HostUsage usage(HostUsageReport report) {
+        return new HostUsage(
+                new TreeMap<>(report.getListenersMap())
+                        .entrySet().stream()
+                                .map(each -> new HostUsage.Listener(each.getKey(), each.getValue()))
+                                .toList(),
+                report.getNetworksList(),
+                report.getAddressesList(),
+                report.getUnreleasedMap());
     }
 
     private static Optional<PlannedAbsence> absence(StatusReport report) {

@@ -125,7 +125,13 @@ public final class NodeEndpoints {
                                 TAG,
                                 "Lists what a node runs, and what each operation on the node does to it.",
                                 WorkloadView.class),
-                        this::listWorkloads));
+                        this::listWorkloads),
+                ApiEndpoint.reads(
+                        ONE + "/claims",
+                        AccessLevel.VIEWER,
+                        EndpointDoc.lists(
+                                TAG, "Lists what the ports and addresses of a node are used for.", ClaimView.class),
+                        this::listClaims));
     }
 
     /** Removal is not among these writes: its check of the quorum holds for one node at a time. */
@@ -178,6 +184,15 @@ public final class NodeEndpoints {
                                 "machines",
                                 "{accelerator}[, QEMU {version}][, {uefi:UEFI/}][, bridges {bridges}]"),
                         Column.of("Key", "keyPin"));
+    }
+
+    private ApiResponse listClaims(ApiCall call) {
+        ReadResult result = executor.reading(call);
+        Resources resources = result.resources();
+        var all = ClaimView.on(
+                resources, resources.find(Type.NODE, call.variable("node")).id());
+        return result.mark(ApiResponse.json(new ResourceList<>(
+                ListHandler.select(call, all), resources.view().revision())));
     }
 
     private ApiResponse listWorkloads(ApiCall call) {

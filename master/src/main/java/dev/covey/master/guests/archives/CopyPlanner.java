@@ -6,10 +6,13 @@ import dev.covey.master.guests.instances.SealedEnvironment;
 import dev.covey.master.guests.instances.SecretBindings;
 import dev.covey.master.guests.placement.PlacedVolume;
 import dev.covey.master.guests.scheduler.VolumeRoom;
+import dev.covey.master.platform.claims.ClaimRegistry;
 import dev.covey.master.platform.command.Command;
 import dev.covey.master.platform.command.CommandContext;
 import dev.covey.master.platform.command.CommandPlan;
 import dev.covey.master.platform.command.StoreSealer;
+import dev.covey.model.Claim;
+import dev.covey.model.ClaimUse;
 import dev.covey.model.DisplayNames;
 import dev.covey.model.InstanceSpec;
 import dev.covey.model.Key;
@@ -107,17 +110,13 @@ record CopyPlanner(CopyInstanceRequest target, String operation, String node, Li
                 .orElse("");
     }
 
-    /** Returns the ports of a manifest that another instance on the worker publishes. */
-    List<Integer> takenPorts(Resources resources, InstanceManifest manifest) {
-        List<Integer> wanted =
-                manifest.ports().stream().map(PublishedPort::outside).toList();
-        return resources.list(Type.WORKER_INSTANCE).stream()
-                .filter(other -> other.status()
-                        .filter(status -> status.node().equals(node))
-                        .isPresent())
-                .flatMap(other -> other.spec().ports().stream())
+    /** Returns the ports of a manifest that a new instance on the worker cannot have for a use. */
+    List<Integer> takenPorts(Resources resources, InstanceManifest manifest, ClaimUse use) {
+        ClaimRegistry claims = ClaimRegistry.of(resources);
+        var copy = new Claim.Owner(new Key(Kind.INSTANCE, ""), "the copy");
+        return manifest.ports().stream()
                 .map(PublishedPort::outside)
-                .filter(wanted::contains)
+                .filter(port -> !claims.isFree(copy.port(node, port, use).waiting(use == ClaimUse.STOPPED_INSTANCE)))
                 .sorted()
                 .toList();
     }

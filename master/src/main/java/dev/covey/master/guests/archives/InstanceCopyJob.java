@@ -4,6 +4,7 @@ import dev.covey.master.guests.instances.ImageReceiver;
 import dev.covey.master.platform.command.StoreSealer;
 import dev.covey.master.platform.operations.JobContext;
 import dev.covey.master.platform.operations.OperationJob;
+import dev.covey.model.ClaimUse;
 import dev.covey.model.FieldChecks;
 import dev.covey.model.ImageSpec;
 import dev.covey.model.Type;
@@ -161,7 +162,14 @@ public record InstanceCopyJob(
             job.log("The original used secrets that this cluster does not have."
                     + " Add others with 'covey instance update --secret'.");
         }
-        List<Integer> taken = planner.takenPorts(resources, manifest);
+        List<Integer> taken = planner.takenPorts(resources, manifest, ClaimUse.INSTANCE);
+        // A port that is in use must not make a restore fail.
+        List<Integer> dropped = planner.takenPorts(
+                resources,
+                manifest,
+                planner.target().running().orElse(false) ? ClaimUse.INSTANCE : ClaimUse.STOPPED_INSTANCE);
+        dropped.forEach(port -> job.log("It does not publish port %d, which is in use.".formatted(port)));
+        InstanceManifest usable = manifest.withoutPorts(dropped);
         boolean running = planner.target().running().orElse(taken.isEmpty());
         if (!taken.isEmpty() && !running) {
             job.log("It does not start, because port %d is taken.".formatted(taken.getFirst())
@@ -177,7 +185,7 @@ public record InstanceCopyJob(
                 .run(
                         job,
                         "instance",
-                        planner.createInstance(unbridged ? manifest.withoutBridges() : manifest, running, seals));
+                        planner.createInstance(unbridged ? usable.withoutBridges() : usable, running, seals));
     }
 
     private static void noteMissing(JobContext job, Type<?, ?> type, String name) {

@@ -82,6 +82,13 @@ public record InstanceManifest(
                 format, labels, command, environment, ports, kind, access, options.withoutBridges(), disks);
     }
 
+    /** Returns a copy that does not publish these ports of a worker. */
+    public InstanceManifest withoutPorts(List<Integer> outside) {
+        List<PublishedPort> kept =
+                ports.stream().filter(port -> !outside.contains(port.outside())).toList();
+        return new InstanceManifest(format, labels, command, environment, kept, kind, access, options, disks);
+    }
+
     /** Returns why an instance cannot be copied now. */
     public static Optional<String> obstacle(
             Resources resources, Resource<WorkerInstanceSpec, InstanceStatus> instance) {

@@ -179,12 +179,8 @@ public record ChangeInstance(String instance, UpdateInstanceRequest request, Sto
             Resources resources, Resource<WorkerInstanceSpec, InstanceStatus> old, WorkerInstanceSpec next) {
         old.status().map(InstanceStatus::node).filter(node -> !node.isEmpty()).ifPresent(node -> {
             WorkerInventory workers = WorkerInventory.without(resources, old.id());
-            Optional<String> before = workers.scheduler().whyNotOn(node, workers.need(old.spec()), true);
-            // A worker that is overfull already must not block a change that has
-            // nothing to do with it.
             workers.scheduler()
-                    .whyNotOn(node, workers.need(next), true)
-                    .filter(why -> !before.equals(Optional.of(why)))
+                    .whyNotChanged(node, workers.need(old.spec()), workers.need(next))
                     .ifPresent(why -> {
                         throw CommandPreconditions.conflict(
                                 "no_room",

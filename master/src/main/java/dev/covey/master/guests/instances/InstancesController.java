@@ -13,6 +13,7 @@ import dev.covey.master.guests.placement.VolumeDecision;
 import dev.covey.master.guests.placement.VolumeStatusPlanner;
 import dev.covey.master.guests.scheduler.SpreadPlacer;
 import dev.covey.master.guests.scheduler.WorkerInventory;
+import dev.covey.master.platform.claims.HostUsage;
 import dev.covey.master.platform.metrics.NodeLiveness;
 import dev.covey.model.EventSpec;
 import dev.covey.model.InstanceExit;
@@ -31,6 +32,7 @@ import dev.covey.runtime.control.ReconcilePlan;
 import dev.covey.runtime.resource.Resources;
 import dev.covey.runtime.resource.TransactionBuilder;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -88,6 +90,7 @@ public final class InstancesController implements Controller {
                 Key.specPrefix(Kind.NODE),
                 Key.statusPrefix(Kind.NODE),
                 ObservedNode.PREFIX,
+                HostUsage.PREFIX,
                 RecordedLease.PREFIX,
                 ObservedInstance.PREFIX,
                 ObservedBalancer.PREFIX,
@@ -150,7 +153,7 @@ public final class InstancesController implements Controller {
         boolean migrating = false;
         Set<String> moving = new HashSet<>();
         int changed = 0;
-        boolean placed = false;
+        List<InstanceSpec> placed = new ArrayList<>();
         for (Resource<InstanceSpec, InstanceStatus> instance : all) {
             migrating |=
                     InstanceMigration.active(resources.view(), instance.id()).isPresent();
@@ -163,8 +166,10 @@ public final class InstancesController implements Controller {
             }
             if (!instance.status().equals(Optional.of(status))) {
                 changed++;
-                placed |= !status.node()
-                        .equals(instance.status().map(InstanceStatus::node).orElse(""));
+                if (!status.node()
+                        .equals(instance.status().map(InstanceStatus::node).orElse(""))) {
+                    placed.add(instance.spec());
+                }
                 builder.status(instance.key(), status);
                 emitEvents(context, builder, instance, status);
             }
@@ -172,9 +177,7 @@ public final class InstancesController implements Controller {
                 break;
             }
         }
-        if (placed) {
-            builder.expectUnchanged(Key.specPrefix(Kind.NODE)); // no worker loses its purpose meanwhile
-        }
+        guardPlacements(builder, placed);
         volumes.planOthers(() -> !isFull(builder));
         if (isFull(builder)) {
             return ReconcilePlan.of(builder, "some instances").withRequeueAfter(Duration.ofMillis(1));
@@ -253,6 +256,17 @@ public final class InstancesController implements Controller {
                     || !RepeatedExits.isRepeat(event, context.untrackedResources(), context.time())) {
                 context.event(builder, event);
             }
+        }
+    }
+
+    private static void guardPlacements(TransactionBuilder builder, List<InstanceSpec> placed) {
+        if (!placed.isEmpty()) {
+            builder.expectUnchanged(Key.specPrefix(Kind.NODE)); // no worker loses its purpose meanwhile
+        }
+        // The ports of an elastic cluster's instances are allocated so that nobody else has them.
+        if (placed.stream()
+                .anyMatch(spec -> spec.owner().isEmpty() && !spec.ports().isEmpty())) {
+            builder.expectUnchanged(Key.specPrefix(Kind.LOAD_BALANCER)).expectUnchanged(Key.specPrefix(Kind.INBOUND));
         }
     }
 }

@@ -4,30 +4,24 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.covey.master.platform.api.AccessLevel;
 import dev.covey.master.platform.api.ResourceHeader;
 import dev.covey.master.platform.api.ViewContext;
+import dev.covey.master.platform.claims.ClaimRegistry;
 import dev.covey.master.platform.command.CommandPreconditions;
-import dev.covey.master.platform.kinds.ResourceChange;
 import dev.covey.master.platform.kinds.ResourceKind;
 import dev.covey.master.platform.kinds.ResourceSettings;
+import dev.covey.model.Claim;
+import dev.covey.model.ClaimUse;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
 import dev.covey.model.KindDescription.Column;
 import dev.covey.model.NetworkSpec;
 import dev.covey.model.NoStatus;
-import dev.covey.model.PrivateSubnet;
 import dev.covey.model.Resource;
 import dev.covey.model.Type;
 import dev.covey.runtime.resource.Resources;
 import java.util.List;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Private networks for instances. */
 public final class NetworkKind {
-
-    /** Providers seldom use 10.200 to 10.249 for their own private networks. */
-    private static final int FIRST = 200;
-
-    private static final int LAST = 249;
 
     private NetworkKind() {}
 
@@ -36,8 +30,7 @@ public final class NetworkKind {
         return ResourceKind.of(Type.NETWORK, NetworkView.class)
                 .writtenBy(AccessLevel.OPERATOR)
                 .settings(ResourceSettings.of(NetworkSpec.class)
-                        .computing("range", (_, resources) -> freeRange(resources))
-                        .check(NetworkKind::check))
+                        .computing("range", (_, resources) -> freeRange(resources)))
                 .delete("Deletes a network that no instance uses.")
                 .columns(
                         "Manages private networks for instances.",
@@ -71,35 +64,14 @@ public final class NetworkKind {
     /** An instance in a network. */
     public record Attachment(String id, String name, String address) {}
 
-    private static void check(NetworkSpec network, ResourceChange change) {
-        overlapping(change.resources(), network.subnet())
-                .filter(other -> !other.key().equals(change.key()))
-                .findFirst()
-                .ifPresent(other -> {
-                    throw CommandPreconditions.conflict(
-                            "range_taken",
-                            "The range %s overlaps network '%s', which has %s. Choose another range."
-                                    .formatted(
-                                            network.range(),
-                                            other.name(),
-                                            other.spec().range()));
-                });
-        change.builder().expectUnchanged(Key.specPrefix(Kind.NETWORK));
-    }
-
     private static String freeRange(Resources resources) {
-        return IntStream.rangeClosed(FIRST, LAST)
-                .mapToObj("10.%d.0.0/16"::formatted)
-                .filter(range -> overlapping(resources, PrivateSubnet.parse(range))
-                        .findAny()
-                        .isEmpty())
+        ClaimRegistry claims = ClaimRegistry.of(resources);
+        var owner = new Claim.Owner(new Key(Kind.NETWORK, ""), "a new network");
+        return NetworkSpec.usualRanges()
+                .filter(range -> claims.isFree(owner.addresses("", range, ClaimUse.NETWORK)))
                 .findFirst()
                 .orElseThrow(() -> CommandPreconditions.conflict(
-                        "no_range", "All ranges from 10.200 to 10.249 are taken. Choose a range for this network."));
-    }
-
-    private static Stream<Resource<NetworkSpec, NoStatus>> overlapping(Resources resources, PrivateSubnet range) {
-        return resources.list(Type.NETWORK).stream()
-                .filter(other -> other.spec().subnet().overlaps(range));
+                        "no_range", "All the usual ranges are in use. Choose a range for this network."))
+                .toString();
     }
 }

@@ -63,7 +63,7 @@ record MigrationChecks(Resources resources, Resource<WorkerInstanceSpec, Instanc
             throw refusal("it is on '%s' already".formatted(target.name()));
         }
         workers.scheduler()
-                .whyNotOn(target.id(), need, false)
+                .whyNotOn(target.id(), need)
                 .or(() -> incompatibility(source, target.id()))
                 .ifPresent(why -> {
                     throw refusal("worker '%s' does not fit: %s".formatted(target.name(), why));

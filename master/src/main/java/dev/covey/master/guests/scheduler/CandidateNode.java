@@ -1,7 +1,9 @@
 package dev.covey.master.guests.scheduler;
 
 import dev.covey.master.cluster.membership.ObservedNode;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +18,16 @@ public final class CandidateNode {
     private static final long OWN_MEMORY_BYTES = 256L << 20;
 
     private static final long OWN_DISK_BYTES = 1L << 30;
+
+    /** What a worker can have too little of, in the order in which that is reported. */
+    private static final List<UnschedulableReason> SHORTFALLS = List.of(
+            UnschedulableReason.NO_WATCHDOG,
+            UnschedulableReason.NETWORK,
+            UnschedulableReason.APART,
+            UnschedulableReason.PORTS,
+            UnschedulableReason.MEMORY,
+            UnschedulableReason.DISK,
+            UnschedulableReason.CPU);
 
     private final String id;
     private final String zone;
@@ -128,38 +140,50 @@ public final class CandidateNode {
     }
 
     /** Returns what this worker lacks, whether or not it is schedulable; null if nothing. */
-    @Nullable
-    UnschedulableReason unmetRequirement(ResourceRequirements requirements) {
+    private @Nullable UnschedulableReason unmetRequirement(ResourceRequirements requirements) {
         UnschedulableReason lacking = requirements.host().obstacle(id, all);
         if (lacking != null) {
             return lacking;
         }
-        if (requirements.watchdog() && !all.watchdog()) {
-            return UnschedulableReason.NO_WATCHDOG;
+        for (UnschedulableReason reason : SHORTFALLS) {
+            if (shortfall(reason, requirements) > 0) {
+                return reason;
+            }
         }
-        if (requirements.network() && !all.tunnels()) {
-            return UnschedulableReason.NETWORK;
-        }
-        if (apart.contains(requirements.placement().apart())) {
-            return UnschedulableReason.APART;
-        }
-        if (requirements.ports().stream().anyMatch(ports::contains)) {
-            return UnschedulableReason.PORTS;
-        }
-        return room(requirements);
+        return null;
     }
 
-    private @Nullable UnschedulableReason room(ResourceRequirements requirements) {
-        if (memoryBytes + requirements.memoryBytes() > all.memoryBytes() - OWN_MEMORY_BYTES) {
-            return UnschedulableReason.MEMORY;
+    /**
+     * Returns what this worker would lack, or lack more of, after an instance on it has changed; null if nothing. A
+     * worker that is overfull already does not block a change that has nothing to do with that. The registry of claims
+     * judges the ports.
+     */
+    @Nullable
+    UnschedulableReason worsenedBy(ResourceRequirements before, ResourceRequirements after) {
+        UnschedulableReason lacking = after.host().obstacle(id, all);
+        if (lacking != null && lacking != before.host().obstacle(id, all)) {
+            return lacking;
         }
-        if (requirements.diskBytes() > freeDiskBytes()) {
-            return UnschedulableReason.DISK;
-        }
-        long cpuLimit = (long) all.cpuMillis() * CPU_OVERCOMMIT;
-        return requirements.cpuMillis() > all.cpuMillis() || cpuMillis + requirements.cpuMillis() > cpuLimit
-                ? UnschedulableReason.CPU
-                : null;
+        return SHORTFALLS.stream()
+                .filter(reason -> reason != UnschedulableReason.PORTS)
+                .filter(reason -> shortfall(reason, after) > Math.max(0, shortfall(reason, before)))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns how much of something is missing; zero or less if there is enough. */
+    private long shortfall(UnschedulableReason reason, ResourceRequirements needs) {
+        return switch (reason) {
+            case NO_WATCHDOG -> needs.watchdog() && !all.watchdog() ? 1 : 0;
+            case NETWORK -> needs.network() && !all.tunnels() ? 1 : 0;
+            case APART -> apart.contains(needs.placement().apart()) ? 1 : 0;
+            case PORTS -> Collections.disjoint(ports, needs.ports()) ? 0 : 1;
+            case MEMORY -> memoryBytes + needs.memoryBytes() - (all.memoryBytes() - OWN_MEMORY_BYTES);
+            case DISK -> needs.diskBytes() - freeDiskBytes();
+            case CPU ->
+                needs.cpuMillis() - Math.min(all.cpuMillis(), (long) all.cpuMillis() * CPU_OVERCOMMIT - cpuMillis);
+            default -> throw new IllegalArgumentException(reason + " is not an amount");
+        };
     }
 
     /** Returns why this worker is unschedulable; empty if it is not. */

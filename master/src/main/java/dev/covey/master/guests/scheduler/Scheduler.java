@@ -117,21 +117,23 @@ public final class Scheduler {
                 .collect(Collectors.joining("; ", "No worker can take it: ", "."));
     }
 
-    /**
-     * Explains why one worker cannot take an instance; empty if it can.
-     *
-     * @param resident whether the instance is there already, so that a drain does not matter
-     */
-    public Optional<String> whyNotOn(String node, ResourceRequirements requirements, boolean resident) {
+    /** Explains why one worker cannot take an instance; empty if it can. */
+    public Optional<String> whyNotOn(String node, ResourceRequirements requirements) {
         return hosts.stream()
                 .filter(host -> host.id().equals(node))
                 .findFirst()
-                .map(host -> Optional.ofNullable(
-                                resident
-                                        ? host.unmetRequirement(requirements)
-                                        : obstacle(host, requirements, affinityNode(requirements)))
+                .map(host -> Optional.ofNullable(obstacle(host, requirements, affinityNode(requirements)))
                         .map(reason -> words(reason, List.of(host), requirements)))
                 .orElse(Optional.of("not a worker"));
+    }
+
+    /** Explains why the worker of an instance cannot follow a change of its requirements; empty if it can. */
+    public Optional<String> whyNotChanged(String node, ResourceRequirements before, ResourceRequirements after) {
+        return hosts.stream()
+                .filter(host -> host.id().equals(node))
+                .findFirst()
+                .flatMap(host -> Optional.ofNullable(host.worsenedBy(before, after))
+                        .map(reason -> words(reason, List.of(host), after)));
     }
 
     private static String words(

@@ -3,6 +3,10 @@ package dev.covey.master.guests.scheduler;
 import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.guests.placement.InstanceMigration;
 import dev.covey.master.guests.placement.PlacedVolume;
+import dev.covey.master.platform.claims.ClaimRegistry;
+import dev.covey.model.Claim;
+import dev.covey.model.ClaimUse;
+import dev.covey.model.ClaimedItem;
 import dev.covey.model.FlavorSpec;
 import dev.covey.model.InstanceStatus;
 import dev.covey.model.NodePurpose;
@@ -51,10 +55,11 @@ public final class WorkerInventory {
                 hosts.put(node.id(), host(node));
             }
         }
-        resources.list(Type.INBOUND).forEach(i -> i.spec().portsByNode().forEach(this::occupy));
-        resources
-                .list(Type.LOAD_BALANCER)
-                .forEach(b -> b.spec().ports().forEach(port -> occupy(b.spec().node(), port)));
+        // The instances' own ports are allocated with their other requirements.
+        ClaimRegistry.of(resources)
+                .all()
+                .filter(claim -> !claim.use().isInstance())
+                .forEach(this::occupy);
         resources.list(Type.WORKER_INSTANCE).stream()
                 .filter(instance -> !instance.id().equals(ignored))
                 .forEach(this::take);
@@ -130,8 +135,12 @@ public final class WorkerInventory {
                 .forEach(host -> host.allocateDisk(reserved(volume)));
     }
 
-    private void occupy(String node, int port) {
-        host(node).ifPresent(host -> host.occupy(port));
+    private void occupy(Claim claim) {
+        if (claim.item() instanceof ClaimedItem.Port port
+                && !port.udp()
+                && !claim.use().sharesWith(ClaimUse.INSTANCE)) {
+            host(claim.node()).ifPresent(host -> host.occupy(port.number()));
+        }
     }
 
     private void take(Resource<WorkerInstanceSpec, InstanceStatus> instance) {
@@ -157,7 +166,7 @@ public final class WorkerInventory {
                 .orElse(NONE);
         CandidateNode candidateNode =
                 new CandidateNode(node.id(), node.spec().zone(), closed(node, observed), capacity);
-        node.spec().ports().own().forEach(candidateNode::occupy);
+
         observed.degradation().ifPresent(_ -> candidateNode.markDegraded());
         return candidateNode;
     }

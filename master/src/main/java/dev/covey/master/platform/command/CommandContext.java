@@ -1,6 +1,7 @@
 package dev.covey.master.platform.command;
 
 import dev.covey.master.platform.capacity.CapacityGuard;
+import dev.covey.master.platform.claims.ClaimGuard;
 import dev.covey.model.AuditSpec;
 import dev.covey.model.Key;
 import dev.covey.model.Kind;
@@ -37,12 +38,13 @@ public record CommandContext(
     }
 
     /**
-     * Plans a command. Refuses it if it exceeds its token's scope, takes a name that is in use, does not fit into the
-     * store, or destroys data without a confirmation.
+     * Plans a command. Refuses it if it exceeds its token's scope, takes a name, a port or an address that is in use,
+     * does not fit into the store, or destroys data without a confirmation.
      */
     public CommandPlan plan(Command command) {
         CommandPlan plan = planPart(command);
         ScopeGuard.check(actor, command, resources.view(), plan.builder().changes());
+        ClaimGuard.check(resources, plan.builder(), actor.permission());
         // Some deletions first mark what they delete.
         if (!command.verb().equals("delete")) {
             CapacityGuard.check(resources.view(), plan.builder().changes(), command.isEssential());

@@ -146,9 +146,9 @@ final class ImageDownloadTest {
     @CsvSource({
         "/missing, status 404",
         "/loop, more than 5 times",
-        "/local, no http or https URL",
+        "/local, its answer is not valid",
         "/huge, larger than 64 GiB",
-        "/cut, broke off after",
+        "/cut, the connection broke",
         "/page, not a tar file"
     })
     void aServerThatSendsNoImageFailsTheOperation(String path, String reason) {

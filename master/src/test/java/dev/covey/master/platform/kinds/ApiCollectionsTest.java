@@ -41,6 +41,8 @@ final class ApiCollectionsTest {
             "A user's devices are one bounded row.",
             SELF + "/nodes/{node}/workloads",
             "A summary of other resources.",
+            SELF + "/nodes/{node}/claims",
+            "Derived from other resources.",
             SELF + "/metrics",
             "The active master holds them in memory.");
 

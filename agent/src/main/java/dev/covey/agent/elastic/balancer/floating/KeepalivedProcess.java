@@ -1,12 +1,15 @@
 package dev.covey.agent.elastic.balancer.floating;
 
+import dev.covey.agent.platform.host.ArpClient;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.host.LeasedAddress;
+import dev.covey.agent.platform.host.VrrpListener;
 import dev.covey.agent.platform.process.ManagedDaemon;
 import dev.covey.model.disk.DurableFiles;
 import dev.covey.runtime.task.TaskRunner;
 import java.io.IOException;
 import java.net.Inet4Address;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +29,14 @@ final class KeepalivedProcess {
     private static final Duration START_POLL = Duration.ofMillis(20);
     private static final String READABLE = "rw-r--r--";
 
+    private static final String GROUP = "224.0.0.218";
+
+    /** Three advertisement intervals. */
+    private static final Duration ADVERTISED_WITHIN = Duration.ofMillis(1200);
+
+    /** A probe holds up the load balancers' loop, which takes a step each second. */
+    private static final int STEPS_BETWEEN_PROBES = 10;
+
     private final Inet4Address address;
     private final Path directory;
     private final HostPrograms programs;
@@ -34,6 +45,11 @@ final class KeepalivedProcess {
 
     /** Empty for an adopted process, so that it is reloaded once. */
     private String applied = "";
+
+    /** The MAC address that the last probe found for the address; empty for none. */
+    private String owner = "";
+
+    private int refusalsLeft;
 
     KeepalivedProcess(Inet4Address address, Path directory, HostPrograms programs) {
         this.address = address;
@@ -76,6 +92,23 @@ final class KeepalivedProcess {
                 .findFirst();
     }
 
+    /** Refuses an address for which a machine answers that is no worker. A worker that holds it also advertises it. */
+    private void requireUnused(AddressSubnet subnet) throws IOException {
+        if (refusalsLeft == 0) {
+            Optional<ArpClient> arp = ArpClient.of(subnet.device());
+            owner = arp.isPresent() ? arp.get().owner(address).orElse("") : "";
+            if (owner.isEmpty()
+                    || VrrpListener.hears(subnet.device(), InetAddress.ofLiteral(GROUP), address, ADVERTISED_WITHIN)) {
+                return;
+            }
+            refusalsLeft = STEPS_BETWEEN_PROBES;
+        }
+        refusalsLeft--;
+        throw new IOException(
+                "Another machine has this address; its MAC address is %s. If that is a worker, let multicast VRRP (IP protocol 112) pass between the workers."
+                        .formatted(owner));
+    }
+
     private void start(AddressSubnet subnet, String config, String script) throws IOException {
         Path program = programs.find("keepalived")
                 .orElseThrow(() -> new IOException("This worker has no keepalived. Install the keepalived package."));
@@ -84,6 +117,7 @@ final class KeepalivedProcess {
         if (subnet.has(address)) {
             new LeasedAddress(address, subnet.device().getIndex()).release();
         }
+        requireUnused(subnet);
         write(config, script);
         Path run = daemon.runDirectory();
         List<String> arguments = List.of(
@@ -126,7 +160,7 @@ final class KeepalivedProcess {
         return """
             global_defs {
                 vrrp_version 3
-                vrrp_mcast_group4 224.0.0.218
+                vrrp_mcast_group4 %s
                 vrrp_garp_master_delay 1
                 vrrp_garp_master_refresh 10
                 vrrp_garp_lower_prio_delay 1
@@ -152,6 +186,6 @@ final class KeepalivedProcess {
                     listening
                 }
             }
-            """.formatted(device, routerId(), priority, address.getHostAddress());
+            """.formatted(GROUP, device, routerId(), priority, address.getHostAddress());
     }
 }

@@ -119,6 +119,14 @@ public final class WireGuardDriver implements TunnelDriver {
         return deferred.isEmpty();
     }
 
+    @Override
+    public void disconnect(SegmentItem segment) throws IOException {
+        String bridge = BridgeNames.name(node, segment.getNetwork());
+        if (NetworkDevice.find(bridge).filter(NetworkDevice::isUp).isPresent()) {
+            programs.output("ip", "link", "set", "dev", bridge, "down");
+        }
+    }
+
     private void remove() throws IOException {
         tunnel.release();
         proxyArp.release();

@@ -92,6 +92,18 @@ final class FloatingAddressTest {
         assertThat(first.status().orElseThrow().getFloating().getProblem()).contains("none of this worker's subnets");
     }
 
+    @Test
+    void aNeighboursAddressIsNotTaken() throws IOException {
+        first.assign(balancer(floating().setAddress(SUBNET + 1)));
+
+        until(() -> first.status()
+                .filter(status -> !status.getFloating().getProblem().isEmpty())
+                .isPresent());
+        assertThat(first.status().orElseThrow().getFloating().getProblem())
+                .contains("Another machine has this address", "02:00:00:00:0c:01");
+        assertThat(first.inside("ip addr")).doesNotContain(SUBNET + "1/");
+    }
+
     private void aDrainKeepsOpenConnections() throws IOException {
         try (Socket old = connect(BOUND)) {
             assertThat(post(old)).startsWith(OK);

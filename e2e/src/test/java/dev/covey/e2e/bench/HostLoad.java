@@ -14,22 +14,22 @@ import java.util.List;
  * @param residentBytes counts shared pages for each process, as separate servers would
  * @param networkBytes sent and received on {@code eth0}, with headers
  */
-record HostUsage(double processorSeconds, long residentBytes, long networkBytes) {
+record HostLoad(double processorSeconds, long residentBytes, long networkBytes) {
 
-    static HostUsage of(List<LabHost> hosts) {
+    static HostLoad of(List<LabHost> hosts) {
         return of(hosts, "java|etcd|xray");
     }
 
     /** Counts the processes whose program's name ends with a match of the pattern. */
-    static HostUsage of(List<LabHost> hosts, String programs) {
+    static HostLoad of(List<LabHost> hosts, String programs) {
         List<ProcessHandle> processes = hosts.stream()
                 .flatMap(host -> host.processes().stream())
                 .filter(process -> process.info().command().orElse("").matches(".*(" + programs + ")"))
                 .toList();
-        return new HostUsage(
+        return new HostLoad(
                 processorSeconds(processes),
                 processes.stream().mapToLong(BenchInstallation.Node::resident).sum(),
-                hosts.stream().mapToLong(HostUsage::networkBytes).sum());
+                hosts.stream().mapToLong(HostLoad::networkBytes).sum());
     }
 
     /** User and system time of the processes and of their children that have ended (proc_pid_stat(5)). */

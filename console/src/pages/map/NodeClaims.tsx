@@ -1,0 +1,31 @@
+import { useQuery } from "@tanstack/react-query";
+import { call } from "~/api/client";
+import { apiPath } from "~/api/paths";
+import type { Node } from "~/api/types/cluster";
+import { Fact, Facts } from "~/ui/Facts";
+import { More } from "~/ui/More";
+import styles from "./panel.module.css";
+
+/** What the ports and addresses of a node are used for. */
+export function NodeClaims(props: { node: Node }) {
+  const { id, revision } = props.node;
+  const { data } = useQuery({
+    queryKey: ["claims", id, revision],
+    queryFn: ({ signal }) => call(apiPath("nodes/{node}/claims", id), { signal }),
+    gcTime: 0,
+    retry: false,
+  });
+  return data === undefined ? null : (
+    <section className={styles["section"]}>
+      <More label={`Ports and addresses in use (${data.items.length})`} wrong={false}>
+        <Facts>
+          {data.items.map(({ value, owner }) => (
+            <Fact key={`${value} ${owner}`} name={value}>
+              {owner}
+            </Fact>
+          ))}
+        </Facts>
+      </More>
+    </section>
+  );
+}
