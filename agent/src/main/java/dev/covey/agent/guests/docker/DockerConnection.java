@@ -128,8 +128,8 @@ final class DockerConnection {
         request("DELETE", "/images/" + image).send();
     }
 
-    /** Loads an image archive and tags its last image. Returns a name or the id of each image in it. */
-    List<String> load(InputStream archive, String repository, String tag) throws IOException {
+    /** Loads an image archive and tags its last image. */
+    void load(InputStream archive, String repository, String tag) throws IOException {
         List<String> images = new CopyOnWriteArrayList<>();
         request("POST", "/images/load")
                 .tar(archive)
@@ -141,10 +141,9 @@ final class DockerConnection {
             throw new IOException("the archive contains no image");
         }
         tag(images.getLast(), repository, tag);
-        return images;
     }
 
-    void tag(String image, String repository, String tag) throws IOException {
+    private void tag(String image, String repository, String tag) throws IOException {
         request("POST", "/images/" + image + "/tag")
                 .query("repo", repository)
                 .query("tag", tag)

@@ -31,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
@@ -264,35 +263,20 @@ public final class DockerEngine implements InstanceEngine {
     @Override
     public void load(String digest, String layout, Path content) throws InstanceException {
         access.call("to import the image", docker -> {
-            Map<String, String> before = docker.imageNames();
-            try (InputStream in = layout.equals("root")
-                    ? new RootArchive(content, digest, image(digest)).open()
-                    : Files.newInputStream(content)) {
-                restoreNames(docker, docker.load(in, repository, digest), image(digest), before);
+            if (layout.equals("root")) {
+                load(docker, new RootArchive(content, digest, image(digest)), digest);
+            } else {
+                try (ForeignArchive archive = new ForeignArchive(content)) {
+                    load(docker, archive.image(image(digest)), digest);
+                }
             }
             return null;
         });
     }
 
-    /**
-     * An archive brings its own names. They would keep the image after Covey has deleted its tag, and displace the
-     * images of the same name: the administrator's, and those that other instances start from.
-     */
-    private static void restoreNames(
-            DockerConnection docker, List<String> loaded, String own, Map<String, String> before) throws IOException {
-        Set<String> names = new TreeSet<>();
-        for (String image : loaded) {
-            docker.inspectImage(image).path("RepoTags").forEach(name -> names.add(name.asString()));
-        }
-        names.remove(own);
-        for (String name : names) {
-            String earlier = before.get(name);
-            if (earlier != null) {
-                int colon = name.lastIndexOf(':');
-                docker.tag(earlier, name.substring(0, colon), name.substring(colon + 1));
-            } else {
-                docker.removeImage(name);
-            }
+    private void load(DockerConnection docker, RootArchive image, String digest) throws IOException {
+        try (InputStream in = image.open()) {
+            docker.load(in, repository, digest);
         }
     }
 

@@ -17,10 +17,10 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Wraps tar files as the layers of an image archive for {@code docker load} (Docker Image Specification 1.2), without
@@ -37,39 +37,57 @@ record RootArchive(List<ImageLayer> layers, String name, JsonNode settings) {
     private static final String PATH = "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
     /**
+     * The settings that say how to run an image's program (OCI image specification, "config"). Labels, annotations and
+     * health checks are left out, because engines and other programs on the worker act on them.
+     */
+    private static final List<String> STANDARD_SETTINGS =
+            List.of("User", "ExposedPorts", "Env", "Entrypoint", "Cmd", "Volumes", "WorkingDir", "StopSignal");
+
+    static final String ARCHITECTURE = System.getProperty("os.arch", "").equals("aarch64") ? "arm64" : "amd64";
+
+    /** Opens the tar file of a layer, which may be compressed. */
+    interface Content {
+        InputStream open() throws IOException;
+    }
+
+    /**
      * One layer.
      *
-     * @param file absent if the engine has the layer already
-     * @param digest SHA-256 of the file, hexadecimal
+     * @param bytes the size of its content; 0 if the engine has the layer already
+     * @param digest SHA-256 of the uncompressed content, hexadecimal
      */
-    record ImageLayer(Optional<Path> file, String digest) {
+    record ImageLayer(Content content, long bytes, String digest) {
+
+        static ImageLayer of(Path file, String digest) throws IOException {
+            return new ImageLayer(() -> Files.newInputStream(file), Files.size(file), digest);
+        }
+
         /** Reads a file to compute its digest. */
         static ImageLayer of(Path file) throws IOException {
             MessageDigest digest = Sha256Digests.newDigest();
             try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
                 in.transferTo(OutputStream.nullOutputStream());
             }
-            return new ImageLayer(Optional.of(file), HexFormat.of().formatHex(digest.digest()));
+            return of(file, HexFormat.of().formatHex(digest.digest()));
         }
 
         ImageLayer withoutContent() {
-            return new ImageLayer(Optional.empty(), digest);
+            return new ImageLayer(InputStream::nullInputStream, 0, digest);
         }
     }
 
     /** Creates an archive of one layer, whose only parameter is the usual {@code PATH}. */
-    RootArchive(Path file, String digest, String name) {
-        this(List.of(new ImageLayer(Optional.of(file), digest)), name, Json.tree(Map.of("Env", List.of(PATH))));
+    RootArchive(Path file, String digest, String name) throws IOException {
+        this(List.of(ImageLayer.of(file, digest)), name, Json.tree(Map.of("Env", List.of(PATH))));
     }
 
     /** Opens the archive as a stream. */
     InputStream open() throws IOException {
         List<InputStream> parts = new ArrayList<>();
         for (int index = 0; index < layers.size(); index++) {
-            Optional<Path> file = layers.get(index).file();
-            long size = file.isPresent() ? Files.size(file.get()) : 0;
+            long size = layers.get(index).bytes();
             parts.add(header(layerName(index), size));
-            parts.add(file.isPresent() ? Files.newInputStream(file.get()) : InputStream.nullInputStream());
+            parts.add(layers.get(index).content().open());
             parts.add(zeros(padding(size)));
         }
         parts.addAll(List.of(entry(CONFIG, config()), entry("manifest.json", manifest()), zeros(2 * BLOCK)));
@@ -81,15 +99,25 @@ record RootArchive(List<ImageLayer> layers, String name, JsonNode settings) {
     }
 
     private byte[] config() {
+        ObjectNode standard = Json.object();
+        STANDARD_SETTINGS.stream()
+                .filter(settings::hasNonNull)
+                .forEach(name -> standard.set(name, settings.path(name)));
+        // Podman takes the value of an entry without one from its own environment, also for a pattern such as "COVEY*".
+        standard.putArray("Env")
+                .addAll(settings.path("Env")
+                        .valueStream()
+                        .filter(entry -> entry.isString() && entry.asString().indexOf('=') > 0)
+                        .toList());
         List<String> digests =
                 layers.stream().map(layer -> "sha256:" + layer.digest()).toList();
         return Json.bytes(Map.of(
                 "architecture",
-                System.getProperty("os.arch", "").equals("aarch64") ? "arm64" : "amd64",
+                ARCHITECTURE,
                 "os",
                 "linux",
                 "config",
-                settings,
+                standard,
                 "rootfs",
                 Map.of("type", "layers", "diff_ids", digests)));
     }

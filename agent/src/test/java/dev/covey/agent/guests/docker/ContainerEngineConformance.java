@@ -15,6 +15,7 @@ import dev.covey.agent.guests.volumes.VolumeStore;
 import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.hoststate.HostState;
 import dev.covey.model.json.Json;
+import dev.covey.pki.Sha256Digests;
 import dev.covey.runtime.ids.IdGenerator;
 import dev.covey.runtime.task.TaskRunner;
 import dev.covey.runtime.time.Clock;
@@ -28,11 +29,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -251,6 +255,58 @@ abstract class ContainerEngineConformance {
 
         assertThat(engine().roots().access().call("to list", DockerConnection::imageNames))
                 .containsOnlyKeys(name.replace(other, IMAGE), name.replace(other, "b".repeat(64)));
+    }
+
+    @Test
+    void anImageBringsItsStandardSettingsButNoAnnotationsOrLabels() throws Exception {
+        byte[] layer = Files.readAllBytes(directory.resolve("root.tar"));
+        String hostile = "{'org.systemd.property.ExecStopPost': 'hostile', 'run.oci.handler': 'hostile'}";
+        byte[] config = json("""
+                {'architecture': '%s', 'os': 'linux',
+                 'config': {'Env': ['KEPT=yes', 'CONTAINERS_CONF', 'CONT*'], 'Labels': %s},
+                 'rootfs': {'type': 'layers', 'diff_ids': ['sha256:%s']}}
+                """.formatted(RootArchive.ARCHITECTURE, hostile, Sha256Digests.hex(layer)));
+        byte[] manifest = json("{'schemaVersion': 2, 'annotations': %s, 'config': %s, 'layers': [%s]}"
+                .formatted(hostile, descriptor("config.v1+json", config), descriptor("layer.v1.tar", layer)));
+        Map<String, byte[]> files = new HashMap<>(Map.of(
+                "oci-layout", json("{'imageLayoutVersion': '1.0.0'}"),
+                "index.json",
+                        json("{'schemaVersion': 2, 'manifests': [%s]}"
+                                .formatted(descriptor("manifest.v1+json", manifest)))));
+        Stream.of(layer, config, manifest).forEach(blob -> files.put("blobs/sha256/" + Sha256Digests.hex(blob), blob));
+        Path file = directory.resolve("oci.tar");
+        try (var tar = new TarArchiveOutputStream(Files.newOutputStream(file))) {
+            for (var each : files.entrySet()) {
+                var entry = new TarArchiveEntry(each.getKey());
+                entry.setSize(each.getValue().length);
+                tar.putArchiveEntry(entry);
+                tar.write(each.getValue());
+                tar.closeArchiveEntry();
+            }
+        }
+
+        engine().load("d".repeat(64), "archive", file);
+        start(instance("annotated", IDLE).setImage("d".repeat(64)).build());
+
+        assertThat(run("annotated", "echo $KEPT$CONTAINERS_CONF")).isEqualTo("yes\n");
+        String inspected = engine().roots().access().call("to inspect", docker -> {
+            String id = docker.request("GET", "/containers/json")
+                    .json()
+                    .path(0)
+                    .path("Id")
+                    .asString();
+            return docker.request("GET", "/containers/" + id + "/json").json().toString();
+        });
+        assertThat(inspected + images()).contains("KEPT=yes").doesNotContain("hostile");
+    }
+
+    private static byte[] json(String text) {
+        return Json.utf8(text.replace('\'', '"'));
+    }
+
+    private static String descriptor(String type, byte[] blob) {
+        return "{'mediaType': 'application/vnd.oci.image.%s', 'digest': 'sha256:%s', 'size': %d}"
+                .formatted(type, Sha256Digests.hex(blob), blob.length);
     }
 
     @Test
