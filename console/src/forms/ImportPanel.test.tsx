@@ -6,6 +6,7 @@ const PLAN: ImportReport = {
   planned: true,
   started: true,
   urls: [],
+  files: [],
   totals: { asTheyAre: 1, changed: 0, incomplete: 0, created: 1, updated: 0, refused: 0 },
   notes: [],
   inbounds: [],

@@ -26,6 +26,9 @@ export function ImportSummary({ report }: { report: ImportReport }) {
         <Fact name="Users">{`${totals.asTheyAre} as they are, ${totals.changed} with changes, ${totals.incomplete} with losses`}</Fact>
         <Fact name="In Covey">{`${totals.created} new, ${totals.updated} updated, ${totals.refused} refused`}</Fact>
         <Fact name="Old links">{report.urls.join(", ") || "None"}</Fact>
+        <Fact name="Files read">
+          {report.files.map((file) => file.split("/").pop()).join(", ")}
+        </Fact>
         <Fact name="Serving">{report.started ? "On" : "Off"}</Fact>
       </Facts>
       {missing.length > 0 ? (

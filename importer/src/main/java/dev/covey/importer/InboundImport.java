@@ -110,7 +110,15 @@ final class InboundImport {
         Map<String, Target> targets = new HashMap<>();
         for (PanelInbound inbound : inbounds) {
             var translator = new InboundTranslator(inbound, files);
-            Optional<String> obstacle = translator.obstacle();
+            Optional<String> obstacle = translator
+                    .obstacle()
+                    .or(() -> translator
+                            .privateTarget()
+                            .filter(_ -> !options.inbounds().contains(inbound.name())
+                                    && copiesOf(routes.idOf(inbound)).isEmpty())
+                            .map(
+                                    "It would pass strangers on to %s, which is not on the internet. If that is your web server, name it with --inbound."
+                                            ::formatted));
             if (obstacle.isPresent()) {
                 skip(inbound, translator, obstacle.get());
             } else if (staysDeleted(inbound, routes)) {

@@ -5,8 +5,10 @@ import static dev.covey.importer.ImportClient.array;
 import dev.covey.importer.panel.ImportNote;
 import dev.covey.importer.panel.PanelFiles;
 import dev.covey.importer.panel.PanelInbound;
+import dev.covey.model.DisplayNames;
 import dev.covey.model.HostLiterals;
 import dev.covey.model.ProblemException;
+import dev.covey.model.SpecialNetworks;
 import dev.covey.model.WayIn;
 import dev.covey.model.json.Json;
 import dev.covey.pki.x509.HostNames;
@@ -59,6 +61,20 @@ final class InboundTranslator {
             return Optional.of(
                     "Covey does not offer this combination: " + e.problem().message());
         }
+    }
+
+    /** Returns the private address to which this inbound passes strangers on, if it has one. */
+    Optional<String> privateTarget() {
+        return Optional.of(target())
+                .filter(target -> inbound.security().equals("reality")
+                        && !LOCAL_PORT.matcher(target).matches())
+                .filter(target -> HostLiterals.parse(target.replaceFirst(":[0-9]+$", ""))
+                        .filter(address -> !SpecialNetworks.isPublic(address))
+                        .isPresent());
+    }
+
+    private String target() {
+        return reality("target").isEmpty() ? reality("dest") : reality("target");
     }
 
     private Optional<String> missingFeature() {
@@ -114,6 +130,15 @@ final class InboundTranslator {
                         .toList()));
         if (inbound.security().equals("reality")) {
             addReality(body);
+            if (body.has("localPort")) {
+                notes.add(ImportNote.changed(
+                        "Strangers who connect to it reach port %d of the worker itself. That must be your web server."
+                                .formatted(body.path("localPort").asInt())));
+            } else if (!target().matches("[^:]*[a-zA-Z](:443)?")) {
+                notes.add(ImportNote.changed(
+                        "Strangers who connect to it reach %s. That must be a web server that is meant for the public."
+                                .formatted(DisplayNames.abbreviated(target(), 100))));
+            }
         } else if (inbound.security().equals("tls")) {
             addTls(body, workerAddress, notes);
         } else if (inbound.isShadowsocks2022()) {
@@ -148,7 +173,7 @@ final class InboundTranslator {
                 .filter(name -> !name.isEmpty())
                 .distinct()
                 .toList();
-        String target = reality("target").isEmpty() ? reality("dest") : reality("target");
+        String target = target();
         Matcher local = LOCAL_PORT.matcher(target);
         if (local.matches() && !names.isEmpty()) {
             body.put("masquerade", names.getFirst())

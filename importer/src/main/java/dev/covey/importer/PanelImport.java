@@ -42,7 +42,7 @@ public record PanelImport(SourcePanel software, PanelFiles files, ImportOptions 
             start.ifPresent(new PanelSwitch(api, options.name())::set);
         }
         Map<ImportNote, Long> notes = new LinkedHashMap<>();
-        Stream.of(links.notes, inbounds.notes, users.notes, data.notes())
+        Stream.of(links.notes, inbounds.notes, users.notes, files.notes(), data.notes())
                 .flatMap(List::stream)
                 .forEach(note -> notes.put(note, 0L));
         users.entries.forEach(user -> user.notes.forEach(note -> notes.merge(note, 1L, Long::sum)));
@@ -51,6 +51,7 @@ public record PanelImport(SourcePanel software, PanelFiles files, ImportOptions 
                 options.plan(),
                 start.orElse(links.wasEnabled()),
                 urls,
+                files.read(),
                 totals(users.entries),
                 notes.entrySet().stream()
                         .map(note -> new ImportFinding(

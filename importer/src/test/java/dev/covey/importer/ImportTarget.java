@@ -71,7 +71,8 @@ final class ImportTarget implements AutoCloseable {
     }
 
     ImportReport run(PanelSample sample, Path database, ImportOptions options) {
-        return new PanelImport(sample.panel, PanelFiles.at(database), options).run(api, sample.read(database));
+        PanelFiles files = PanelFiles.at(database);
+        return new PanelImport(sample.panel, files, options).run(api, sample.read(files));
     }
 
     JsonNode get(String plural, String name) {

@@ -11,7 +11,10 @@ import dev.covey.model.ImportReport;
 import dev.covey.model.ImportReport.ImportItem;
 import dev.covey.model.ImportReport.ImportOutcome;
 import dev.covey.model.NodeRole;
+import dev.covey.model.Type;
+import dev.covey.pki.ca.PlaceholderCertificate;
 import dev.covey.runtime.resource.ResourceSeeder;
+import dev.covey.runtime.resource.Resources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +25,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 final class PanelImportTest {
@@ -67,6 +72,46 @@ final class PanelImportTest {
         assertThat(cluster.get("users", "anna").path("enabled").asBoolean()).isFalse();
         cluster.apply(MARZBAN, MARZBAN.database());
         assertThat(cluster.get("users", "anna").path("enabled").asBoolean()).isTrue();
+    }
+
+    @Test
+    void aDatabaseCannotMakeTheImportReadAKeyOfTheMachine(@TempDir Path pki) throws IOException, SQLException {
+        Path key = Files.writeString(pki.resolve("node.key"), PlaceholderCertificate.pem(PanelSample.RECORDED));
+        Path file = PanelSample.XUI_3.copyTo(directory);
+        PanelSample.change(
+                file, "UPDATE settings SET value = '%s' WHERE key IN ('subCertFile', 'subKeyFile')".formatted(key));
+
+        ImportReport report = cluster.apply(PanelSample.XUI_3, file);
+
+        assertThat(report.files()).containsExactly(file.toRealPath().toString());
+        assertThat(report.notes().toString()).contains(key + ", which was not read");
+        assertThat(new Resources(cluster.fixture.store.view())
+                        .find(Type.PANEL, "old")
+                        .spec()
+                        .certificate())
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "169.254.169.254:80, not on the internet",
+        "10.0.0.5:443, not on the internet",
+        "127.0.0.1:9443, Covey's HTTPS port",
+        "9443, Covey's HTTPS port"
+    })
+    void anInboundThatPassesStrangersOnToAnInternalAddressIsNotImported(String target, String reason)
+            throws IOException, SQLException {
+        Path file = PanelSample.XUI_3.copyTo(directory);
+        PanelSample.change(
+                file,
+                "UPDATE inbounds SET stream_settings = replace(stream_settings, 'www.example.org:443', '%s')"
+                        .formatted(target));
+
+        ImportReport report = cluster.apply(PanelSample.XUI_3, file);
+
+        assertThat(report.inbounds().toString()).contains(reason);
+        assertThat(cluster.api.get(SELF + "/inbounds").json().findValuesAsString("security"))
+                .doesNotContain("reality");
     }
 
     @Test

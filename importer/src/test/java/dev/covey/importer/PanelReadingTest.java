@@ -160,7 +160,8 @@ final class PanelReadingTest {
                 INSERT INTO public.t VALUES ('it''s \\; -- é', -5, '2030-01-01 03:30:00+03:30');
                 -- PostgreSQL database dump complete
                 """)) {
-            SourceRow row = SourceDatabase.read(Files.writeString(directory.resolve("dump"), dump), Set.of("t"))
+            SourceRow row = SourceDatabase.read(
+                            Files.writeString(directory.resolve("dump"), dump), Set.of("t"), directory, () -> {})
                     .getFirst()
                     .rows("t")
                     .getFirst();
@@ -192,12 +193,27 @@ final class PanelReadingTest {
     }
 
     @Test
-    void anUploadCannotNameFilesOfTheMachine(@TempDir Path elsewhere) throws IOException {
-        Path key = Files.writeString(elsewhere.resolve("key.pem"), "secret");
-        var upload = new PanelFiles(directory, Optional.empty(), Optional.empty(), true);
-        assertThat(PanelFiles.at(directory).named(key.toString())).contains("secret");
-        assertThat(upload.named(key.toString())).isEmpty();
-        assertThat(upload.named(directory.relativize(key).toString())).isEmpty();
+    void aPanelCannotNameOtherFilesOfTheMachine(@TempDir Path elsewhere) throws IOException {
+        Path key = Files.writeString(elsewhere.resolve("node.key"), "secret");
+        Files.createSymbolicLink(directory.resolve("link.pem"), key);
+        Files.createSymbolicLink(directory.resolve("certs"), elsewhere);
+        PanelFiles files = PanelFiles.at(directory);
+        for (String name : List.of(
+                key.toString(),
+                directory.relativize(key).toString(),
+                directory.resolve(directory.relativize(key)).toString(),
+                "/proc/self/root" + key,
+                "link.pem",
+                directory + "/link.pem",
+                directory + "/certs/node.key")) {
+            assertThat(files.named(name)).as(name).isEmpty();
+        }
+        assertThat(files.read()).isEmpty();
+        assertThat(files.notes().toString()).contains(key + ", which was not read", "--read");
+
+        var allowed = new PanelFiles(directory, Optional.empty(), Optional.empty(), List.of(elsewhere));
+        assertThat(allowed.named(key.toString())).contains("secret");
+        assertThat(allowed.read()).containsExactly(key.toRealPath().toString());
     }
 
     private Map<Path, ByteBuffer> contents() throws IOException {

@@ -1,10 +1,13 @@
 package dev.covey.importer;
 
+import dev.covey.importer.database.SourceDatabase;
 import dev.covey.importer.panel.PanelData;
 import dev.covey.importer.panel.PanelFiles;
 import dev.covey.importer.panel.SourcePanel;
+import dev.covey.model.disk.DurableFiles;
 import dev.covey.model.json.Json;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -13,6 +16,8 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Instant;
+import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -54,7 +59,24 @@ enum PanelSample {
     }
 
     PanelData read(Path database) {
-        return panel.read(PanelFiles.at(database), false, RECORDED);
+        return read(PanelFiles.at(database));
+    }
+
+    PanelData read(PanelFiles files) {
+        return panel.read(files, PanelSample::parse, false, RECORDED);
+    }
+
+    private static List<SourceDatabase> parse(Path file, Set<String> wanted) {
+        try {
+            Path scratch = Files.createTempDirectory("panel-sample");
+            try {
+                return SourceDatabase.read(file, wanted, scratch, () -> {});
+            } finally {
+                DurableFiles.deleteTree(scratch);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     static void change(Path database, String sql) throws SQLException {

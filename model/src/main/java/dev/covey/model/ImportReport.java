@@ -9,6 +9,7 @@ import java.util.List;
  * @param planned Whether it is only a plan, so that nothing was changed.
  * @param started Whether the inbounds and old links are switched on.
  * @param urls Where old links are answered.
+ * @param files Every file that was read.
  * @param notes What differs from the panel, apart from the inbounds' notes.
  * @param users Those with notes first.
  */
@@ -17,6 +18,7 @@ public record ImportReport(
         boolean planned,
         boolean started,
         List<String> urls,
+        List<String> files,
         ImportTotals totals,
         List<ImportFinding> notes,
         List<ImportItem> inbounds,
@@ -70,6 +72,7 @@ public record ImportReport(
                 planned,
                 started,
                 urls,
+                files,
                 totals,
                 notes,
                 inbounds,

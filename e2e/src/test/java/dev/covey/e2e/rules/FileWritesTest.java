@@ -23,7 +23,7 @@ final class FileWritesTest {
             "fills a temporary file, which DurableFiles then moves or copies",
             """
                     BlobStore ImageDownloadJob SignedReleases FileDownload DirectoryBackend
-                    VolumeReplicator BackupArchive BackupJob
+                    VolumeReplicator BackupArchive BackupJob S3BucketTarget
                     """,
             "scratch files, which nothing reads after a restart",
             """
@@ -32,7 +32,7 @@ final class FileWritesTest {
                     ContainerRoots CloudInitSeed RootDiskExporter VolumeMounts
                     ConfigFileTools ConfigWriter FetchedBackup ReleaseKeyring StoreDirectory
                     HostMonitor ConfinedDisk IdentityEraser
-                    DiskWatchdog SqliteReader ImportProcess
+                    DiskWatchdog SqliteReader ImportProcess IsolatedReader
                     """,
             "sockets, locks, logs and other files that end with a process",
             """

@@ -31,13 +31,15 @@ public final class SourceDatabase {
      * Reads the databases in a file, whose format it recognises by content. Only a dump can hold several.
      *
      * @param wanted the tables whose rows are kept
+     * @param scratch an empty directory for a copy, which the caller deletes
+     * @param beforeParsing runs once the file is open or copied; no file outside {@code scratch} is opened afterwards
      * @throws ProblemException if the file is unreadable, damaged or of another format
      */
-    public static List<SourceDatabase> read(Path file, Set<String> wanted) {
+    public static List<SourceDatabase> read(Path file, Set<String> wanted, Path scratch, Runnable beforeParsing) {
         try {
             return SqliteReader.recognises(file)
-                    ? List.of(SqliteReader.read(file, wanted))
-                    : SqlDumpReader.read(file, wanted);
+                    ? List.of(SqliteReader.read(file, wanted, scratch, beforeParsing))
+                    : SqlDumpReader.read(file, wanted, beforeParsing);
         } catch (EOFException | ZipException e) {
             throw SourceErrors.damaged("the compressed file is cut off or corrupt");
         } catch (IOException e) {
@@ -69,6 +71,10 @@ public final class SourceDatabase {
     /** Returns whether it is an SQLite file in write-ahead mode without its log, so that it may be stale. */
     public boolean isLogMissing() {
         return logMissing;
+    }
+
+    Set<String> tables() {
+        return columns.keySet();
     }
 
     void markLogMissing() {

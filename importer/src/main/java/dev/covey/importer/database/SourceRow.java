@@ -35,6 +35,14 @@ public final class SourceRow {
         this.values = List.copyOf(values);
     }
 
+    List<String> columns() {
+        return columns;
+    }
+
+    List<String> values() {
+        return values;
+    }
+
     /** Returns a value as it is stored. */
     public String text(String column) {
         int index = columns.indexOf(column);

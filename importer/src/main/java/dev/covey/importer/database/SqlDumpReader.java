@@ -19,6 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
+import java.util.zip.Inflater;
 
 /** Takes columns and rows from the CREATE TABLE, INSERT and COPY statements of a dump, plain or gzipped. */
 final class SqlDumpReader {
@@ -41,8 +42,12 @@ final class SqlDumpReader {
         this.token = lexer.first();
     }
 
-    static List<SourceDatabase> read(Path file, Set<String> wanted) throws IOException {
-        try (InputStream raw = new BufferedInputStream(Files.newInputStream(file));
+    static List<SourceDatabase> read(Path file, Set<String> wanted, Runnable beforeParsing) throws IOException {
+        InputStream opened = Files.newInputStream(file);
+        // Loads zlib, which may be out of reach later.
+        new Inflater().end();
+        beforeParsing.run();
+        try (InputStream raw = new BufferedInputStream(opened);
                 InputStream in =
                         head(raw).startsWith("\037\213") ? new BufferedInputStream(new GZIPInputStream(raw)) : raw) {
             String head = head(in);

@@ -1,6 +1,5 @@
 package dev.covey.importer.database;
 
-import dev.covey.model.disk.DurableFiles;
 import dev.covey.model.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
@@ -38,22 +37,23 @@ final class SqliteReader {
         return Arrays.equals(head(file, MAGIC.length).array(), MAGIC);
     }
 
-    static SourceDatabase read(Path file, Set<String> wanted) throws IOException {
-        Path directory = Files.createTempDirectory("covey-import");
+    static SourceDatabase read(Path file, Set<String> wanted, Path directory, Runnable beforeParsing)
+            throws IOException {
         try {
             Path copy = directory.resolve("db");
             copyAtRest(file.toRealPath(), copy);
+            // An empty database loads SQLite's native library and the time zones, which may be out of reach later.
+            load("jdbc:sqlite::memory:", wanted, new SourceDatabase());
+            beforeParsing.run();
             SourceDatabase database = new SourceDatabase();
             checkSizes(copy, database);
-            load(copy, wanted, database);
+            load("jdbc:sqlite:" + copy, wanted, database);
             return database;
         } catch (SQLiteException e) {
             throw SourceErrors.damaged("SQLite reports " + e.getResultCode().name());
         } catch (SQLException e) {
             throw SourceErrors.unusable(
                     "SQLite did not start. If /tmp is mounted with noexec, name another directory: COVEY_JAVA_OPTS=-Djava.io.tmpdir=DIR.");
-        } finally {
-            DurableFiles.deleteTree(directory);
         }
     }
 
@@ -113,8 +113,8 @@ final class SqliteReader {
     }
 
     /** Follows https://www.sqlite.org/security.html, and reads no view or virtual table, which could run forever. */
-    private static void load(Path copy, Set<String> wanted, SourceDatabase database) throws SQLException {
-        try (Connection connection = new SQLiteConfig().createConnection("jdbc:sqlite:" + copy);
+    private static void load(String url, Set<String> wanted, SourceDatabase database) throws SQLException {
+        try (Connection connection = new SQLiteConfig().createConnection(url);
                 Statement statement = connection.createStatement()) {
             for (String pragma : List.of("trusted_schema=OFF", "cell_size_check=ON", "synchronous=OFF")) {
                 statement.execute("PRAGMA " + pragma);

@@ -2,6 +2,7 @@ package dev.covey.importer.panel;
 
 import dev.covey.importer.database.SourceDatabase;
 import dev.covey.importer.database.SourceErrors;
+import dev.covey.importer.database.SourceReader;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,14 +35,14 @@ public enum SourcePanel {
      * @param now decides which of a 3x-ui user's clients have expired
      * @throws ProblemException if a file is missing, damaged, foreign or of an unknown version
      */
-    public PanelData read(PanelFiles files, boolean anyVersion, Instant now) {
+    public PanelData read(PanelFiles files, SourceReader reader, boolean anyVersion, Instant now) {
         PanelSchema schema = switch (this) {
             case MARZBAN -> MarzbanReader.SCHEMA;
             case PASARGUARD -> PasarGuardReader.SCHEMA;
             case REMNAWAVE -> RemnawaveReader.SCHEMA;
             case XUI -> XuiReader.SCHEMA;
         };
-        SourceDatabase database = choose(SourceDatabase.read(files.database(), schema.tables()));
+        SourceDatabase database = choose(reader.read(files.database(), schema.tables()));
         schema.check(database);
         if (!anyVersion) {
             PanelVersions.check(database);

@@ -175,14 +175,14 @@ public final class ImportProcess implements ImportUploads, AutoCloseable {
     @Override
     public synchronized void delete(String id) {
         require(id);
-        requireIdle();
         close();
     }
 
     /** Ends a running import and deletes the files. */
     @Override
     public synchronized void close() {
-        process.ifPresent(Process::destroyForcibly);
+        // It ends its parser and deletes its copies itself.
+        process.ifPresent(Process::destroy);
         process = Optional.empty();
         upload = "";
         sizes.clear();

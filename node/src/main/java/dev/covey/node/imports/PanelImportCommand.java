@@ -16,6 +16,7 @@ import dev.covey.model.ShellWords;
 import dev.covey.model.json.Json;
 import dev.covey.runtime.time.Clock;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -83,13 +84,17 @@ final class PanelImportCommand implements Runnable {
     @Nullable
     Path environment;
 
+    @Option(
+            names = "--read",
+            paramLabel = "PATH",
+            description =
+                    "A file or directory that the panel's data may name, such as that of its certificates. Repeatable.")
+    List<Path> readable = new ArrayList<>();
+
     @Option(names = "--any-version", description = "Also read a newer version or a fork, if it has the needed columns.")
     boolean anyVersion;
 
-    @Option(
-            names = "--uploaded",
-            hidden = true,
-            description = "Open no file outside the directory, and shorten the report.")
+    @Option(names = "--uploaded", hidden = true, description = "Shorten the report.")
     boolean uploaded;
 
     private final SourcePanel panel;
@@ -110,8 +115,12 @@ final class PanelImportCommand implements Runnable {
                 "env",
                 "is not for 3x-ui, which has its settings in its database.");
         var options = new ImportOptions(name, nodes, inbounds, urls, Optional.ofNullable(start), plan);
-        var files = new PanelFiles(path, Optional.ofNullable(xrayConfig), Optional.ofNullable(environment), uploaded);
-        PanelData data = panel.read(files, anyVersion, Clock.system().instant());
+        var files = new PanelFiles(path, Optional.ofNullable(xrayConfig), Optional.ofNullable(environment), readable);
+        PanelData data = panel.read(
+                files,
+                new IsolatedReader(Duration.ofMinutes(1)),
+                anyVersion,
+                Clock.system().instant());
         ImportReport report = new PanelImport(panel, files, options).run(globalOptions.client(), data);
         OutputPrinter output = globalOptions.output();
         if (output.isMachineReadable()) {

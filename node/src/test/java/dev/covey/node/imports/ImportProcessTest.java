@@ -2,6 +2,7 @@ package dev.covey.node.imports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.covey.master.vpn.uploads.ImportUploads;
 import dev.covey.model.disk.DurableFiles;
@@ -52,6 +53,21 @@ final class ImportProcessTest {
         }
         assertThatThrownBy(() -> IntStream.range(0, 16).forEach(i -> uploads.write("a", "f" + i, 0, PART)))
                 .hasMessageContaining("16 files");
+    }
+
+    @Test
+    void deletingAnUploadCancelsItsImport() {
+        uploads.write("a", "db", 0, PART);
+        uploads.start("a", PLAN, () -> {});
+
+        uploads.delete("a");
+
+        assertThat(files).doesNotExist();
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> ProcessHandle.current()
+                        .children()
+                        .noneMatch(
+                                child -> child.info().commandLine().orElse("").contains("--uploaded")));
     }
 
     @Test

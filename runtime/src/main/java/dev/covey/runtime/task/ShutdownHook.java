@@ -19,6 +19,11 @@ public final class ShutdownHook {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> end(bound)));
     }
 
+    /** Kills a child process when the JVM starts to exit, unless it has ended by then. */
+    public static void killOnExit(Process child) {
+        Runtime.getRuntime().addShutdownHook(new Thread(child::destroyForcibly));
+    }
+
     private void end(Duration bound) {
         requested.countDown();
         try {

@@ -46,7 +46,7 @@ public record ImportUploadEndpoints(CommandExecutor executor, Optional<ImportUpl
                 TAG,
                 "Shows the last run, after waiting up to 10 seconds for its end.",
                 ImportUploads.ImportRunView.class);
-        var delete = EndpointDoc.noContent(TAG, "Deletes the uploaded files.");
+        var delete = EndpointDoc.noContent(TAG, "Cancels a run, and deletes the uploaded files.");
         return List.of(
                 ApiEndpoint.writes(
                         RequestMethod.PUT,

@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /**
  * Keeps the files of one upload on this master, and runs the importer on them. Thread-safe. Methods throw
- * {@link ProblemException} for an unknown upload, for a full disk, and while the importer runs.
+ * {@link ProblemException} for an unknown upload, for a full disk, and for a change while the importer runs.
  */
 public interface ImportUploads {
     /** Writes a part of a file. The first part under a new id replaces the previous upload. */
@@ -20,7 +20,7 @@ public interface ImportUploads {
     /** Returns the state of the last run, after waiting at most this long for its end. */
     ImportRunView await(String id, Duration timeout);
 
-    /** Deletes the files. */
+    /** Ends the importer if it runs, and deletes the files. What it has imported stays. */
     void delete(String id);
 
     /**
