@@ -49,7 +49,12 @@ final class DriverFactory {
     VpnDriver vpn() {
         Path home = context.directory().vpnCore();
         Path binary = XrayLocator.find().orElse(Path.of("xray"));
-        return new XrayDriver(new XraySettings(binary, home), host, context.clock(), context.ids(), context.tasks());
+        return new XrayDriver(
+                new XraySettings(binary, home, context.node().ports().own()),
+                host,
+                context.clock(),
+                context.ids(),
+                context.tasks());
     }
 
     static WireGuardDriver tunnels(DataDirectory directory, NodeFile node, HostState host, IdGenerator ids)

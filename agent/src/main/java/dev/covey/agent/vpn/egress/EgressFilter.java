@@ -4,6 +4,7 @@ import dev.covey.agent.platform.host.HostPrograms;
 import dev.covey.agent.platform.hoststate.HostState;
 import dev.covey.agent.platform.hoststate.NftablesTable;
 import dev.covey.agent.platform.process.ManagedDaemon;
+import dev.covey.model.CidrBlock;
 import dev.covey.wire.v1.NodeAddress;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -26,6 +27,7 @@ public final class EgressFilter {
     private final HostState host;
     private final ManagedDaemon core;
     private final TrafficClasses classes;
+    private final Set<Integer> ownPorts;
     private final NodeResolver resolver = new NodeResolver();
     private volatile Map<String, EgressPolicy> policies = Map.of();
     private Map<String, Integer> assigned = Map.of();
@@ -38,8 +40,10 @@ public final class EgressFilter {
      * Creates a filter; installs nothing yet.
      *
      * @param stateFile keeps the traffic classes of inbounds
+     * @param ownPorts the node's own TCP ports
      */
-    public EgressFilter(HostState host, ManagedDaemon core, Path stateFile) {
+    public EgressFilter(HostState host, ManagedDaemon core, Path stateFile, Set<Integer> ownPorts) {
+        this.ownPorts = Set.copyOf(ownPorts);
         this.host = host;
         this.core = core;
         this.classes = new TrafficClasses(stateFile);
@@ -101,7 +105,11 @@ public final class EgressFilter {
         rules.remove(TrafficClasses.INTERNET);
         try {
             int uid = core.ownUser().orElseThrow(() -> new IOException("the VPN core has no user of its own"));
-            EgressRuleset wanted = new EgressRuleset(uid, rules, nodes());
+            List<CidrBlock> allowed = policies.values().stream()
+                    .flatMap(policy -> policy.allowed().stream())
+                    .distinct()
+                    .toList();
+            EgressRuleset wanted = new EgressRuleset(uid, rules, nodes(), allowed, ownPorts);
             if (!wanted.equals(installed)) {
                 if (table == null) {
                     table = new NftablesTable(host, EgressRuleset.tableName(uid));

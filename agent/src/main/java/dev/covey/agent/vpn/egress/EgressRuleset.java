@@ -2,6 +2,7 @@ package dev.covey.agent.vpn.egress;
 
 import static dev.covey.agent.vpn.egress.DestinationRules.chain;
 
+import dev.covey.model.CidrBlock;
 import dev.covey.model.SpecialNetworks;
 import java.net.InetAddress;
 import java.util.List;
@@ -15,8 +16,15 @@ import java.util.stream.Collectors;
  * @param uid the user that the core runs as
  * @param own the {@link #rules} of inbounds by {@linkplain TrafficClasses class}
  * @param nodes public TCP ports by address of the cluster's nodes
+ * @param allowed the allow lists of all inbounds together
+ * @param ownPorts this node's own TCP ports, which the core reaches only for users
  */
-record EgressRuleset(int uid, Map<Integer, String> own, Map<InetAddress, Set<Integer>> nodes) {
+record EgressRuleset(
+        int uid,
+        Map<Integer, String> own,
+        Map<InetAddress, Set<Integer>> nodes,
+        List<CidrBlock> allowed,
+        Set<Integer> ownPorts) {
 
     // The output hook runs before destination NAT, so it sees the address that the user asked for.
     // Dropping a UDP packet fails the core's sendto(), which ends the user's whole UDP session;
@@ -90,7 +98,9 @@ record EgressRuleset(int uid, Map<Integer, String> own, Map<InetAddress, Set<Int
         StringBuilder text = new StringBuilder();
         text.append(bothFamilies(HANDSHAKE_SETS)).append(CHAINS.replace("$uid", Integer.toString(uid)));
         text.append(chain("input", "type filter hook input priority 0;\n" + bothFamilies(ANSWER_RULE)));
-        text.append(chain("handshake", bothFamilies(HANDSHAKE_RULES) + "goto pass\n"));
+        // These bytes may be anything, and the site's name may resolve to an internal address.
+        text.append(
+                chain("handshake", ownPortRule() + bothFamilies(HANDSHAKE_RULES) + DestinationRules.allowing(allowed)));
         text.append(DestinationRules.chains(nodes, "oif lo"));
         text.append(chain("torrents", TORRENT_RULES));
         own.forEach((number, rules) -> text.append(chain("class_" + number, rules)));
@@ -107,7 +117,14 @@ record EgressRuleset(int uid, Map<Integer, String> own, Map<InetAddress, Set<Int
         // A masquerade site's name may resolve to anything. Some clouds serve DNS at their metadata address.
         String metadata = DestinationRules.match(
                 SpecialNetworks.METADATA, "tcp dport != 53 tcp flags & (syn | ack) == syn goto refuse");
-        return metadata + "ip ttl " + map + "ip6 hoplimit " + map;
+        return metadata + "ip ttl " + map + "ip6 hoplimit " + map + ownPortRule();
+    }
+
+    private String ownPortRule() {
+        return ownPorts.stream()
+                .sorted()
+                .map("oif lo tcp dport %d goto refuse\n"::formatted)
+                .collect(Collectors.joining());
     }
 
     private static String bothFamilies(String template) {

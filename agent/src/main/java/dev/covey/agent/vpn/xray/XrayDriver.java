@@ -93,7 +93,7 @@ public final class XrayDriver implements VpnDriver {
         this.home = CoreHome.in(settings.home());
         this.processes = new CoreProcess(settings.binary(), home, ids);
         this.compiler = new ConfigCompiler(settings.binary(), tasks);
-        this.filter = new EgressFilter(host, home.daemon(), home.trafficClasses());
+        this.filter = new EgressFilter(host, home.daemon(), home.trafficClasses(), settings.ownPorts());
         this.router = new CoreRouter(compiler, filter, ids);
         this.log = new ConnectionLog(home.connectionLog(), clock, ConnectionLog.MAX_BYTES);
         this.udp = new UdpSessions(host, home.daemon(), clock);

@@ -5,13 +5,16 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.covey.agent.vpn.driver.InboundConfig;
+import dev.covey.model.json.Json;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
 
@@ -46,6 +49,38 @@ final class MasqueradeRelayTest extends XrayFixture {
             assertThat(user.works(lab.echo().port())).isTrue();
             assertThat(passes(dial(slowLink.getLocalPort()), "other.example.com"))
                     .isFalse();
+        }
+    }
+
+    @Test
+    void uncheckedBytesDoNotReachASiteWhoseNameLeadsToAnInternalAddress() throws Exception {
+        InboundConfig inbound = withPolicy("a", RealCore.freePort(), allowing());
+        driver.ensureRunning();
+        driver.open(inbound, Map.of(1L, ONE));
+        assumeTrue(driver.warnings().isEmpty(), "needs the kernel filter");
+        try (Socket stranger = dial(inbound.port())) {
+            stranger.getOutputStream().write(Json.utf8("GET / HTTP/1.0\r\n\r\n"));
+            assertThat(firstByte(stranger))
+                    .as("the site would answer with an alert")
+                    .isEqualTo(-1);
+        }
+    }
+
+    @Test
+    void aSitesNameCannotLeadToOneOfCoveysOwnPorts() throws Exception {
+        ownPorts = Set.of(lab.site().port());
+        driver = driver();
+        int port = open().port();
+        assumeTrue(driver.warnings().isEmpty(), "needs the kernel filter");
+
+        assertThat(passes(dial(port), "localhost")).isFalse();
+    }
+
+    private static int firstByte(Socket socket) throws IOException {
+        try {
+            return socket.getInputStream().read();
+        } catch (SocketException e) {
+            return -1;
         }
     }
 

@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,6 +45,7 @@ abstract class XrayFixture {
     final Path xray = RealCore.xray();
     TestRealityKeys keys = new TestRealityKeys("", "");
     Lab lab = Lab.NONE;
+    Set<Integer> ownPorts = Set.of();
     VpnDriver driver = Lab.noDriver();
 
     /** What stands around the driver. */
@@ -77,7 +79,7 @@ abstract class XrayFixture {
     }
 
     VpnDriver driver(String home) {
-        XraySettings settings = new XraySettings(xray, directory.resolve(home));
+        XraySettings settings = new XraySettings(xray, directory.resolve(home), ownPorts);
         // Only the latest driver has an agent that repairs its tables.
         host.close();
         host = new HostState(HostPrograms.system(), tasks, Clock.system());
