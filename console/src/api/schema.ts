@@ -86,9 +86,13 @@ export interface Admin {
   oidc: boolean;
   maxUsers: number;
   maxDataBytes: number;
+  quotaReset: string;
+  plans: string[];
+  planNames: string[];
   owned?: {
     users: number;
     dataBytes: number;
+    trafficBytes: number;
   };
 }
 
@@ -111,9 +115,13 @@ export interface AdminWithSecret {
   oidc: boolean;
   maxUsers: number;
   maxDataBytes: number;
+  quotaReset: string;
+  plans: string[];
+  planNames: string[];
   owned?: {
     users: number;
     dataBytes: number;
+    trafficBytes: number;
   };
   password?: string;
 }
@@ -240,6 +248,19 @@ export interface CheckedLinks {
   certificateWarning?: string;
 }
 
+export interface Claim {
+  type: string;
+  value: string;
+  owner: string;
+  resource: string;
+}
+
+export interface ClaimList {
+  items: Claim[];
+  continue?: string;
+  revision: number;
+}
+
 export interface Cloud {
   id: string;
   name: string;
@@ -275,6 +296,7 @@ export interface Cluster {
   supportUrl: string;
   timeZone?: string;
   guestAllowedNetworks?: string[];
+  operatorAddresses?: string[];
   electionTimeoutMillis?: number;
   nodeTimeoutMillis?: number;
   singletonLeaseMillis?: number;
@@ -493,6 +515,8 @@ export interface CreateAdminRequest {
   password?: string | null;
   maxUsers?: number | null;
   maxDataBytes?: number | null;
+  quotaReset?: string | null;
+  plans?: string[] | null;
 }
 
 export interface CreateCloudRequest {
@@ -1214,6 +1238,7 @@ export interface ImportRun {
     planned: boolean;
     started: boolean;
     urls: string[];
+    files: string[];
     totals: {
       asTheyAre: number;
       changed: number;
@@ -1409,7 +1434,8 @@ export interface Instance {
         | "leaseExpired"
         | "workerShutdown"
         | "workerCrash"
-        | "secretChanged";
+        | "secretChanged"
+        | "networkUndone";
       code: number | null;
       message: string;
     };
@@ -2060,9 +2086,12 @@ export interface RepositoryList {
 export interface Reseller {
   maxUsers: number;
   maxDataBytes: number;
+  quotaReset: string;
+  plans: string[];
   owned: {
     users: number;
     dataBytes: number;
+    trafficBytes: number;
   };
   timeZone: string;
 }
@@ -2499,6 +2528,8 @@ export interface UpdateAdminRequest {
   role?: null | "admin" | "operator" | "support" | "viewer" | "reseller";
   maxUsers?: number | null;
   maxDataBytes?: number | null;
+  quotaReset?: string | null;
+  plans?: string[] | null;
 }
 
 export interface UpdateBackupScheduleRequest {
@@ -2585,6 +2616,7 @@ export interface UpdateClusterRequest {
   supportUrl?: string | null;
   timeZone?: string | null;
   guestAllowedNetworks?: string[] | null;
+  operatorAddresses?: string[] | null;
   electionTimeoutMillis?: number | null;
   nodeTimeoutMillis?: number | null;
   singletonLeaseMillis?: number | null;
@@ -2709,6 +2741,7 @@ export interface UpdateOwnClusterRequest {
   supportUrl?: string | null;
   timeZone?: string | null;
   guestAllowedNetworks?: string[] | null;
+  operatorAddresses?: string[] | null;
   electionTimeoutMillis?: number | null;
   nodeTimeoutMillis?: number | null;
   singletonLeaseMillis?: number | null;
@@ -3183,6 +3216,9 @@ export interface Paths {
   };
   "nodes/{node}/workloads": {
     GET: { query: { filter?: string; sort?: string }; answer: WorkloadList };
+  };
+  "nodes/{node}/claims": {
+    GET: { query: { filter?: string; sort?: string }; answer: ClaimList };
   };
   "masters": {
     GET: { answer: Masters };

@@ -17,8 +17,18 @@ import org.junit.jupiter.api.Test;
 
 final class NamesTest {
     /** Standard terms of Java or of the field that are not in the glossary. */
-    private static final Set<String> STANDARD_TERMS =
-            Set.of("Autoscaler", "Bytes", "Clock", "Json", "Key", "Kind", "Main", "Resources", "Scheduler", "Type");
+    private static final Set<String> STANDARD_TERMS = Set.of(
+            "Autoscaler",
+            "Bytes",
+            "Clock",
+            "Deadline",
+            "Json",
+            "Key",
+            "Kind",
+            "Main",
+            "Resources",
+            "Scheduler",
+            "Type");
 
     private static final Set<String> EMPTY_PACKAGES =
             Set.of("util", "utils", "helper", "helpers", "common", "misc", "impl", "base", "internal");

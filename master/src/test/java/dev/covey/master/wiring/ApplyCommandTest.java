@@ -11,6 +11,7 @@ import dev.covey.cli.client.ApiTarget;
 import dev.covey.cli.client.CliException;
 import dev.covey.cli.output.OutputFormat;
 import dev.covey.cli.output.OutputPrinter;
+import dev.covey.master.cluster.addresses.HostAddresses;
 import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.elastic.openstack.CloudStub;
 import dev.covey.master.platform.server.EmbeddedHttpServer;
@@ -98,6 +99,10 @@ final class ApplyCommandTest {
         final MasterApi api;
 
         LocalCluster(Path data) throws IOException {
+            this(data, HostAddresses.FIXED);
+        }
+
+        LocalCluster(Path data, HostAddresses host) throws IOException {
             this.data = data;
             Path run = Files.createDirectories(data.resolve("run"));
             Files.writeString(
@@ -112,6 +117,7 @@ final class ApplyCommandTest {
                     .put(ObservedNode.row(ApiFixture.NODE), Json.bytes(observed)));
             var ready = new NodeStatus(NodeStatus.State.READY, fixture.time.instant(), "", "1", List.of());
             seed.status(Kind.NODE, ApiFixture.NODE, ready);
+            fixture.host = host;
             fixture.worker.says = _ -> List.of(NodeReply.newBuilder().setExitCode(0));
             var listen = new EmbeddedHttpServer.Listen("127.0.0.1", 0, Optional.empty(), HttpLimits.PUBLIC);
             api = new MasterApi(fixture.dependencies(), listen, Optional.of(run.resolve("api.sock")));

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.cluster.membership.ObservedNode;
 import dev.covey.master.guests.placement.ObservedVolume;
-import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.master.wiring.ApplyCommandTest.Ended;
 import dev.covey.master.wiring.ApplyCommandTest.LocalCluster;
 import dev.covey.model.InstanceStatus;
@@ -22,7 +21,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** An in-memory cluster with three workers, whose instances and volumes a test places itself. */
 final class GuestCluster implements AutoCloseable {
@@ -52,10 +50,8 @@ final class GuestCluster implements AutoCloseable {
     /** Sends a request such as {@code PATCH instances/a {'image': 'b'}}, with one more query parameter. */
     TestApiClient.Answer send(String request, String parameter) {
         String[] parts = request.split(" ", 3);
-        String path = parts[1].startsWith("/") ? parts[1] : ApiEndpoint.SELF + "/" + parts[1];
-        String query = parameter.isEmpty() ? "" : (path.contains("?") ? "&" : "?") + parameter;
-        return root.send(
-                parts[0], path + query, Stream.of(parts).skip(2).findFirst().map(body -> body.replace('\'', '"')));
+        parts[1] += parameter.isEmpty() ? "" : (parts[1].contains("?") ? "&" : "?") + parameter;
+        return root.send(String.join(" ", parts));
     }
 
     /** Sends a request that must succeed, and returns the id in its answer. */

@@ -1,5 +1,6 @@
 package dev.covey.master.wiring;
 
+import dev.covey.master.platform.api.ApiEndpoint;
 import dev.covey.model.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** Sends requests as a client would. Immutable: each change makes another one. */
@@ -106,6 +108,13 @@ public final class TestApiClient {
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    /** Sends a request such as {@code PATCH instances/a {'image': 'b'}}. A relative path starts at the own cluster. */
+    public Answer send(String request) {
+        String[] parts = request.split(" ", 3);
+        String path = parts[1].startsWith("/") ? parts[1] : ApiEndpoint.SELF + "/" + parts[1];
+        return send(parts[0], path, Stream.of(parts).skip(2).findFirst().map(body -> body.replace('\'', '"')));
     }
 
     /** Opens a stream of events. */

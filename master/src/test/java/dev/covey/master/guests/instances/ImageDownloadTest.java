@@ -40,6 +40,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -67,6 +68,8 @@ final class ImageDownloadTest {
     private final BlobStore blobs;
     private final HttpServer server;
     private final ControlPlane plane;
+    private final AtomicInteger requests = new AtomicInteger();
+    private TestApiClient caller = root;
 
     ImageDownloadTest() throws IOException {
         disk = Files.createDirectories(fixture.imageDirectory);
@@ -147,6 +150,7 @@ final class ImageDownloadTest {
         "/missing, status 404",
         "/loop, more than 5 times",
         "/local, its answer is not valid",
+        "/metadata, metadata address",
         "/huge, larger than 64 GiB",
         "/cut, the connection broke",
         "/page, not a tar file"
@@ -155,6 +159,43 @@ final class ImageDownloadTest {
         String operation = start(path, "sha256:" + Sha256Digests.hex(PAGE));
 
         assertThat(awaitState(operation, "Failed")).contains(reason);
+        assertNothingIsLeft();
+    }
+
+    @Test
+    void anOperatorReachesNoInternalAddressDirectlyByNameOrThroughARedirect() throws IOException {
+        String token = root.send("POST /v1/tokens {'name': 'ops', 'role': 'operator'}")
+                .json()
+                .path("token")
+                .asString();
+        caller = root.with("Authorization", "Bearer " + token);
+        for (String host : List.of("127.0.0.1", "localhost", "2130706433", "[::ffff:127.0.0.1]", "10.1.2.3")) {
+            String operation = post(url("/disk").replace("127.0.0.1", host), SHA256)
+                    .json()
+                    .path("id")
+                    .asString();
+            assertThat(awaitState(SELF + "/operations/" + operation, "Failed"))
+                    .as(host)
+                    .contains("an internal address");
+        }
+        assertThat(requests).hasValue(0);
+
+        HttpServer mirror = HttpServer.create(new InetSocketAddress("127.0.0.2", 0), 0);
+        mirror.createContext("/", exchange -> redirect(exchange, url("/disk")));
+        mirror.start();
+        try {
+            assertThat(root.send("PATCH " + SELF + " {'guestAllowedNetworks': ['127.0.0.2']}")
+                            .status())
+                    .isEqualTo(200);
+            String operation = post("http://127.0.0.2:" + mirror.getAddress().getPort(), SHA256)
+                    .json()
+                    .path("id")
+                    .asString();
+            assertThat(awaitState(SELF + "/operations/" + operation, "Failed")).contains("an internal address");
+        } finally {
+            mirror.stop(0);
+        }
+        assertThat(requests).hasValue(0);
         assertNothingIsLeft();
     }
 
@@ -208,6 +249,7 @@ final class ImageDownloadTest {
     }
 
     private void answer(HttpExchange exchange) throws IOException {
+        requests.incrementAndGet();
         try (exchange) {
             switch (exchange.getRequestURI().toString()) {
                 case "/disk", "/signed?token=" + SECRET -> send(exchange, QCOW2.length, QCOW2);
@@ -215,6 +257,7 @@ final class ImageDownloadTest {
                 case "/moved" -> redirect(exchange, "disk");
                 case "/loop" -> redirect(exchange, "/loop");
                 case "/local" -> redirect(exchange, "file:///etc/passwd");
+                case "/metadata" -> redirect(exchange, "http://169.254.169.254/latest/meta-data/");
                 case "/huge" -> send(exchange, ImageSpec.MAX_BYTES + 1, QCOW2);
                 case "/cut" -> send(exchange, QCOW2.length + 1L, QCOW2);
                 case "/page" -> send(exchange, 0, PAGE.getBytes(StandardCharsets.UTF_8));
@@ -254,7 +297,7 @@ final class ImageDownloadTest {
     }
 
     private TestApiClient.Answer post(String url, String checksum) {
-        return root.post(
+        return caller.post(
                 SELF + "/images:download", Json.text(Map.of("name", "debian", "url", url, "checksum", checksum)));
     }
 

@@ -3,6 +3,7 @@ package dev.covey.master.platform.dispatch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.cluster.membership.UsageMark;
+import dev.covey.master.cluster.notifications.AlarmReceiver;
 import dev.covey.master.vpn.history.TrafficHistory;
 import dev.covey.master.vpn.limits.OwnedUsers;
 import dev.covey.master.vpn.limits.UsageCounter;
@@ -130,6 +131,7 @@ class DispatchUsageTest {
                 .hasSize(2)
                 .allMatch(text -> text.contains("'w1'"))
                 .anyMatch(text -> text.contains("30 TB"));
+        assertThat(String.join(" ", AlarmReceiver.textsFor(bench.store.view()))).contains(alarms());
         assertThat(UsageMark.of(bench.store.view(), "w1").seq()).isEqualTo(3);
     }
 
@@ -156,10 +158,16 @@ class DispatchUsageTest {
         FakeAgent agent = registered("w1");
         agent.usage("e1", 1, 1, 100).usage("e1", 1, 1, 100).beat(1);
         bench.pass(FLUSH);
-        bench.seed.delete(Type.USER, "u");
-        bench.pass(FLUSH);
+        agent.usage("e1", 2, 1, 20).beat(2);
+        bench.settle().seed.delete(Type.USER, "u");
+        bench.settle();
+        agent.usage("e1", 3, 1, 3).beat(3);
+        bench.pass(FLUSH).pass(FLUSH);
 
-        assertThat(OwnedUsers.of(bench.store.view(), "rita").trafficBytes()).isEqualTo(100);
+        assertThat(OwnedUsers.of(bench.store.view(), "rita").trafficBytes())
+                .as("committed, pending and late")
+                .isEqualTo(123);
+        assertThat(bench.store.view().get(UsageCounter.row(1))).isEmpty();
     }
 
     @Test

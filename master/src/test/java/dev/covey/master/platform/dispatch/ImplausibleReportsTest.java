@@ -3,6 +3,7 @@ package dev.covey.master.platform.dispatch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.covey.master.cluster.membership.ObservedNode;
+import dev.covey.master.cluster.notifications.AlarmReceiver;
 import dev.covey.master.vpn.ObservedInbound;
 import dev.covey.model.EventSpec;
 import dev.covey.model.Resource;
@@ -40,10 +41,11 @@ final class ImplausibleReportsTest {
     }
 
     private void assertAlarm(String what) {
-        assertThat(events()).singleElement().satisfies(event -> {
-            assertThat(event.severity()).isEqualTo(EventSpec.Severity.ALARM);
-            assertThat(event.text()).startsWith("Node 'w1' reported " + what);
-        });
+        assertThat(events()).hasSize(1);
+        assertThat(AlarmReceiver.textsFor(bench.store.view()))
+                .singleElement()
+                .asString()
+                .contains("Node 'w1' reported " + what);
     }
 
     private boolean isActive(String inbound) {

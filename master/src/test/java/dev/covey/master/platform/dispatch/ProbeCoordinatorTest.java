@@ -6,6 +6,7 @@ import static dev.covey.master.vpn.ProbeVerdict.SUSPECT;
 import static dev.covey.master.vpn.ProbeVerdict.UNREACHABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.covey.master.cluster.notifications.AlarmReceiver;
 import dev.covey.master.vpn.ProbeCoordinator;
 import dev.covey.master.vpn.ProbeVerdict;
 import dev.covey.model.NodeLink;
@@ -104,11 +105,10 @@ final class ProbeCoordinatorTest {
                     .setProbes(ProbeReport.newBuilder().setRound(round).putOutcomes("i4", ProbeOutcome.FAILED)));
         }
         assertThat(after(3)).isEmpty();
-        assertThat(new Resources(bench.store.view()).list(Type.EVENT))
-                .extracting(event -> event.spec().text())
+        assertThat(AlarmReceiver.textsFor(bench.store.view()))
                 .singleElement()
                 .asString()
-                .startsWith("Node 'w2' reported probes");
+                .contains("Node 'w2' reported probes");
     }
 
     @Test
