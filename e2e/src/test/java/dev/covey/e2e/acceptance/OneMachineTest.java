@@ -146,9 +146,10 @@ final class OneMachineTest {
                 .containsPattern("State +Active")
                 .contains("0 inbounds");
 
-        // The node's own console stands in for a site that has come into reach.
+        // A site has come into reach.
+        var _ = new TestMachines(lab).startSite(lab.host("site", 20), 443);
         String advice = printed.replaceAll("(?s).*covey (inbound create .*) HOST.*", "$1");
-        host.run(SOON, anna + advice + " " + ADDRESS + ":8443");
+        host.run(SOON, anna + advice + " " + VpnTestCluster.SITE);
         Awaitility.await("the first user has a link")
                 .atMost(SOON)
                 .pollInterval(Duration.ofSeconds(1))
