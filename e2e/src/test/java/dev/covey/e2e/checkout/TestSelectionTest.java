@@ -76,7 +76,10 @@ final class TestSelectionTest {
                 .filteredOn(test -> test.startsWith("dev.covey.master."))
                 .containsExactlyInAnyOrder(
                         "dev.covey.master.wiring.ApplyCommandTest",
+                        "dev.covey.master.wiring.ClaimPairsTest",
+                        "dev.covey.master.wiring.ClaimsTest",
                         "dev.covey.master.wiring.DataLossTest",
+                        "dev.covey.master.wiring.DestinationFieldsTest",
                         "dev.covey.master.wiring.DerivedCommandsTest",
                         "dev.covey.master.wiring.SecretCommandsTest",
                         "dev.covey.master.wiring.WorkerTrustTest",

@@ -20,7 +20,7 @@ final class FloodTest {
     private static final String CLUSTER = "/v1/clusters/self";
     private static final Duration FLOOD = Duration.ofSeconds(30);
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
-    private static final int DNS_PORT_OFFSET = 7;
+    private static final int DNS_PORT_OFFSET = 8;
     private static final long MORE_MEMORY_KB = 250_000;
 
     @TempDir
