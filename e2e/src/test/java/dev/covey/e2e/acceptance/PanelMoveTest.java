@@ -51,6 +51,7 @@ final class PanelMoveTest {
             for place in x-ui/cert marzban/certs pasarguard/certs remnawave/certs; do
                 mkdir -p /var/lib/$place && cp key.pem fullchain.pem /var/lib/$place
             done
+            ln -s /var/lib/x-ui/cert /root/cert
             """;
 
     /** Stands in for 3x-ui: runs Xray as the panel configured it, and writes the last traffic when it stops. */
@@ -122,7 +123,7 @@ final class PanelMoveTest {
     })
     void oldLinesAndLinksWorkAfterAnImport(String panel, String sample, String origin) throws IOException {
         Hosts hosts = CLUSTER.get();
-        hosts.covey("import %s %s".formatted(panel, SAMPLES.resolve(sample)));
+        hosts.covey("import %s %s --read /var/lib".formatted(panel, SAMPLES.resolve(sample)));
         hosts.covey("panel update %s --cert /root/fullchain.pem --key /root/key.pem".formatted(panel));
         useOldLinesAndLink(hosts, sample, origin);
     }
