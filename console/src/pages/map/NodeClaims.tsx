@@ -4,7 +4,6 @@ import { apiPath } from "~/api/paths";
 import type { Node } from "~/api/types/cluster";
 import { Fact, Facts } from "~/ui/Facts";
 import { More } from "~/ui/More";
-import styles from "./panel.module.css";
 
 /** What the ports and addresses of a node are used for. */
 export function NodeClaims(props: { node: Node }) {
@@ -16,16 +15,14 @@ export function NodeClaims(props: { node: Node }) {
     retry: false,
   });
   return data === undefined ? null : (
-    <section className={styles["section"]}>
-      <More label={`Ports and addresses in use (${data.items.length})`} wrong={false}>
-        <Facts>
-          {data.items.map(({ value, owner }) => (
-            <Fact key={`${value} ${owner}`} name={value}>
-              {owner}
-            </Fact>
-          ))}
-        </Facts>
-      </More>
-    </section>
+    <More label={`Ports and addresses in use (${data.items.length})`} wrong={false}>
+      <Facts>
+        {data.items.map(({ value, owner }) => (
+          <Fact key={`${value} ${owner}`} name={value}>
+            {owner}
+          </Fact>
+        ))}
+      </Facts>
+    </More>
   );
 }
